@@ -43,6 +43,16 @@ install_from_conda_forge() {
   fi
 }
 
+# PACKAGE PROGRAM: takes one program from a Debian package whose installation would start a server.
+unpack_from_debian() {
+  local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/vedette-$1
+  [ ! -x "$prefix/bin/$2" ] && ! type -P "$2" >/dev/null || return 0
+  may_install && update_package_lists && mkdir -p "$prefix/bin" &&
+    (cd "$prefix" && apt-get download -qq "$1" 2>/dev/null &&
+      dpkg-deb --fsys-tarfile ./*.deb | tar -x -C bin --strip-components=3 "./usr/bin/$2" && rm ./*.deb) ||
+    say "not installed: $2 (package $1). Tests that need it are skipped, or fail if CI=true."
+}
+
 run_tests() {
   local suite=quick argument options=() status=0 flaky=
   case ${1:-} in
@@ -66,6 +76,7 @@ run_tests() {
   if [ $suite = full ]; then
     install_from_conda_forge seaweedfs seaweedfs weed
     install_from_conda_forge helm kubernetes-helm helm
+    unpack_from_debian prometheus promtool
   fi
   prepare_test_build
   : >"$target/.tested"
@@ -140,7 +151,8 @@ run_with_retry() {
 }
 
 # Prints "RESULT KIND CLASS METHOD" for each test of this run. RESULT is passed, failed or skipped. KIND is surefire or
-# failsafe. METHOD is empty if the class failed to start. A second attempt replaces the report of its class.
+# failsafe. METHOD is empty if the class failed to start. The reason for a skip follows in parentheses. A second attempt
+# replaces the report of its class.
 test_results() {
   find "$home"/{,*/,*/*/}target/{surefire,failsafe}-reports -name 'TEST-*.xml' -newer "$target/.tested" -print0 2>/dev/null |
     sort -z | xargs -0 -r awk '
@@ -153,7 +165,8 @@ test_results() {
       /^  <testcase / { finish(); result = "passed"
                         test = (FILENAME ~ /failsafe-reports/ ? "failsafe" : "surefire") " " attribute("classname") " " attribute("name") }
       /^    <(failure|error)[ >\/]/ { result = "failed" }
-      /^    <skipped[ >\/]/ { result = "skipped" }
+      /^    <skipped[ >\/]/ { result = "skipped"; reason = / message="/ ? attribute("message") : $0
+                             sub(/.*(Assumption failed:|AbortedException:|==>) */, "", reason); test = test " (" reason ")" }
       END { finish() }'
 }
 

@@ -52,6 +52,13 @@ groups:
         annotations:
           summary: 'Too few sentinels to fail over {{ $labels.master_name }}'
           description: 'Restart the sentinels that are down. Until then, a master failure makes the shard unavailable for writes.'
+      - alert: VedetteNoProxy
+        expr: max by (database) (vedette_process_up{role="proxy"}) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: No proxy is running
+          description: 'Clients of the proxies cannot connect. Start a proxy, or run "vedette leave" for those that are gone for good.'
       - alert: VedetteReplicaMissing
         expr: max by (database, master_name) (redis_sentinel_master_ok_slaves) < max by (database, master_name) (redis_sentinel_master_slaves)
         for: 2m

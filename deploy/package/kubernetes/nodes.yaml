@@ -32,8 +32,9 @@ spec:
         runAsGroup: 6379
         fsGroup: 6379
         seccompProfile: {type: RuntimeDefault}
-      # On shutdown, a node hands over its masters and saves its data.
-      terminationGracePeriodSeconds: 120
+      # On shutdown, a node waits until its shards can spare it, hands over its masters and saves its data.
+      # The sum of shutdown-majority-timeout and shutdown-deadline.
+      terminationGracePeriodSeconds: 604920
       containers:
         - name: node
           image: vedette
@@ -56,6 +57,10 @@ spec:
             - in-sync
             - --maxmemory
             - 512mb
+            - --shutdown-majority-timeout
+            - "604800"
+            - --shutdown-deadline
+            - "120"
             - --proxy-port
             - "6379"
             - --http-port
@@ -84,11 +89,13 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 300
+            terminationGracePeriodSeconds: 120
           livenessProbe:
             httpGet: {path: /health, port: http}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 6
+            terminationGracePeriodSeconds: 120
           readinessProbe:
             httpGet: {path: /ready, port: http}
             periodSeconds: 5

@@ -31,7 +31,9 @@ spec:
         runAsGroup: 6379
         fsGroup: 6379
         seccompProfile: {type: RuntimeDefault}
-      terminationGracePeriodSeconds: 30
+      # On shutdown, a sentinel waits until the others are a majority.
+      # The sum of shutdown-majority-timeout and shutdown-deadline.
+      terminationGracePeriodSeconds: 604830
       containers:
         - name: sentinel
           image: vedette
@@ -52,6 +54,10 @@ spec:
             - "3"
             - --replicas
             - "2"
+            - --shutdown-majority-timeout
+            - "604800"
+            - --shutdown-deadline
+            - "30"
             - --http-port
             - "8080"
             - --sentinels
@@ -75,11 +81,13 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 300
+            terminationGracePeriodSeconds: 30
           livenessProbe:
             httpGet: {path: /health, port: http}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 6
+            terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /ready, port: http}
             periodSeconds: 5

@@ -17,7 +17,7 @@ image:
 auth:
   # Require a password from clients of the proxies, shard copies and sentinels.
   enabled: true
-  # A Secret that holds the password. Empty: generate one at installation.
+  # A Secret that holds the password. Empty: generate one at installation, which `helm template` cannot do.
   existingSecret: ""
   existingSecretKey: password
 
@@ -46,6 +46,20 @@ zones:
 
 # How long a new pod must be ready before a rollout replaces the next one. Covers the DNS caches of clients.
 minReadySeconds: 30
+
+rollout:
+  # How long a terminating node or sentinel keeps running while its shards or the sentinels need it for a majority.
+  # It is added to terminationGracePeriodSeconds. 0: stop at once.
+  majorityTimeoutSeconds: 604800
+  # Accept an upgrade while pods are not ready, for example to repair them.
+  allowUnreadyPods: false
+
+# The identity of the pods, for example for backups to S3. Vedette needs no permissions in Kubernetes.
+serviceAccount:
+  create: true
+  # Empty: the name of the release, or the namespace's default account if `create` is false.
+  name: ""
+  annotations: {}
 
 # Each node hosts shard copies and a proxy.
 nodes:
@@ -76,6 +90,8 @@ nodes:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # Proxies in pods of their own, whose clients stay connected while nodes restart.
 proxies:
@@ -96,6 +112,8 @@ proxies:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # A majority of the sentinels decides each failover.
 sentinels:
@@ -124,6 +142,8 @@ sentinels:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # Set runAsUser, runAsGroup and fsGroup to null where the platform assigns them.
 podSecurityContext:

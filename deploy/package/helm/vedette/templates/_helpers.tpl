@@ -3,6 +3,25 @@
 {{- ternary .Release.Name (printf "%s-vedette" .Release.Name) (contains "vedette" .Release.Name) -}}
 {{- end }}
 
+{{/*
+`helm upgrade --reuse-values` replaces this chart's defaults with those of the installed one. This restores the sections
+that an earlier chart lacks. Any other new value must be optional. Renders nothing.
+*/}}
+{{- define "vedette.restoreDefaults" -}}
+{{- $defaults := required "files/defaults.yaml must be a link to or a copy of values.yaml" (.Files.Get "files/defaults.yaml") | fromYaml }}
+{{- range $section := list "zones" "proxies" "rollout" "serviceAccount" }}
+{{- $given := get $.Values $section | default dict }}
+{{- range $key, $default := get $defaults $section }}
+{{- if not (hasKey $given $key) }}{{ $_ := set $given $key $default }}{{ end }}
+{{- end }}
+{{- $_ := set $.Values $section $given }}
+{{- end }}
+{{- end }}
+
+{{- define "vedette.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (ternary (include "vedette.name" .) "default" .Values.serviceAccount.create) }}
+{{- end }}
+
 {{- define "vedette.selector" -}}
 app.kubernetes.io/name: vedette
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

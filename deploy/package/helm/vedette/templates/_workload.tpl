@@ -6,6 +6,7 @@ The pods and the disruption budget of one role. Proxies have no state, so they a
   ports      container ports by name
 */}}
 {{- define "vedette.workload" -}}
+{{- include "vedette.restoreDefaults" .root }}
 {{- $values := .root.Values }}
 {{- $isProxy := eq .role "proxy" }}
 {{- $plural := ternary "proxies" (printf "%ss" .role) $isProxy }}
@@ -14,7 +15,9 @@ The pods and the disruption budget of one role. Proxies have no state, so they a
 {{- $selector := printf "%s\napp.kubernetes.io/component: %s" (include "vedette.selector" .root) .role }}
 {{- $config := include (printf "vedette.%s.conf" .role) .root }}
 {{- $scheme := ternary "HTTPS" "HTTP" $values.tls.enabled }}
-{{- $hasZones := ($values.zones | default dict).enabled }}
+{{- $hasZones := $values.zones.enabled }}
+{{- $stopSeconds := int $own.terminationGracePeriodSeconds }}
+{{- $waitSeconds := ternary 0 (int $values.rollout.majorityTimeoutSeconds) $isProxy }}
 {{- $isPersistent := or (eq .role "sentinel") (dig "persistence" "enabled" false $own) -}}
 apiVersion: v1
 kind: ConfigMap
@@ -100,10 +103,11 @@ spec:
         - name: {{ quote . }}
         {{- end }}
       {{- end }}
+      serviceAccountName: {{ include "vedette.serviceAccount" .root | quote }}
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext: {{- toYaml $values.podSecurityContext | nindent 8 }}
-      terminationGracePeriodSeconds: {{ int $own.terminationGracePeriodSeconds }}
+      terminationGracePeriodSeconds: {{ add $waitSeconds $stopSeconds }}
       containers:
         - name: {{ .role }}
           image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default .root.Chart.AppVersion) | quote }}
@@ -119,6 +123,13 @@ spec:
             {{- if $hasZones }}
             - --availability-zone
             - $(ZONE)
+            {{- end }}
+            {{- if $waitSeconds }}
+            {{- /* Not in the ConfigMap, which pods of the previous release also read when their containers restart. */}}
+            - --shutdown-majority-timeout
+            - {{ quote $waitSeconds }}
+            - --shutdown-deadline
+            - {{ quote $stopSeconds }}
             {{- end }}
           env:
             {{- if $hasZones }}
@@ -157,11 +168,13 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 300
+            terminationGracePeriodSeconds: {{ $stopSeconds }}
           livenessProbe:
             httpGet: {path: /health, port: http, scheme: {{ $scheme }}}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 6
+            terminationGracePeriodSeconds: {{ $stopSeconds }}
           readinessProbe:
             httpGet: {path: /ready, port: http, scheme: {{ $scheme }}}
             periodSeconds: 5
@@ -185,6 +198,7 @@ spec:
             {{- if $values.tls.enabled }}
             - {name: tls, mountPath: /etc/vedette-tls, readOnly: true}
             {{- end }}
+            {{- with $own.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
         # The root file system is read-only, and `vedette import` needs temporary files.
@@ -199,6 +213,7 @@ spec:
         {{- if not $isPersistent }}
         - {name: data, emptyDir: {}}
         {{- end }}
+        {{- with $own.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   {{- if $isPersistent }}
   volumeClaimTemplates:
     - metadata:

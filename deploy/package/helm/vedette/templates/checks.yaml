@@ -1,4 +1,5 @@
 {{- /* Rejects values that values.schema.json cannot express as invalid. Renders nothing. */}}
+{{- include "vedette.restoreDefaults" . }}
 {{- $name := include "vedette.name" . }}
 {{- $nodes := int .Values.nodes.count }}
 {{- $replicas := int .Values.replicas }}
@@ -37,18 +38,20 @@
 
 {{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
 {{- $replacements := dict "sentinels" "sentinels.count" "quorum" "sentinels.count" "nodes" "nodes.count" "shards" "shards" "replicas" "replicas" "requirepass" "auth.existingSecret" "appendonly" "nodes.persistence.enabled" }}
+{{- $_ := set $replacements "shutdown-majority-timeout" "rollout.majorityTimeoutSeconds" }}
+{{- $_ := set $replacements "shutdown-deadline" "terminationGracePeriodSeconds" }}
 {{- range list "tls-cert-file" "tls-key-file" "tls-ca-cert-file" "tls-replication" }}
 {{- $_ := set $replacements . "tls.existingSecret" }}
 {{- end }}
 {{- range $role := list "nodes" "sentinels" "proxies" }}
-{{- range $directive, $_ := (get $.Values $role | default dict).config }}
+{{- range $directive, $_ := (get $.Values $role).config }}
 {{- if hasKey $replacements $directive }}
 {{- fail (printf "%s.config.%s is set by the chart: use the value %s" $role $directive (get $replacements $directive)) }}
 {{- else if has $directive $managed }}
 {{- fail (printf "%s.config.%s is managed by the chart and cannot be changed" $role $directive) }}
 {{- else if eq $directive "tls-auth-clients" }}
 {{- fail (printf "%s.config.tls-auth-clients cannot be changed, because the kubelet's probes have no client certificate" $role) }}
-{{- else if and (eq $directive "availability-zone") ($.Values.zones | default dict).enabled }}
+{{- else if and (eq $directive "availability-zone") $.Values.zones.enabled }}
 {{- fail (printf "%s.config.availability-zone conflicts with zones.enabled" $role) }}
 {{- else if eq $directive "database" }}
 {{- fail (printf "%s.config.database cannot be changed: the chart's database is always named vedette" $role) }}
@@ -80,5 +83,21 @@
 {{- $removed := sub .spec.replicas $nodes }}
 {{- if and (gt $removed 0) (or (gt $removed 1) (eq $replicas 0)) }}
 {{- fail (printf "lowering nodes.count from %d to %d could remove the last copy of a shard: remove one node at a time, and only if replicas is at least 1" (int .spec.replicas) $nodes) }}
+{{- end }}
+{{- end }}
+{{- /* A StatefulSet starts a rollout by terminating its last pod, whatever the state of the others. */}}
+{{- range $set := ternary list (list (printf "%s-nodes" $name) (printf "%s-sentinels" $name)) .Values.rollout.allowUnreadyPods }}
+{{- $count := lookup "apps/v1" "StatefulSet" $.Release.Namespace $set | dig "spec" "replicas" 0 | int }}
+{{- $unready := list }}
+{{- range $ordinal := until $count }}
+{{- $pod := printf "%s-%d" $set $ordinal }}
+{{- $unready = append $unready $pod }}
+{{- range lookup "v1" "Pod" $.Release.Namespace $pod | dig "status" "conditions" list }}
+{{- if and (eq .type "Ready") (eq .status "True") }}{{ $unready = without $unready $pod }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $last := printf "%s-%d" $set (sub $count 1) }}
+{{- if and $unready (not (has $last $unready)) }}
+{{- fail (printf "the upgrade would stop %s while these pods are not ready: %s. Repair them first, or set rollout.allowUnreadyPods=true" $last (join ", " $unready)) }}
 {{- end }}
 {{- end }}

@@ -13,6 +13,6 @@ spec:
   type: {{ .Values.service.type }}
   selector:
     {{- include "vedette.selector" . | nindent 4 }}
-    app.kubernetes.io/component: {{ ternary "proxy" "node" (gt (int (.Values.proxies | default dict).count) 0) }}
+    app.kubernetes.io/component: {{ ternary "proxy" "node" (gt (int .Values.proxies.count) 0) }}
   ports:
     - {name: redis, port: {{ int .Values.service.port }}, targetPort: redis}

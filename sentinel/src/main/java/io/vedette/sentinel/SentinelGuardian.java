@@ -18,9 +18,12 @@ import io.vedette.control.message.ToSentinel;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.control.wire.ShutdownGate;
 import io.vedette.http.WebRoutes;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.ApiIdentity;
+import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.api.SizeSettings;
 import io.vedette.sentinel.backup.BackupSupervisor;
@@ -28,6 +31,7 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.metrics.EventCount;
+import io.vedette.sentinel.view.StopCheck;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.List;
@@ -164,6 +168,7 @@ final class SentinelGuardian {
         () -> end.getShutdownReason().isPresent(),
         wire.checkReachability(sentinels));
     new SizeSettings(control).answer(wire.queries());
+    answerStopRequests(control);
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     recovery.thenAccept(state -> followGroup(state.committed()));
@@ -201,6 +206,18 @@ final class SentinelGuardian {
     if (topology.sentinels().contains(config.control())) {
       sentinels.follow(topology);
     }
+  }
+
+  private void answerStopRequests(SentinelControl control) {
+    StopCheck check = new StopCheck();
+    wire.queries()
+        .answer(
+            ShutdownGate.SUBJECT,
+            text -> {
+              Endpoint member = Endpoint.parse(text);
+              return SentinelRoutes.look(
+                  control, views -> check.objection(views, member, monotonicMs()).orElse(""));
+            });
   }
 
   private ApiIdentity identity() {

@@ -17,6 +17,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.control.wire.ShutdownGate;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.WebUsers;
@@ -172,6 +173,9 @@ public final class SentinelMain {
     } catch (CompletionException e) {
       throw ioCauseOf(e).orElseThrow(() -> e);
     }
+    Runnable gate =
+        ShutdownGate.onSigterm(settings.values(), config.control(), wire.queries(), sentinels);
+    ProcessSignals.exitAfterSigterm(gate);
     List<Executor> threads = List.of(api, system.executionContext(), wire.thread());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
     Systemd.notifyReady(System.getenv(), threads);

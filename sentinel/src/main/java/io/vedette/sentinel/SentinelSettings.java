@@ -5,6 +5,7 @@ import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.ShutdownGate;
 import io.vedette.http.WebDirectives;
 import io.vedette.http.WebPort;
 import io.vedette.http.WebRoutes;
@@ -102,6 +103,8 @@ public final class SentinelSettings {
           LoginDirectives.MAXCLIENTS,
           WebDirectives.PORT,
           WebDirectives.OPEN,
+          ShutdownGate.MAJORITY_TIMEOUT,
+          ShutdownGate.DEADLINE,
           Watchdog.EXIT);
 
   /** The directives that SENTINEL CONFIG GET hides. */
@@ -135,6 +138,10 @@ public final class SentinelSettings {
       }
     }
     return settings;
+  }
+
+  ConfigSet values() {
+    return values;
   }
 
   <T> T get(Directive<T> directive) {

@@ -142,14 +142,12 @@ public final class CopyStatsSnapshot implements StatsSink {
     return text("role").equals("master");
   }
 
-  /** Returns why the copy cannot serve in its role; empty if it can. */
+  /** Returns why the copy cannot serve reads in its role; empty if it can. */
   public String trouble() {
     if (number("loading") != 0) {
       return "is loading its data";
     }
-    if (number("disk_failed") != 0) {
-      return "has a disk that hangs or fails";
-    }
+
     if (isMaster()) {
       return number("has_lease") == 0 ? "is a master without a lease" : "";
     }

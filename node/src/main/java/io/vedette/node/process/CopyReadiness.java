@@ -6,36 +6,62 @@ import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides whether the shard copies of a server or node are ready for clients. */
+/**
+ * Decides whether a server or node can serve clients. Thread-safe.
+ *
+ * <p>A node becomes ready when all its copies are in sync, so that a rollout does not go on before
+ * they can replace another copy. From then on it needs only one working copy, which proves that it
+ * is not cut off from the cluster. Its proxy still serves reads if disks fail, and other shards if
+ * one is down.
+ */
 final class CopyReadiness {
-  private CopyReadiness() {}
+  private final String node;
+  private volatile boolean hasCaughtUp;
+
+  CopyReadiness(String node) {
+    this.node = node;
+  }
 
   /** Returns why a standalone server is not ready; empty if it is. */
   static List<String> ofServer(List<CopyStatsSnapshot> copies) {
-    return copies.isEmpty() ? List.of("the server is starting") : problems(copies);
+    return copies.isEmpty() ? List.of("the server is starting") : troubles(copies);
   }
 
   /**
-   * Returns why a node is not ready; empty if it is. A node to which the topology assigns no copy
+   * Returns why the node is not ready; empty if it is. A node to which the topology assigns no copy
    * is ready: it is a spare, and its embedded proxy serves clients.
    */
-  static List<String> ofNode(String node, Topology topology, List<CopyStatsSnapshot> copies) {
+  List<String> ofNode(Topology topology, List<CopyStatsSnapshot> copies) {
+    if (hasCaughtUp) {
+      List<String> troubles = troubles(copies);
+      return troubles.size() < copies.size() ? List.of() : troubles;
+    }
+    List<String> problems = startupProblems(topology, copies);
+    if (problems.isEmpty()) {
+      hasCaughtUp = true;
+    }
+    return problems;
+  }
+
+  private List<String> startupProblems(Topology topology, List<CopyStatsSnapshot> copies) {
     if (topology.isNone()) {
       return List.of("the node has not received the topology yet");
     }
-    List<String> problems = new ArrayList<>(problems(copies));
+    List<String> problems = new ArrayList<>(troubles(copies));
+    copies.stream()
+        .filter(copy -> copy.number("disk_failed") != 0)
+        .forEach(copy -> problems.add(copy.shard() + " has a disk that hangs or fails"));
     for (Shard shard : topology.shardsOn(node)) {
       if (copies.stream().noneMatch(copy -> copy.shard().equals(shard.name()))) {
         problems.add(shard.name() + " has not started");
       } else if (shard.voters().outOfSync().contains(node)) {
-        // A rolling restart must not stop the master before this copy can replace it.
         problems.add(shard.name() + " is out of sync");
       }
     }
     return problems;
   }
 
-  private static List<String> problems(List<CopyStatsSnapshot> copies) {
+  private static List<String> troubles(List<CopyStatsSnapshot> copies) {
     return copies.stream()
         .filter(copy -> !copy.trouble().isEmpty())
         .map(copy -> (copy.shard() + " " + copy.trouble()).strip())

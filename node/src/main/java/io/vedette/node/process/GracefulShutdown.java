@@ -86,7 +86,8 @@ public final class GracefulShutdown implements ShutdownCoordinator {
   /**
    * Installs the shutdown hook and signal handlers. Call it once, after startup.
    *
-   * @param onSignal maps a signal name (TERM or INT) to a shutdown request
+   * @param onSignal maps a signal name (TERM or INT) to a shutdown request; runs on a thread of its
+   *     own, and may block to delay the shutdown
    * @param last runs after all copies have retired
    */
   void installHooks(Function<String, ShutdownRequest> onSignal, Runnable last) {

@@ -2,6 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.ShutdownGate;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
@@ -59,6 +60,8 @@ public final class NodeDirectives {
         PROXY_PROTECTED_MODE,
         SENTINELS,
         ControlDirectives.JOIN,
+        ShutdownGate.MAJORITY_TIMEOUT,
+        ShutdownGate.DEADLINE,
         ANNOUNCE,
         PROXY_PORT,
         TRUNK_MIN_COPIES,

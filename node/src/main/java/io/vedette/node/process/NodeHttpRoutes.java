@@ -119,10 +119,10 @@ public final class NodeHttpRoutes {
       ControlTransport control,
       Optional<ProxyPort> proxy) {
     Supplier<List<String>> reachability = control.checkReachability(sentinels);
+    CopyReadiness copyReadiness = new CopyReadiness(node.name());
     readiness =
         stats -> {
-          List<String> problems =
-              new ArrayList<>(CopyReadiness.ofNode(node.name(), topology, stats));
+          List<String> problems = new ArrayList<>(copyReadiness.ofNode(topology, stats));
           proxy.ifPresent(embedded -> problems.addAll(embedded.readinessProblems()));
           problems.addAll(reachability.get());
           return problems;

@@ -24,6 +24,7 @@ import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.control.wire.ShutdownGate;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.dispatch.ShardActor;
@@ -167,8 +168,15 @@ public final class NodeProcess {
         proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
         identity.zone(),
         sentinels);
+    Runnable gate =
+        ShutdownGate.onSigterm(config, identity.control(), controlTransport.queries(), sentinels);
     end.installHooks(
-        signal -> ShutdownDirectives.onSignal(config, signal),
+        signal -> {
+          if (signal.equals("TERM")) {
+            gate.run();
+          }
+          return ShutdownDirectives.onSignal(config, signal);
+        },
         () -> {
           proxy.ifPresent(open -> open.port().close());
           leave(system);

@@ -20,25 +20,54 @@ class CopyReadinessTest {
           new TopologyVersion(1, 1),
           List.of(new Shard("shard-0", SlotSet.even(0, 1), 1, "node-0", 1, List.of(COPY))));
 
+  private final CopyReadiness readiness = new CopyReadiness("node-0");
+
   @Test
   void aNodeWithoutACopyIsReadyOnceItKnowsThatItHasNone() {
-    assertThat(CopyReadiness.ofNode("spare", Topology.none(), List.of())).isNotEmpty();
-    assertThat(CopyReadiness.ofNode("spare", TOPOLOGY, List.of())).isEmpty();
+    CopyReadiness spare = new CopyReadiness("spare");
+    assertThat(spare.ofNode(Topology.none(), List.of())).isNotEmpty();
+    assertThat(spare.ofNode(TOPOLOGY, List.of())).isEmpty();
   }
 
   @Test
   void aNodeWaitsForEveryAssignedCopy() {
-    assertThat(CopyReadiness.ofNode("node-0", TOPOLOGY, List.of()))
-        .containsExactly("shard-0 has not started");
+    assertThat(readiness.ofNode(TOPOLOGY, List.of())).containsExactly("shard-0 has not started");
     CopyStatsSnapshot replica = new CopyStatsSnapshot("shard-0");
-    assertThat(CopyReadiness.ofNode("node-0", TOPOLOGY, List.of(replica)))
+    assertThat(readiness.ofNode(TOPOLOGY, List.of(replica)))
         .containsExactly("shard-0 is not a master and has no replication link");
     replica.text("master_link_status", "up");
-    assertThat(CopyReadiness.ofNode("node-0", TOPOLOGY, List.of(replica))).isEmpty();
+    assertThat(readiness.ofNode(TOPOLOGY, List.of(replica))).isEmpty();
   }
 
   @Test
   void aServerIsNotReadyBeforeItsCopyExists() {
     assertThat(CopyReadiness.ofServer(List.of())).isNotEmpty();
+  }
+
+  private static CopyStatsSnapshot replica(String shard, String link) {
+    return new CopyStatsSnapshot(shard).text("master_link_status", link);
+  }
+
+  @Test
+  void aFailedDiskDelaysTheFirstReadinessButDoesNotEndIt() {
+    List<CopyStatsSnapshot> failed = List.of(replica("shard-0", "up").count("disk_failed", 1));
+    assertThat(readiness.ofNode(TOPOLOGY, failed))
+        .containsExactly("shard-0 has a disk that hangs or fails");
+    assertThat(readiness.ofNode(TOPOLOGY, List.of(replica("shard-0", "up")))).isEmpty();
+    assertThat(readiness.ofNode(TOPOLOGY, failed)).isEmpty();
+    assertThat(CopyReadiness.ofServer(failed)).isEmpty();
+  }
+
+  @Test
+  void aNodeStaysReadyUntilAllItsCopiesAreCutOff() {
+    assertThat(readiness.ofNode(TOPOLOGY, List.of(replica("shard-0", "up")))).isEmpty();
+    assertThat(
+            readiness.ofNode(
+                TOPOLOGY, List.of(replica("shard-0", "down"), replica("shard-1", "up"))))
+        .isEmpty();
+    assertThat(
+            readiness.ofNode(
+                TOPOLOGY, List.of(replica("shard-0", "down"), replica("shard-1", "down"))))
+        .hasSize(2);
   }
 }

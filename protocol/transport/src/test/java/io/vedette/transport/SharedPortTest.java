@@ -2,6 +2,7 @@ package io.vedette.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -26,9 +27,7 @@ class SharedPortTest {
   @ParameterizedTest
   @EnumSource
   void replacingAListenerLosesNoConnection(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     EventLoopGroup loops = transport.newEventLoops(1, "test");
     try {
       Channel port = listener(transport, loops, 0).bind("127.0.0.1", 0).sync().channel();

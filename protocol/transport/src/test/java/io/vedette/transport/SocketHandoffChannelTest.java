@@ -29,9 +29,7 @@ class SocketHandoffChannelTest {
   @ParameterizedTest
   @EnumSource(names = {"IO_URING", "EPOLL"})
   void aConnectionSurvivesAHandoff(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     EventLoopGroup loops = transport.newEventLoops(1, "test");
     BlockingQueue<Channel> accepted = new ArrayBlockingQueue<>(1);
     try (SocketHandoffChannel.Listener acceptor =

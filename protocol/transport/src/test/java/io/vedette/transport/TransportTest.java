@@ -2,6 +2,7 @@ package io.vedette.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -45,9 +46,7 @@ class TransportTest {
   @ParameterizedTest
   @EnumSource
   void bytesGoThereAndBack(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     byte[] sent = new byte[5_000_000];
     new Random(1).nextBytes(sent);
     var loops = transport.newEventLoops(1, "test");
@@ -72,9 +71,7 @@ class TransportTest {
   @ParameterizedTest
   @EnumSource
   void aLoopThatWaitsWakesForWhatIsScheduled(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     var loops = transport.newEventLoops(1, "test");
     try {
       var ran = new CompletableFuture<Void>();
@@ -89,9 +86,7 @@ class TransportTest {
   @ParameterizedTest
   @EnumSource(names = {"EPOLL", "NIO"})
   void shutdownDuringTasksClosesSockets(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     var loops = transport.newEventLoops(1, "test");
     Channel server =
         transport.listener(loops).childHandler(new Echo()).bind("127.0.0.1", 0).sync().channel();
@@ -144,9 +139,7 @@ class TransportTest {
   @ParameterizedTest
   @EnumSource
   void aFloodOfInputHoldsUpNoTask(Transport transport) throws Exception {
-    if (!transport.isAvailable()) {
-      return;
-    }
+    assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     int megabytes = 64;
     var loops = transport.newEventLoops(1, "test");
     try {

@@ -131,7 +131,7 @@ final class DocumentedInstallation implements AutoCloseable {
                 "template",
                 PACKAGE.resolve("helm/vedette").toString(),
                 "--set",
-                "proxies.count=1"));
+                "proxies.count=1,auth.existingSecret=password,controlSecret.existingSecret=control"));
     assertThat(rendered.status()).as(rendered.text()).isZero();
     manifests(rendered.text().substring(rendered.text().indexOf("---")));
   }

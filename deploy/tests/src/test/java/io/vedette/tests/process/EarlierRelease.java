@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /**
  * Provides the launcher and jars of 0.5, the oldest release from which a rolling upgrade must work.
- * {@code -Dearlier.release=build} builds it once under {@code deploy/target} from this clone's
- * history. Alternatively, the property names a checkout that is already built.
+ * It is built once under {@code deploy/target} from this clone's history, unless {@code
+ * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
   private static final String COMMIT = "2fbe2fe2ca1ff56b57bc424a42684faa15463f87";
@@ -24,14 +24,9 @@ final class EarlierRelease {
 
   private EarlierRelease() {}
 
-  /**
-   * Returns the earlier release's launcher. Skips the test unless {@code earlier.release} is set,
-   * because the build takes a minute or two.
-   */
   static Launcher launcher() {
-    String wanted = System.getProperty("earlier.release");
-    Assumptions.assumeTrue(wanted != null, "runs with -Dearlier.release=build");
-    return Launcher.of(wanted.equals("build") ? build() : Path.of(wanted).toAbsolutePath());
+    String built = System.getProperty("earlier.release");
+    return Launcher.of(built == null ? build() : Path.of(built).toAbsolutePath());
   }
 
   private static Path build() {
@@ -39,7 +34,7 @@ final class EarlierRelease {
     Path home = checkout.resolve("deploy/target/released").resolve(COMMIT.substring(0, 7));
     if (!Files.exists(home.resolve("deploy/target/.built"))) {
       String git = "git -C '" + checkout + "' ";
-      RealTools.skipUnless(
+      Assumptions.assumeTrue(
           ExternalProgram.run(shell(git + "cat-file -e " + COMMIT + "^{commit}"), GIT).status()
               == 0,
           "this clone lacks commit "

@@ -79,6 +79,20 @@ final class MonitoringAssertions {
     }
   }
 
+  /** Waits until a sentinel's metrics report that the process is down. */
+  static void awaitReportedDown(Running sentinel, Running process) {
+    String page = "http://127.0.0.1:" + sentinel.member().httpPort() + "/metrics";
+    String sample =
+        "vedette_process_up{role=\""
+            + process.member().role().command()
+            + "\",name=\""
+            + process.member().name()
+            + "\"} 0";
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      await().atMost(WAIT_TIMEOUT).until(() -> ask(client, page).contains(sample));
+    }
+  }
+
   private static Set<String> metrics(String text) {
     return METRIC
         .matcher(text)

@@ -65,16 +65,24 @@ public final class RealTools {
 
   /** Returns a program that {@code deploy/vedette test --full} installs with micromamba. */
   public static Path fromCondaForge(String name, String program) {
+    Assumptions.assumeTrue(
+        find(name, program).isPresent() || onPath("micromamba").isPresent(),
+        name + " is not installed, and micromamba is not on the PATH to install it");
+    return fromCache(name, program);
+  }
+
+  /** Returns a program that {@code deploy/vedette test --full} installs in the user's cache. */
+  static Path fromCache(String name, String program) {
+    Optional<Path> found = find(name, program);
+    skipUnless(found.isPresent(), name + " is not installed; run 'deploy/vedette test --full'");
+    return found.orElseThrow();
+  }
+
+  private static Optional<Path> find(String name, String program) {
     String cache =
         System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
     Path installed = Path.of(cache, "vedette-" + name, "bin", program);
-    Optional<Path> found =
-        onPath(program).or(() -> Optional.of(installed).filter(Files::isExecutable));
-    Assumptions.assumeTrue(
-        found.isPresent() || onPath("micromamba").isPresent(),
-        name + " is not installed, and micromamba is not on the PATH to install it");
-    skipUnless(found.isPresent(), name + " is not installed; run 'deploy/vedette test --full'");
-    return found.orElseThrow();
+    return onPath(program).or(() -> Optional.of(installed).filter(Files::isExecutable));
   }
 
   /** Also searches the directories of system programs, which a user's PATH can lack. */

@@ -21,6 +21,9 @@ public final class ProcessSignals {
   /** The conventional exit status after SIGINT, which the JVM also uses. */
   private static final int INTERRUPTED = 130;
 
+  /** The same convention gives this exit status after SIGTERM. */
+  private static final int TERMINATED = 143;
+
   private ProcessSignals() {}
 
   /** Sends a signal to this process. The name has no SIG prefix. */
@@ -77,6 +80,18 @@ public final class ProcessSignals {
                   + " process without saving: {}",
               e.toString());
     }
+  }
+
+  /** Runs the task on SIGTERM, on a JVM thread, and then exits as the JVM would. */
+  public static void exitAfterSigterm(Runnable task) {
+    listen(
+        name -> {
+          if (name.equals(INTERRUPT)) {
+            System.exit(INTERRUPTED);
+          }
+          task.run();
+          System.exit(TERMINATED);
+        });
   }
 
   private static Object constant(String name) throws ReflectiveOperationException {

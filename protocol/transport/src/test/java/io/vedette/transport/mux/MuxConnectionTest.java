@@ -2,6 +2,7 @@ package io.vedette.transport.mux;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -75,9 +76,7 @@ class MuxConnectionTest {
   @ParameterizedTest
   @EnumSource
   void manyConnectionsShareOneSocketAndNothingIsMixed(Transport chosen) throws Exception {
-    if (!chosen.isAvailable()) {
-      return;
-    }
+    assumeTrue(chosen.isAvailable(), chosen + " is not available on this machine");
     start(chosen);
     List<Pair> pairs = new ArrayList<>();
     for (int i = 0; i < 8; i++) {

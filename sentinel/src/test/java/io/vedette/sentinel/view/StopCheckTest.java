@@ -1,0 +1,93 @@
+package io.vedette.sentinel.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StopCheckTest {
+  private final StopCheck check = new StopCheck();
+
+  private static Endpoint control(int member) {
+    return new Endpoint("node-" + member, 7100);
+  }
+
+  /**
+   * @param health one character per member: + if it is healthy, and - if not
+   */
+  private static StopCheck.Group group(String name, String health) {
+    return new StopCheck.Group(
+        name,
+        IntStream.range(0, health.length())
+            .mapToObj(i -> new StopCheck.Member("node-" + i, control(i), health.charAt(i) == '+'))
+            .toList());
+  }
+
+  private boolean mayStop(int member, String health, long nowMs) {
+    return check.objection(List.of(group("shard-0", health)), control(member), nowMs).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "+,true",
+    "++,true",
+    "+-,false",
+    "+++,true",
+    "++-,false",
+    "+--,false",
+    "-+-,true",
+    "+++-,false",
+    "++++-,true",
+    "+++--,false"
+  })
+  void aHealthyMemberWaitsIfAnotherIsMissingAndNoMajorityWouldRemain(
+      String health, boolean expected) {
+    assertThat(mayStop(0, health, 0)).isEqualTo(expected);
+  }
+
+  @Test
+  void theObjectionNamesTheGroupAndItsMissingMembers() {
+    List<StopCheck.Group> groups = List.of(group("shard-0", "+++"), group("shard-1", "+--"));
+    assertThat(check.objection(groups, control(0), 0).orElseThrow())
+        .contains("shard-1", "node-1, node-2");
+    assertThat(check.objection(groups, control(7), 0)).isEmpty();
+  }
+
+  @Test
+  void aMemberThatFailsDuringARolloutStopsIt() {
+    assertThat(mayStop(2, "+++", 0)).isTrue();
+    assertThat(mayStop(1, "-++", StopCheck.WAITING_MS + 1)).isFalse();
+    assertThat(mayStop(1, "+++", 600_000)).isTrue();
+  }
+
+  @Test
+  void aRolloutWaitsForAMemberThatWasJustEvicted() {
+    assertThat(mayStop(0, "+++", 0)).isTrue();
+    assertThat(mayStop(2, "-++", 1_000)).isFalse();
+  }
+
+  @Test
+  void restartingAnUnhealthyMemberDoesNotReleaseTheLastCopy() {
+    assertThat(mayStop(2, "--+", 0)).isFalse();
+    assertThat(mayStop(0, "--+", 100)).isTrue();
+    assertThat(mayStop(2, "--+", 200)).isFalse();
+  }
+
+  @Test
+  void aWholeGroupStopsEvenIfItsMembersAskAtDifferentTimes() {
+    assertThat(mayStop(0, "+++", 0)).isTrue();
+    assertThat(mayStop(1, "-++", 4_000)).isFalse();
+    assertThat(mayStop(2, "-++", 6_000)).isTrue();
+    assertThat(mayStop(1, "-+-", 9_000)).isTrue();
+  }
+
+  @Test
+  void anOldRequestDoesNotReleaseTheLastCopy() {
+    assertThat(mayStop(0, "+++", 0)).isTrue();
+    assertThat(mayStop(2, "--+", StopCheck.STOPPED_MS + 1)).isFalse();
+  }
+}
