@@ -98,6 +98,6 @@
 {{- end }}
 {{- $last := printf "%s-%d" $set (sub $count 1) }}
 {{- if and $unready (not (has $last $unready)) }}
-{{- fail (printf "the upgrade would stop %s while these pods are not ready: %s. Repair them first, or set rollout.allowUnreadyPods=true" $last (join ", " $unready)) }}
+{{- fail (printf "the upgrade would stop %s while these pods are not ready: %s. Repair them first, or set rollout.allowUnreadyPods=true and delete them after the upgrade" $last (join ", " $unready)) }}
 {{- end }}
 {{- end }}

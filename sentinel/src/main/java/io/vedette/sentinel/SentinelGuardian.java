@@ -209,7 +209,7 @@ final class SentinelGuardian {
   }
 
   private void answerStopRequests(SentinelControl control) {
-    StopCheck check = new StopCheck();
+    StopCheck check = new StopCheck(config.control());
     wire.queries()
         .answer(
             ShutdownGate.SUBJECT,

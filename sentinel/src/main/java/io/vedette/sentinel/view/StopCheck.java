@@ -1,11 +1,14 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,17 +19,20 @@ import java.util.stream.Collectors;
  * Decides whether a node or sentinel may stop. A healthy member must wait while another member of
  * one of its groups is unhealthy and the remaining ones would be no majority.
  *
- * <p>A rollout stops one member of a group at a time. If several are asked to stop and none would
- * remain, the operator is stopping the whole group, and nothing waits.
+ * <p>If all healthy members of a group got SIGTERM at the same time, the operator is stopping the
+ * whole group, and nothing waits. A rollout or rollback terminates one member after another.
  *
  * <p>Does no I/O; times are milliseconds on one monotonic clock. Not thread-safe.
  */
 public final class StopCheck {
-  /** A waiting member repeats its request within this time, and a restart takes longer. */
-  static final long WAITING_MS = 5_000;
+  /**
+   * Requests within this time belong together. A waiting member repeats its request sooner, and a
+   * restart takes longer.
+   */
+  static final long WINDOW_MS = 5_000;
 
-  /** For this long after its request, a member that is gone counts as stopped on purpose. */
-  static final long STOPPED_MS = 30_000;
+  /** For this long after its last request, a member that is gone counts as stopped on purpose. */
+  static final long STOPPED_MS = 60_000;
 
   /**
    * The voting copies of a shard, or the voting sentinels.
@@ -37,17 +43,26 @@ public final class StopCheck {
 
   record Member(String name, Endpoint control, boolean isHealthy) {}
 
-  /** The time of the latest request that each member made while it was healthy. */
-  private final Map<Endpoint, Long> requestsMs = new HashMap<>();
+  /** The first and the latest of the requests that a healthy member has made since its SIGTERM. */
+  private record Requests(long firstMs, long lastMs) {}
+
+  private final Map<Endpoint, Requests> requests = new HashMap<>();
+  private final Endpoint self;
+
+  /**
+   * @param self the control address of this sentinel
+   */
+  public StopCheck(Endpoint self) {
+    this.self = self;
+  }
 
   /** Returns why the member must not stop now; empty if it may. */
   public Optional<String> objection(SentinelViews views, Endpoint member, long nowMs) {
-    // Without a majority of the sentinels, the database is down whatever the member does.
-    return objection(views.group().hasMajority() ? groups(views) : List.of(), member, nowMs);
+    return objection(groups(views, member), member, nowMs);
   }
 
   Optional<String> objection(List<Group> groups, Endpoint member, long nowMs) {
-    requestsMs.values().removeIf(requestMs -> nowMs - requestMs > STOPPED_MS);
+    requests.values().removeIf(old -> nowMs - old.lastMs > STOPPED_MS);
     List<Group> own =
         groups.stream()
             .filter(
@@ -55,11 +70,14 @@ public final class StopCheck {
                     group.members.stream()
                         .anyMatch(it -> it.control.equals(member) && it.isHealthy))
             .toList();
-    if (!own.isEmpty()) {
-      requestsMs.put(member, nowMs);
+    if (own.isEmpty()) {
+      return Optional.empty();
     }
+    Requests earlier = requests.get(member);
+    long firstMs = earlier != null && nowMs - earlier.lastMs <= WINDOW_MS ? earlier.firstMs : nowMs;
+    requests.put(member, new Requests(firstMs, nowMs));
     return own.stream()
-        .filter(group -> needsEveryHealthyMember(group) && !isStopping(group, nowMs))
+        .filter(group -> needsEveryHealthyMember(group) && !isStopping(group, firstMs))
         .map(StopCheck::describe)
         .findFirst();
   }
@@ -69,11 +87,12 @@ public final class StopCheck {
     return healthy < group.members.size() && 2 * (healthy - 1) <= group.members.size();
   }
 
-  private boolean isStopping(Group group, long nowMs) {
+  /** Returns whether several members, and all healthy ones, got SIGTERM at about this time. */
+  private boolean isStopping(Group group, long sigtermMs) {
     int stopping = 0;
     for (Member member : group.members) {
-      Long requestMs = requestsMs.get(member.control);
-      if (requestMs != null && (!member.isHealthy || nowMs - requestMs <= WAITING_MS)) {
+      Requests made = requests.get(member.control);
+      if (made != null && Math.abs(made.firstMs - sigtermMs) <= WINDOW_MS) {
         stopping++;
       } else if (member.isHealthy) {
         return false;
@@ -91,49 +110,56 @@ public final class StopCheck {
             .collect(Collectors.joining(", "));
   }
 
-  private static List<Group> groups(SentinelViews views) {
+  private List<Group> groups(SentinelViews views, Endpoint requester) {
     Set<Endpoint> running =
         views.processes().stream()
             .filter(process -> process.alive() && process.trouble().isEmpty())
             .map(ProcessView::control)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    if (!views.diskStall().isEmpty()) {
+      // This sentinel cannot vote, and only it knows that.
+      running.remove(self);
+    }
     List<Group> groups = new ArrayList<>();
-    groups.add(
-        new Group(
-            "the sentinels",
-            views.group().voters().stream()
-                .map(it -> new Member(it.toString(), it.control(), running.contains(it.control())))
-                .toList()));
-    for (Shard shard : views.topology().shards()) {
-      Set<String> inSync =
-          views.copies(shard.name()).stream()
-              .filter(copy -> isInSync(copy, shard.voters()))
-              .map(CopyView::node)
-              .collect(Collectors.toSet());
+    // Sentinels that have lost their majority have nothing to protect.
+    if (views.group().hasMajority()) {
       groups.add(
           new Group(
-              shard.name(),
-              shard.copies().stream()
-                  .filter(copy -> shard.voters().isMember(copy.node()))
+              "the sentinels",
+              views.group().voters().stream()
                   .map(
-                      copy ->
-                          new Member(
-                              copy.node(),
-                              copy.control(),
-                              inSync.contains(copy.node()) && running.contains(copy.control())))
+                      it -> new Member(it.toString(), it.control(), running.contains(it.control())))
                   .toList()));
+    }
+    for (Shard shard : views.topology().shards()) {
+      Map<String, CopyView> seen = new HashMap<>();
+      views.copies(shard.name()).forEach(copy -> seen.put(copy.node(), copy));
+      List<Member> members = new ArrayList<>();
+      for (CopyLocation copy : shard.copies()) {
+        if (shard.voters().isMember(copy.node())) {
+          CopyView view = seen.get(copy.node());
+          // The requester is needed for its data, above all when it has just lost its master.
+          boolean isHealthy =
+              hasData(view, shard.voters())
+                  && (copy.control().equals(requester)
+                      || running.contains(copy.control()) && isWorking(view));
+          members.add(new Member(copy.node(), copy.control(), isHealthy));
+        }
+      }
+      groups.add(new Group(shard.name(), members));
     }
     return groups;
   }
 
-  private static boolean isInSync(CopyView copy, Voters voters) {
+  private static boolean hasData(CopyView copy, Voters voters) {
+    return !voters.outOfSync().contains(copy.node())
+        && copy.report().filter(report -> report.progress().intact()).isPresent();
+  }
+
+  private static boolean isWorking(CopyView copy) {
+    HealthReport report = copy.report().orElseThrow();
     return !copy.down()
-        && !voters.outOfSync().contains(copy.node())
-        && copy.report()
-            .filter(report -> report.linkUp() && report.progress().intact())
-            .filter(
-                report ->
-                    report.condition().stream().noneMatch(it -> it.disk() == DiskHealth.FAILED))
-            .isPresent();
+        && report.linkUp()
+        && report.condition().stream().noneMatch(it -> it.disk() == DiskHealth.FAILED);
   }
 }

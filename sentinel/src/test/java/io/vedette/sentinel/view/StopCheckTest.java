@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StopCheckTest {
-  private final StopCheck check = new StopCheck();
+  private final StopCheck check = new StopCheck(new Endpoint("sentinel-0", 7200));
 
   private static Endpoint control(int member) {
     return new Endpoint("node-" + member, 7100);
@@ -60,7 +60,7 @@ class StopCheckTest {
   @Test
   void aMemberThatFailsDuringARolloutStopsIt() {
     assertThat(mayStop(2, "+++", 0)).isTrue();
-    assertThat(mayStop(1, "-++", StopCheck.WAITING_MS + 1)).isFalse();
+    assertThat(mayStop(1, "-++", StopCheck.WINDOW_MS + 1)).isFalse();
     assertThat(mayStop(1, "+++", 600_000)).isTrue();
   }
 
@@ -80,14 +80,24 @@ class StopCheckTest {
   @Test
   void aWholeGroupStopsEvenIfItsMembersAskAtDifferentTimes() {
     assertThat(mayStop(0, "+++", 0)).isTrue();
-    assertThat(mayStop(1, "-++", 4_000)).isFalse();
-    assertThat(mayStop(2, "-++", 6_000)).isTrue();
-    assertThat(mayStop(1, "-+-", 9_000)).isTrue();
+    assertThat(mayStop(1, "-++", 3_000)).isFalse();
+    assertThat(mayStop(2, "-++", 4_000)).isTrue();
+    assertThat(mayStop(1, "-+-", 7_000)).isTrue();
   }
 
   @Test
-  void anOldRequestDoesNotReleaseTheLastCopy() {
-    assertThat(mayStop(0, "+++", 0)).isTrue();
-    assertThat(mayStop(2, "--+", StopCheck.STOPPED_MS + 1)).isFalse();
+  void aRollbackDoesNotReleaseTheMemberThatARolloutLeftWaiting() {
+    for (long nowMs = 0; nowMs < 100_000; nowMs += 1_000) {
+      assertThat(mayStop(1, "-++", nowMs)).isFalse();
+      if (nowMs > 20_000) {
+        assertThat(mayStop(2, "-++", nowMs)).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void anEarlierEvictionDoesNotReleaseTheLastCopy() {
+    assertThat(mayStop(0, "++", 0)).isTrue();
+    assertThat(mayStop(1, "-+", StopCheck.WINDOW_MS + 1)).isFalse();
   }
 }

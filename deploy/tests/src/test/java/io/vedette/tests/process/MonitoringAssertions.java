@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -83,11 +84,11 @@ final class MonitoringAssertions {
   static void awaitReportedDown(Running sentinel, Running process) {
     String page = "http://127.0.0.1:" + sentinel.member().httpPort() + "/metrics";
     String sample =
-        "vedette_process_up{role=\""
-            + process.member().role().command()
-            + "\",name=\""
-            + process.member().name()
-            + "\"} 0";
+        String.format(
+            Locale.ROOT,
+            "vedette_process_up{name=\"%s\",role=\"%s\"} 0",
+            process.member().name(),
+            process.member().role().command());
     try (HttpClient client = HttpClient.newHttpClient()) {
       await().atMost(WAIT_TIMEOUT).until(() -> ask(client, page).contains(sample));
     }

@@ -121,6 +121,13 @@ public final class PeerQueries {
     return answer;
   }
 
+  /** Like {@link #ask}, for a subject that this process answers itself. It needs no network. */
+  public CompletableFuture<String> askSelf(String subject, String text) {
+    return CompletableFuture.completedFuture(text)
+        .thenComposeAsync(subjects.get(subject), thread)
+        .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+  }
+
   /**
    * Sends a question that the caller repeats until it is answered, so it needs no timeout and does
    * not count toward {@link #MAX_OPEN}. A process polls for one subject only. Must be called on the

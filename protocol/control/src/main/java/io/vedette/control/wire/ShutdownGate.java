@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,21 +37,16 @@ public final class ShutdownGate {
   public static final Directive<Integer> DEADLINE =
       Directive.integer("shutdown-deadline", 0, 0, Integer.MAX_VALUE).immutable();
 
-  /** If no sentinel replies for this long, the database does not depend on this process. */
-  static final long MAX_SILENCE_MS = 10_000;
+  /**
+   * Unless the first replies are consent, the process stops only after this long without an
+   * objection. A sentinel that stalls or restarts must not release a process that the database
+   * still needs.
+   */
+  static final long QUIET_MS = 10_000;
 
   private static final long RETRY_MS = 500;
   private static final long LOG_INTERVAL_MS = 60_000;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-
-  /** The combined reply of the sentinels. */
-  private sealed interface Verdict {
-    record Allowed() implements Verdict {}
-
-    record Refused(String reason) implements Verdict {}
-
-    record NoReply() implements Verdict {}
-  }
 
   private final Supplier<List<CompletableFuture<String>>> askSentinels;
   private final LongSupplier clockMs;
@@ -76,7 +71,11 @@ public final class ShutdownGate {
         new ShutdownGate(
             () ->
                 sentinels.voters().stream()
-                    .map(sentinel -> queries.ask(sentinel, SUBJECT, self.toString()))
+                    .map(
+                        sentinel ->
+                            sentinel.equals(self)
+                                ? queries.askSelf(SUBJECT, self.toString())
+                                : queries.ask(sentinel, SUBJECT, self.toString()))
                     .toList(),
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             ms -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms)));
@@ -89,63 +88,36 @@ public final class ShutdownGate {
   /** Returns when the process may stop, or after the timeout. */
   void await(long timeoutMs) {
     long startMs = clockMs.getAsLong();
-    long repliedMs = startMs;
+    long quietSinceMs = startMs;
     long nextLogMs = startMs;
+    boolean hasBeenRefused = false;
     for (long nowMs = startMs; nowMs - startMs < timeoutMs; nowMs = clockMs.getAsLong()) {
-      switch (verdict(askSentinels.get())) {
-        case Verdict.Allowed() -> {
-          return;
+      List<String> replies = awaitReplies();
+      Optional<String> objection = replies.stream().filter(reply -> !reply.isEmpty()).findFirst();
+      if (objection.isPresent()) {
+        hasBeenRefused = true;
+        quietSinceMs = nowMs;
+        if (nowMs >= nextLogMs) {
+          nextLogMs = nowMs + LOG_INTERVAL_MS;
+          LOG.warn(
+              "Delaying the shutdown: {}. SIGINT stops this process at once.", objection.get());
         }
-        case Verdict.NoReply() -> {
-          if (nowMs - repliedMs >= MAX_SILENCE_MS) {
-            return;
-          }
-        }
-        case Verdict.Refused(String reason) -> {
-          repliedMs = nowMs;
-          if (nowMs >= nextLogMs) {
-            nextLogMs = nowMs + LOG_INTERVAL_MS;
-            LOG.warn("Delaying the shutdown: {}. SIGINT stops this process at once.", reason);
-          }
-        }
+      } else if (!hasBeenRefused && !replies.isEmpty() || nowMs - quietSinceMs >= QUIET_MS) {
+        return;
       }
       sleepMs.accept(RETRY_MS);
     }
+
     if (timeoutMs > 0) {
       LOG.warn("Shutting down without the sentinels' consent after {}", MAJORITY_TIMEOUT.name());
     }
   }
 
-  /** A majority overrules a sentinel that cannot reach a member. Otherwise any objection counts. */
-  private static Verdict verdict(List<CompletableFuture<String>> replies) {
-    CompletableFuture<Void> decided = new CompletableFuture<>();
-    AtomicInteger consents = new AtomicInteger();
-    CompletableFuture.allOf(
-            replies.stream()
-                .map(
-                    reply ->
-                        reply.thenAccept(
-                            objection -> {
-                              if (objection.isEmpty()
-                                  && 2 * consents.incrementAndGet() > replies.size()) {
-                                decided.complete(null);
-                              }
-                            }))
-                .toArray(CompletableFuture[]::new))
-        .whenComplete((_, _) -> decided.complete(null));
-    decided.join();
-    if (2 * consents.get() > replies.size()) {
-      return new Verdict.Allowed();
-    }
-    Optional<String> objection =
-        replies.stream()
-            .map(reply -> reply.exceptionally(_ -> "").join())
-            .filter(reason -> !reason.isEmpty())
-            .findFirst();
-    if (objection.isPresent()) {
-      return new Verdict.Refused(objection.get());
-    }
-    return consents.get() > 0 ? new Verdict.Allowed() : new Verdict.NoReply();
+  /** Returns the replies of the sentinels that answer before the query times out. */
+  private List<String> awaitReplies() {
+    return askSentinels.get().stream()
+        .flatMap(reply -> reply.thenApply(Stream::of).exceptionally(_ -> Stream.empty()).join())
+        .toList();
   }
 
   private static void startDeadline(int seconds) {

@@ -8,6 +8,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShutdownGateTest {
   private static final long TIMEOUT_MS = 100_000;
@@ -17,8 +18,7 @@ class ShutdownGateTest {
   /**
    * Returns how long the gate waits.
    *
-   * @param replies by time, one character per sentinel: y consents, n objects, x times out, and ?
-   *     has not replied yet
+   * @param replies by time, one character per sentinel: y consents, n objects, x times out
    */
   private long delayMs(long timeoutMs, LongFunction<String> replies) {
     new ShutdownGate(
@@ -33,26 +33,25 @@ class ShutdownGateTest {
     return switch (kind) {
       case 'y' -> CompletableFuture.completedFuture("");
       case 'n' -> CompletableFuture.completedFuture("node-1 is down");
-      case 'x' -> CompletableFuture.failedFuture(new TimeoutException());
-      default -> new CompletableFuture<>();
+      default -> CompletableFuture.failedFuture(new TimeoutException());
     };
   }
 
   @ParameterizedTest
-  @CsvSource({"yyy,0", "yy?,0", "nyy,0", "yxx,0", "ynx,100000", "nxx,100000", "xxx,10000"})
-  void aMajorityDecidesAndOtherwiseAnyObjection(String replies, long expectedMs) {
+  @CsvSource({"yyy,0", "nyy,100000", "yxx,0", "ynx,100000", "nxx,100000", "xxx,10000"})
+  void anyObjectionDelaysTheShutdown(String replies, long expectedMs) {
     assertThat(delayMs(TIMEOUT_MS, _ -> replies)).isEqualTo(expectedMs);
   }
 
-  @Test
-  void aShortSilenceDoesNotEndTheWait() {
-    assertThat(
-            delayMs(TIMEOUT_MS, ms -> ms >= 50_000 ? "yyy" : ms / 5_000 % 2 == 0 ? "nnn" : "xxx"))
-        .isEqualTo(50_000);
+  @ParameterizedTest
+  @ValueSource(strings = {"xxx", "xxy", "yyy"})
+  void aShortBreakInTheObjectionsDoesNotEndTheWait(String between) {
+    assertThat(delayMs(TIMEOUT_MS, ms -> ms <= 50_000 && ms / 5_000 % 2 == 0 ? "nnn" : between))
+        .isEqualTo(50_000 + ShutdownGate.QUIET_MS);
   }
 
   @Test
   void theGateIsOffWithoutATimeout() {
-    assertThat(delayMs(0, _ -> "???")).isZero();
+    assertThat(delayMs(0, _ -> "nnn")).isZero();
   }
 }
