@@ -53,7 +53,7 @@ groups:
           summary: 'Too few sentinels to fail over {{ $labels.master_name }}'
           description: 'Restart the sentinels that are down. Until then, a master failure makes the shard unavailable for writes.'
       - alert: VedetteNoProxy
-        expr: max by (database) (vedette_process_up{role="proxy"}) == 0
+        expr: max by (database) (vedette_process_up{job="vedette", role="proxy"}) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
