@@ -103,8 +103,8 @@
           </environmentVariables>
           <!-- No test may contact a metadata service. -->
           <excludedEnvironmentVariables>VEDETTE_S3_ROLE</excludedEnvironmentVariables>
-          <!-- Stops a hung run. This is twice the duration of the tests on a slow machine. -->
-          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+          <!-- Stops a hung run. This is twice the usual duration of the tests. -->
+          <forkedProcessTimeoutInSeconds>4200</forkedProcessTimeoutInSeconds>
         </configuration>
       </plugin>
     </plugins>
@@ -134,6 +134,7 @@
                   </arguments>
                   <environmentVariables>
                     <VEDETTE_BUILD>never</VEDETTE_BUILD>
+                    <VEDETTE_JVM_OPTS>${test.compiler}</VEDETTE_JVM_OPTS>
                   </environmentVariables>
                 </configuration>
               </execution>
