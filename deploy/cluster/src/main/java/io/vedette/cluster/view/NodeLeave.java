@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,20 +40,29 @@ public final class NodeLeave {
 
   /** Requests the removal. Throws if it is rejected. */
   public void begin(String node) {
-    isLost = !isAlive(node, topology());
-    sendSubcommand("LEAVE", node);
+    Map<String, Reply> before = topology();
+    isLost = !isAlive(node, before);
+    Optional<String> refusal = send("LEAVE", node);
+    // The request may have taken effect at a sentinel whose reply was lost.
+    if (refusal.isPresent() && (!isKnown(node, before) || isKnown(node, topology()))) {
+      throw new ClusterException(refusal.get());
+    }
   }
 
   /** Cancels the removal. The node keeps its remaining copies. */
   public void cancel(String node) {
-    sendSubcommand("STAY", node);
+    Optional<String> refusal = send("STAY", node);
+    if (refusal.isPresent()) {
+      throw new ClusterException(refusal.get());
+    }
   }
 
-  private void sendSubcommand(String what, String node) {
-    Reply reply = ask(sentinel -> sentinel.call("SENTINEL", what, node));
-    if (reply instanceof Reply.Failure(String message)) {
-      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
-    }
+  /** Returns the reason for a refusal; empty if the request is accepted. */
+  private Optional<String> send(String subcommand, String node) {
+    Reply reply = ask(sentinel -> sentinel.call("SENTINEL", subcommand, node));
+    return reply instanceof Reply.Failure(String message)
+        ? Optional.of(message.substring(message.indexOf(' ') + 1))
+        : Optional.empty();
   }
 
   /** Waits until the node has no copies and its process has exited. */
@@ -63,11 +73,12 @@ public final class NodeLeave {
     while (true) {
       Map<String, Reply> topology = topology();
       List<String> left = shardsOn(node, topology);
-      if (left.isEmpty() && !isAlive(node, topology) && !isExiting(node, topology)) {
+      boolean isThere = isLost ? isKnown(node, topology) : isAlive(node, topology);
+      if (left.isEmpty() && !isThere && !isExiting(node, topology)) {
         if (isLost) {
           // The lost node's incarnation may be unknown. Cancel, so that a new node can use its
-          // name.
-          cancel(node);
+          // name. A refusal means that the request is cancelled already.
+          send("STAY", node);
         }
         return;
       }
@@ -111,12 +122,18 @@ public final class NodeLeave {
     return shards;
   }
 
+  private static boolean isKnown(String node, Map<String, Reply> topology) {
+    return entries(node, topology).findAny().isPresent() || !shardsOn(node, topology).isEmpty();
+  }
+
   private static boolean isAlive(String node, Map<String, Reply> topology) {
+    return entries(node, topology).anyMatch(it -> it.get("alive").equals(new Reply.Number(1)));
+  }
+
+  private static Stream<Map<String, Reply>> entries(String node, Map<String, Reply> topology) {
     return topology.getOrDefault("processes", new Reply.Nil()).items().stream()
         .map(Reply::fields)
-        .filter(process -> process.get("role").text().equals("node"))
-        .filter(process -> process.get("name").text().equals(node))
-        .anyMatch(process -> process.get("alive").equals(new Reply.Number(1)));
+        .filter(process -> process.get("role").is("node") && process.get("name").is(node));
   }
 
   private static boolean isExiting(String node, Map<String, Reply> topology) {

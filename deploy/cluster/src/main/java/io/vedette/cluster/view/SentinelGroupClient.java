@@ -78,13 +78,11 @@ public final class SentinelGroupClient {
     SentinelReport first =
         SentinelReport.newest(reports)
             .orElseThrow(() -> new ClusterException("no sentinel responds"));
+    Predicate<SentinelReport> isChanged =
+        isDone.and(report -> SentinelReport.AGE.compare(report, first) > 0);
     for (; ; reports = reports()) {
       // One report is not enough, because it may be that of the sentinel that is about to stop.
-      long done =
-          reports.stream()
-              .filter(it -> SentinelReport.AGE.compare(it, first) > 0)
-              .filter(isDone)
-              .count();
+      long done = reports.stream().filter(isChanged).count();
       if (2 * done > reports.size()) {
         return;
       }
@@ -95,8 +93,12 @@ public final class SentinelGroupClient {
       }
       if (nowMs() - sentMs >= REPEAT_MS) {
         sentMs = nowMs();
-        String refusal = send(reports.get(turn++ % reports.size()).from(), subcommand, argument);
-        if (refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO")) {
+        Address asked = reports.get(turn++ % reports.size()).from();
+        String refusal = send(asked, subcommand, argument);
+        boolean isFinal =
+            refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO");
+        // A sentinel also refuses if an earlier request has taken effect since its last report.
+        if (isFinal && !isChanged.test(SentinelReport.ask(asked, inventory.access()))) {
           throw new ClusterException(refusal.substring(refusal.indexOf(' ') + 1));
         }
         if (turn > 1) {

@@ -1,0 +1,119 @@
+package io.vedette.cli.command;
+
+import io.vedette.client.Address;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A RESP server that takes the place of a cluster process. It is silent until it has a script. */
+final class ScriptedProcess implements AutoCloseable {
+  /** An error reply. The other replies are strings, integers and lists. */
+  record ErrorReply(String message) {}
+
+  private final ServerSocket listener;
+  private final AtomicInteger connections = new AtomicInteger();
+  private volatile Function<String, Object> script;
+
+  ScriptedProcess() throws IOException {
+    listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  /** Sets the function from a command line to its reply. */
+  void answer(Function<String, Object> replies) {
+    script = replies;
+  }
+
+  /** Answers as a sentinel of one shard with one replica. */
+  void answerAsSentinel(Function<String, Object> replies) {
+    answer(
+        command ->
+            command.startsWith("SENTINEL CONFIG")
+                ? List.of("shards", "1", "replicas", "1")
+                : replies.apply(command));
+  }
+
+  Address address() {
+    return Address.local(listener.getLocalPort());
+  }
+
+  int connections() {
+    return connections.get();
+  }
+
+  /** Returns this process's entry in {@code SENTINEL TOPOLOGY}, with further fields. */
+  List<Object> entry(String role, String name, boolean isAlive, Object... more) {
+    List<Object> fields = new ArrayList<>(List.of("role", role, "name", name, "node", name));
+    fields.addAll(List.of("ip", address().host(), "port", address().port(), "pid", 1));
+    fields.addAll(List.of("alive", isAlive ? 1 : 0));
+    fields.addAll(List.of(more));
+    return fields;
+  }
+
+  /** Returns the entry of a shard in {@code SENTINEL TOPOLOGY}. */
+  static List<Object> shard(List<Object> master, List<Object> replica) {
+    List<Object> fields = new ArrayList<>(List.of("name", "shard-0", "slots", "0-16383"));
+    fields.addAll(List.of("epoch", 1, "bytes", 0, "commands-per-second", 0));
+    fields.addAll(List.of("master", master, "replicas", List.of(replica)));
+    return fields;
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket client = listener.accept();
+        connections.incrementAndGet();
+        Thread.ofVirtual().start(() -> serve(client));
+      }
+    } catch (IOException _) {
+      // The test has closed the listener.
+    }
+  }
+
+  private void serve(Socket client) {
+    try (client) {
+      BufferedReader in =
+          new BufferedReader(
+              new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+      for (String count = in.readLine(); count != null; count = in.readLine()) {
+        List<String> arguments = new ArrayList<>();
+        while (arguments.size() < Integer.parseInt(count.substring(1))) {
+          in.readLine();
+          arguments.add(in.readLine());
+        }
+        if (script != null) {
+          String reply = encode(script.apply(String.join(" ", arguments)));
+          client.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
+        }
+      }
+    } catch (IOException _) {
+      // The client has disconnected.
+    }
+  }
+
+  private static String encode(Object reply) {
+    return switch (reply) {
+      case ErrorReply(String message) -> "-" + message + "\r\n";
+      case Integer number -> ":" + number + "\r\n";
+      case List<?> items ->
+          items.stream()
+              .map(ScriptedProcess::encode)
+              .collect(Collectors.joining("", "*" + items.size() + "\r\n", ""));
+      default -> "+" + reply + "\r\n";
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+  }
+}
