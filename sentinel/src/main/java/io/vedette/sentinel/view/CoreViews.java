@@ -324,9 +324,9 @@ public final class CoreViews implements SentinelViews {
    * @throws IllegalArgumentException with the error reply, if the node cannot be removed
    */
   public LeavingNodes leavingWith(String node) {
-    Optional<Announce> told =
-        monitor.members().node(node).filter(member -> member.isFresh(nowMs)).map(Member::announce);
-    if (told.isEmpty() && topology().shardsOn(node).isEmpty()) {
+    Optional<Member> known = monitor.members().node(node);
+    Optional<Announce> told = known.filter(member -> member.isFresh(nowMs)).map(Member::announce);
+    if (known.isEmpty() && topology().shardsOn(node).isEmpty()) {
       throw new IllegalArgumentException("ERR no such node: " + node);
     }
     reconciler

@@ -7,6 +7,7 @@ import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.monitor.Members;
 import io.vedette.testkit.Seeds;
 import java.util.Map;
 import java.util.Set;
@@ -162,6 +163,22 @@ class GrowthSimTest {
       node.crash();
       keepsAll(cluster, seed);
     }
+  }
+
+  @Test
+  void aLostNodeWithoutCopiesCanLeave() {
+    Cluster cluster = ready(1, 3, 1);
+    SimNode spare = cluster.addNode();
+    spare.start();
+    cluster.world.runFor(1_000);
+    spare.crash();
+    cluster.world.runFor(Members.FRESH_MS + 500);
+    SimSentinel sentinel = cluster.sentinels.values().iterator().next();
+    LeavingNodes leaving = sentinel.core.views(sentinel.clockMs()).leavingWith(spare.name);
+    cluster.say(LeavingNodes.SETTING, leaving.toString());
+    cluster.world.runFor(1_000);
+    assertThat(sentinel.core.views(sentinel.clockMs()).processes())
+        .noneMatch(process -> process.name().equals(spare.name));
   }
 
   /** Writes that only the master and the removed replica had must first reach another copy. */
