@@ -194,6 +194,7 @@ final class TopologyReply {
     field("control", process.control().toString());
     field("alive", process.alive() ? 1 : 0);
     field("silent-ms", silentPeers.getOrDefault(process.control(), 0L));
+    field("release", process.release());
     membership(process.member());
     field("zone", process.zone());
     list("warnings", notices.warnings());
@@ -208,12 +209,12 @@ final class TopologyReply {
     member.attributes().roles().forEach(role -> out.bulk(role.actorName()));
     field("name", member.attributes().name());
     field("control", member.control().toString());
+    field("release", member.release());
     membership(Optional.of(member));
     field("zone", member.attributes().zone());
   }
 
   private void membership(Optional<KnownMember> member) {
-    field("release", member.map(KnownMember::release).orElse(""));
     field("membership", member.map(known -> known.state().text()).orElse("none"));
     field("membership-ms", member.map(known -> Math.max(0, nowMs - known.sinceMs())).orElse(0L));
   }

@@ -4,7 +4,6 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.metrics.SentinelMetrics;
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
@@ -60,7 +59,7 @@ public final class ClusterStatsJson {
     json.put("port", process.endpoint().port());
     json.put("zone", process.zone());
     json.put("alive", process.alive());
-    json.put("release", process.member().map(KnownMember::release).orElse(""));
+    json.put("release", process.release());
     json.put("membership", process.member().map(member -> member.state().text()).orElse("none"));
     return json;
   }

@@ -3,6 +3,7 @@ package io.vedette.sentinel.monitor;
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.Release;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -82,7 +83,8 @@ final class DownVoteSender {
                     asksToJoin,
                     AgreedSetting.allOf(config),
                     config.sentinels(),
-                    ledger.accepted().version())));
+                    ledger.accepted().version(),
+                    Release.VERSION)));
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

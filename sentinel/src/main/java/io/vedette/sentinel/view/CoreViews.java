@@ -10,6 +10,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.Release;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -365,15 +366,10 @@ public final class CoreViews implements SentinelViews {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
-    processes.add(
-        sentinel(config.name(), config.pid(), config.control(), config.api(), true, config.zone()));
+    processes.add(describeSelf());
     for (PeerObservation peer : monitor.peers()) {
       boolean isAlive = nowMs - peer.lastSeenMs() < Members.FRESH_MS;
-      peer.last()
-          .map(
-              last ->
-                  sentinel(last.name(), last.pid(), last.from(), last.api(), isAlive, last.zone()))
-          .ifPresent(processes::add);
+      peer.last().ifPresent(last -> processes.add(describe(last, isAlive)));
     }
     return processes;
   }
@@ -407,19 +403,32 @@ public final class CoreViews implements SentinelViews {
     return List.copyOf(monitor.members().membership());
   }
 
-  private ProcessView sentinel(
-      String name, long pid, Endpoint control, Endpoint api, boolean up, String zone) {
+  private ProcessView describeSelf() {
     return new ProcessView(
         Role.SENTINEL,
-        name,
-        pid,
-        control,
-        api,
-        up,
+        config.name(),
+        config.pid(),
+        config.control(),
+        config.api(),
+        true,
         "",
-        monitor.members().membership(control),
-        zone,
-        Notices.NONE);
+        monitor.members().membership(config.control()),
+        config.zone(),
+        Notices.NONE.withRelease(Release.VERSION));
+  }
+
+  private ProcessView describe(DownVotes peer, boolean isAlive) {
+    return new ProcessView(
+        Role.SENTINEL,
+        peer.name(),
+        peer.pid(),
+        peer.from(),
+        peer.api(),
+        isAlive,
+        "",
+        monitor.members().membership(peer.from()),
+        peer.zone(),
+        Notices.NONE.withRelease(peer.standing().map(DownVotes.Standing::release).orElse("")));
   }
 
   private ProcessView describe(Member member) {

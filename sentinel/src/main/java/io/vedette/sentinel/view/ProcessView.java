@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param trouble its reported reason for not serving; empty if there is none
  * @param member its membership; empty until it has joined
  * @param zone its {@code availability-zone}; empty if not set
- * @param notices none for a sentinel, which reports its own
+ * @param notices only the release for a sentinel, which reports the rest itself
  */
 public record ProcessView(
     Role role,
@@ -26,4 +26,14 @@ public record ProcessView(
     String trouble,
     Optional<KnownMember> member,
     String zone,
-    Notices notices) {}
+    Notices notices) {
+  /**
+   * Returns the release that it runs; empty if that is not known. Earlier releases report it only
+   * through the membership, which a process joins up to a minute after its start.
+   */
+  public String release() {
+    return notices.release().isEmpty()
+        ? member.map(KnownMember::release).orElse("")
+        : notices.release();
+  }
+}

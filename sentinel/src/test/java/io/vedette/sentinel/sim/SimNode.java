@@ -10,6 +10,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -19,6 +20,7 @@ import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.Release;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -169,7 +171,11 @@ final class SimNode extends Process {
                 known.version())
             .withCapacity(cluster.roomBytes)
             .withZone(zone);
-    return awaitsUpgrade ? announce : announce.withStored(stored.stamp());
+    return awaitsUpgrade
+        ? announce
+        : announce
+            .withStored(stored.stamp())
+            .withNotices(Notices.NONE.withRelease(Release.VERSION));
   }
 
   /** Asks one sentinel to have its masters handed over. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.Release;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
 import java.util.List;
@@ -30,6 +32,16 @@ class ViewsSimTest {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
     cluster.world.runFor(1_500);
+  }
+
+  @Test
+  void everyReleaseIsKnownWithoutTheMembership() {
+    cluster.membership.isBlocked = true;
+    start();
+    assertThat(views().processes())
+        .hasSize(6)
+        .extracting(ProcessView::release)
+        .containsOnly(Release.VERSION);
   }
 
   @Test

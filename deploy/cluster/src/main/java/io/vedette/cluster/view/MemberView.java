@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The cluster membership state of a process.
  *
- * @param release the release that it runs; empty if it has never been a member
+ * @param release the release that it runs; empty if no sentinel knows it
  * @param state {@code joining}, {@code member}, {@code unreachable}, {@code leaving}, {@code left},
  *     {@code missing}, or {@code none}
  * @param forMs how long it has been in that state
@@ -41,7 +41,36 @@ public record MemberView(String release, String state, long forMs, String zone) 
       views.values().removeIf(view -> view.state.equals(NONE.state));
       views.forEach((key, view) -> latest.merge(key, view, MemberView::newer));
     }
+    releases(reports)
+        .forEach(
+            (key, release) -> latest.put(key, latest.getOrDefault(key, NONE).withRelease(release)));
     return latest;
+  }
+
+  /**
+   * Returns the releases of the running processes. A sentinel's report about itself takes
+   * precedence, because an earlier release may still report the release of its predecessor.
+   */
+  private static Map<String, String> releases(List<SentinelReport> reports) {
+    Map<String, String> releases = new HashMap<>();
+    for (SentinelReport report : reports) {
+      for (Reply process : report.processes()) {
+        Map<String, Reply> fields = process.fields();
+        String release = of(fields).release;
+        if (!release.isEmpty() && fields.get("alive").equals(new Reply.Number(1))) {
+          boolean isOwn = SentinelReport.address(fields).equals(report.from());
+          releases.merge(
+              key(fields.get("role").text(), fields.get("name").text()),
+              release,
+              (known, reported) -> isOwn ? reported : known);
+        }
+      }
+    }
+    return releases;
+  }
+
+  private MemberView withRelease(String version) {
+    return new MemberView(version, state, forMs, zone);
   }
 
   /** Sentinels of earlier releases omit some or all of these fields. */

@@ -47,13 +47,15 @@ public record DownVotes(
    * @param configured the sentinels in the sender's configuration
    * @param accepted the newest topology version that the sender has accepted; none if its release
    *     does not report that
+   * @param release the sender's release; empty if that release does not report it
    */
   public record Standing(
       long databaseId,
       boolean asksToJoin,
       Map<String, Integer> settings,
       List<Endpoint> configured,
-      TopologyVersion accepted) {}
+      TopologyVersion accepted,
+      String release) {}
 
   public DownVotes {
     down = List.copyOf(down);

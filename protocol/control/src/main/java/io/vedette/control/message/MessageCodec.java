@@ -173,6 +173,7 @@ public final class MessageCodec {
       TopologyCodec.writeSettings(out, m.standing().get().settings());
       out.writeList(m.standing().get().configured(), TopologyCodec::write);
       TopologyCodec.write(out, m.standing().get().accepted());
+      out.writeString(m.standing().get().release());
     }
   }
 
@@ -248,7 +249,8 @@ public final class MessageCodec {
                     in.readBoolean(),
                     TopologyCodec.readSettings(in),
                     in.readList(TopologyCodec::readEndpoint),
-                    in.hasMore() ? TopologyCodec.readVersion(in) : TopologyVersion.NONE))
+                    in.hasMore() ? TopologyCodec.readVersion(in) : TopologyVersion.NONE,
+                    in.hasMore() ? in.readString() : ""))
             : Optional.empty());
   }
 

@@ -1,19 +1,24 @@
 package io.vedette.control.message;
 
+import io.vedette.runtime.Release;
 import io.vedette.transport.tls.Tls;
 import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Warnings for the operator about a process that is otherwise healthy.
+ * What a process reports about itself for the operator, apart from its health.
  *
  * @param warnings phrases that are shown after the process's name
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
  * @param unreachableShards the shards whose masters do not answer this proxy
+ * @param release the release that it runs; empty if that release does not report it
  */
 public record Notices(
-    List<String> warnings, OptionalLong certificateDays, List<String> unreachableShards) {
-  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty(), List.of());
+    List<String> warnings,
+    OptionalLong certificateDays,
+    List<String> unreachableShards,
+    String release) {
+  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty(), List.of(), "");
 
   public Notices {
     warnings = List.copyOf(warnings);
@@ -21,7 +26,11 @@ public record Notices(
   }
 
   public Notices withUnreachableShards(List<String> shards) {
-    return new Notices(warnings, certificateDays, shards);
+    return new Notices(warnings, certificateDays, shards, release);
+  }
+
+  public Notices withRelease(String version) {
+    return new Notices(warnings, certificateDays, unreachableShards, version);
   }
 
   /** Returns the notices of this process. */
@@ -31,7 +40,8 @@ public record Notices(
         Tls.ofProcess().certificateDaysLeft().stream()
             .mapToLong(days -> (long) Math.floor(days))
             .findAny(),
-        List.of());
+        List.of(),
+        Release.VERSION);
   }
 
   void write(WireWriter out) {
@@ -39,12 +49,14 @@ public record Notices(
     out.writeBoolean(certificateDays.isPresent());
     certificateDays.ifPresent(out::writeFixedLong);
     out.writeList(unreachableShards, WireWriter::writeString);
+    out.writeString(release);
   }
 
   static Notices read(WireReader in) {
     return new Notices(
         in.readList(WireReader::readString),
         in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
-        in.hasMore() ? in.readList(WireReader::readString) : List.of());
+        in.hasMore() ? in.readList(WireReader::readString) : List.of(),
+        in.hasMore() ? in.readString() : "");
   }
 }

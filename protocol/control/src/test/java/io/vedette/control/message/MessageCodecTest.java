@@ -111,6 +111,7 @@ class MessageCodecTest {
         TopologyCodec.writeSettings(out, standing.settings());
         out.writeList(standing.configured(), TopologyCodec::write);
         TopologyCodec.write(out, standing.accepted());
+        out.writeString(standing.release());
       }
       case Propose m -> writeAfterZones(out, m.topology());
       case TopologyUpdate m -> writeAfterZones(out, m.topology());

@@ -42,9 +42,10 @@ final class Samples {
                 version())
             .withZone(text())
             .withStored(new TopologyStamp(random.nextLong(), version()))
-            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of())),
+            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), text())),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
-            .withNotices(new Notices(List.of(text()), OptionalLong.empty(), List.of(text()))),
+            .withNotices(
+                new Notices(List.of(text()), OptionalLong.empty(), List.of(text()), text())),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -91,7 +92,8 @@ final class Samples {
                     random.nextBoolean(),
                     Map.of(text(), 2),
                     List.of(from),
-                    version()))),
+                    version(),
+                    text()))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(
             from,
