@@ -1,13 +1,16 @@
 package io.vedette.cluster;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Applies a function to all elements of a list concurrently, on virtual threads. */
+/** Runs blocking queries concurrently, on virtual threads. */
 public final class Parallel {
   private Parallel() {}
 
@@ -18,6 +21,13 @@ public final class Parallel {
           asked.stream().map(one -> threads.submit(() -> question.apply(one))).toList();
       return answers.stream().map(Parallel::answer).toList();
     }
+  }
+
+  /** Starts a call in the background. The returned supplier waits for its result. */
+  public static <R> Supplier<R> start(Callable<R> question) {
+    FutureTask<R> task = new FutureTask<>(question);
+    Thread.startVirtualThread(task);
+    return () -> answer(task);
   }
 
   private static <R> R answer(Future<R> future) {

@@ -1,8 +1,8 @@
 package io.vedette.cli.command;
 
 import io.vedette.client.Address;
-import io.vedette.client.Await;
 import io.vedette.cluster.NoSentinelReachableException;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
@@ -206,6 +206,7 @@ public final class LocalClusterCommands {
       mixinStandardHelpOptions = true)
   static final class Status implements Callable<Integer> {
     private static final int NOT_READY = 1;
+    private static final int POLL_MS = 50;
 
     @Mixin private ClusterSelection cluster;
 
@@ -220,20 +221,27 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      if (waitSeconds > 0) {
-        Await.until(Duration.ofSeconds(waitSeconds), this::isReady);
-      }
-      ClusterView view = ClusterView.look(cluster.inventory().withHttp());
+      ClusterView view = awaitReady();
       System.out.println(json ? StatusReport.json(view) : StatusReport.text(view).stripTrailing());
       return view.missing().isEmpty() ? 0 : NOT_READY;
     }
 
-    private boolean isReady() {
-      try {
-        return ClusterView.look(cluster.inventory()).missing().isEmpty();
-      } catch (NoSentinelReachableException _) {
-        // The sentinels, too, may have been started a moment ago.
-        return false;
+    /** Returns the last view. Another one would cost the timeouts of a silent host again. */
+    private ClusterView awaitReady() {
+      long deadlineNs = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+      while (true) {
+        try {
+          ClusterView view = cluster.survey().viewWithHttpPorts();
+          if (view.missing().isEmpty() || System.nanoTime() - deadlineNs >= 0) {
+            return view;
+          }
+        } catch (NoSentinelReachableException e) {
+          // The sentinels, too, may have been started a moment ago.
+          if (System.nanoTime() - deadlineNs >= 0) {
+            throw e;
+          }
+        }
+        PollSleep.ms(POLL_MS);
       }
     }
   }

@@ -35,7 +35,7 @@ final class StatusReport {
     root.put("proxy", view.proxy().orElse(null));
     root.put("sentinels", view.inventory().sentinels());
     root.put("shards", view.shards().stream().map(StatusReport::shardJson).toList());
-    root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
+    root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
@@ -63,11 +63,6 @@ final class StatusReport {
     json.put("bytes", shard.dataBytes());
     json.put("commandsPerSecond", shard.commandsPerSecond());
     return json;
-  }
-
-  private static List<ReshardClient.Move> moves(ClusterView view) {
-    boolean isAnswered = view.sentinels().stream().anyMatch(SentinelView::reachable);
-    return isAnswered ? new ReshardClient(view.inventory(), line -> {}).currentMoves() : List.of();
   }
 
   /** Prefers a sentinel that knows the job, because one that is cut off does not. */
@@ -146,7 +141,7 @@ final class StatusReport {
       out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
     }
     out.append('\n').append(shards(view)).append('\n');
-    List<ReshardClient.Move> moves = moves(view);
+    List<ReshardClient.Move> moves = view.moves();
     moves.forEach(move -> out.append(move.text()).append('\n'));
     out.append(moves.isEmpty() ? "" : "\n").append(processes(view));
     if (!view.zones().isEmpty()) {

@@ -2,13 +2,17 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatusTest {
@@ -22,6 +26,79 @@ class StatusTest {
           .isEqualTo(1);
       assertThat(asked).succeedsWithin(1, TimeUnit.SECONDS);
     }
+  }
+
+  @Test
+  void aSilentHostIsAskedOnce() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess replica = new ScriptedProcess();
+        ScriptedProcess silentSentinel = new ScriptedProcess();
+        ScriptedProcess silentMaster = new ScriptedProcess()) {
+      List<Object> master = silentMaster.entry("node", "node-1", false);
+      List<Object> copy = replica.entry("node", "node-2", true);
+      List<?> processes =
+          List.of(
+              master,
+              copy,
+              silentSentinel.entry("sentinel", "sentinel-1", false),
+              sentinel.entry("sentinel", "sentinel-2", true));
+      List<?> shards = List.of(ScriptedProcess.shard(master, copy));
+      sentinel.answerAsSentinel(_ -> List.of("epoch", 1, "shards", shards, "processes", processes));
+      replica.answer(_ -> List.of("slave", "127.0.0.1", 1, "connected", 0));
+
+      String both = silentSentinel.address() + "," + sentinel.address();
+      assertThat(status("--wait", "1", "--sentinel", both))
+          .contains("sentinel at " + silentSentinel.address() + " is not responding")
+          .contains(silentMaster.address() + " is not master yet");
+      // Each connection costs a timeout.
+      assertThat(silentSentinel.connections()).isOne();
+      assertThat(silentMaster.connections()).isOne();
+    }
+  }
+
+  /** An earlier release knows a release only from the membership, which lags behind a restart. */
+  @Test
+  void theReleaseOfAProcessIsShownBeforeItIsAMember() throws IOException {
+    try (ScriptedProcess earlier = new ScriptedProcess();
+        ScriptedProcess upgraded = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess()) {
+      List<?> byEarlier =
+          List.of(
+              node.entry("node", "node-1", true, membership("", "none")),
+              earlier.entry("sentinel", "sentinel-1", true, membership("1.0", "member")),
+              upgraded.entry("sentinel", "sentinel-2", true, membership("1.0", "left")));
+      List<?> byUpgraded =
+          List.of(
+              node.entry("node", "node-1", true, membership("2.0", "none")),
+              earlier.entry("sentinel", "sentinel-1", true, membership("", "none")),
+              upgraded.entry("sentinel", "sentinel-2", true, membership("2.0", "none")));
+      earlier.answerAsSentinel(_ -> List.of("processes", byEarlier));
+      upgraded.answerAsSentinel(_ -> List.of("processes", byUpgraded));
+      node.answer(_ -> List.of());
+
+      assertThat(status("--sentinel", earlier.address().toString()))
+          .containsPattern("node-1 .* 2\\.0 ")
+          .containsPattern("sentinel-1 .* 1\\.0 ")
+          .containsPattern("sentinel-2 .* 2\\.0 ");
+    }
+  }
+
+  private static Object[] membership(String release, String state) {
+    return new Object[] {"release", release, "membership", state, "membership-ms", 0};
+  }
+
+  /** Returns the report on a cluster that is not ready. */
+  private static String status(String... options) {
+    PrintStream console = System.out;
+    ByteArrayOutputStream report = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(report, true, StandardCharsets.UTF_8));
+    try {
+      Stream<String> line = Stream.concat(Stream.of("status"), Stream.of(options));
+      assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isOne();
+    } finally {
+      System.setOut(console);
+    }
+    return report.toString(StandardCharsets.UTF_8);
   }
 
   private static void leaveThenRefuse(ServerSocket sentinel) {

@@ -6,6 +6,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterSurvey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,19 +39,25 @@ public final class ClusterSelection {
 
   /** Returns the selected cluster's current inventory. */
   public ClusterInventory inventory() {
+    return survey().inventory();
+  }
+
+  /** Finds the selected cluster's processes, and prepares to query them. */
+  public ClusterSurvey survey() {
     if (configuration != null) {
       MemberConfiguration member = MemberConfiguration.read(configuration);
-      return ClusterInventory.of(addresses(member), entrance.orElse(member.access()));
+      return ClusterSurvey.through(addresses(member), entrance.orElse(member.access()));
     }
     if (sentinels != null) {
-      return ClusterInventory.of(addresses(), entrance.access());
+      return ClusterSurvey.through(addresses(), entrance.access());
     }
     ClusterInventory inventory = directory.cluster().require().inventory();
-    return new ClusterInventory(
-        inventory.shards(),
-        inventory.replicas(),
-        inventory.processes(),
-        entrance.orElse(inventory.access()));
+    return ClusterSurvey.of(
+        new ClusterInventory(
+            inventory.shards(),
+            inventory.replicas(),
+            inventory.processes(),
+            entrance.orElse(inventory.access())));
   }
 
   private List<Address> addresses(MemberConfiguration member) {

@@ -72,12 +72,7 @@ public record ClusterInventory(
    * @throws io.vedette.cluster.NoSentinelReachableException if no sentinel is reachable
    */
   public static ClusterInventory of(List<Address> sentinels, ClientAccess access) {
-    return SentinelReport.inventory(sentinels, access);
-  }
-
-  /** Returns a copy with the HTTP ports that the processes report. */
-  public ClusterInventory withHttp() {
-    return HttpPorts.find(this);
+    return ClusterSurvey.through(sentinels, access).inventory();
   }
 
   ClusterInventory withReplicas(int now) {

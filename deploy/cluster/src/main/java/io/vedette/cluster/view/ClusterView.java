@@ -1,19 +1,10 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Address;
-import io.vedette.client.ClientAccess;
-import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
-import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
-import io.vedette.protocol.slot.Slots;
-import io.vedette.protocol.topology.SlotSet;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +22,7 @@ import java.util.stream.Stream;
  * @param members membership state, by role and name
  * @param zoneWarnings what the loss of a zone would cost; these do not affect readiness
  * @param recovery what keeps the cluster from healing itself; a data loss does not affect readiness
+ * @param moves the running and planned slot migrations
  */
 public record ClusterView(
     ClusterInventory inventory,
@@ -45,9 +37,8 @@ public record ClusterView(
     List<String> zoneWarnings,
     RecoveryView recovery,
     GroupView group,
-    NoticeView notices) {
-  private static final int TIMEOUT_MS = 2000;
-
+    NoticeView notices,
+    List<ReshardClient.Move> moves) {
   /**
    * A sentinel and its highest known epoch.
    *
@@ -81,42 +72,9 @@ public record ClusterView(
     members = Map.copyOf(members);
   }
 
-  /** Queries the processes in parallel, so that the timeouts of unresponsive ones overlap. */
+  /** Queries the processes; see {@link ClusterSurvey}. */
   public static ClusterView look(ClusterInventory inventory) {
-    List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
-    List<SentinelReport> words =
-        Parallel.each(sentinels, one -> SentinelReport.ask(one.address(), inventory.access()));
-    Optional<SentinelReport> any = SentinelReport.newest(words);
-    Optional<SentinelReport> latest = any.filter(one -> !one.shards().isEmpty());
-    List<Reply> newest = latest.map(SentinelReport::shards).orElse(List.of());
-    List<ShardView> shards =
-        Parallel.each(newest, shard -> ask(shard.fields(), inventory.access()));
-    List<ShardView> masters = shards.stream().filter(one -> one.master().isMaster()).toList();
-    List<Optional<String>> refusals =
-        Parallel.each(masters, shard -> refusal(shard, inventory.access()));
-    boolean hasMasters = !newest.isEmpty() && masters.size() == newest.size();
-    return new ClusterView(
-        latest.map(one -> inventory.withReplicas(one.number("replicas"))).orElse(inventory),
-        words.stream()
-            .map(one -> new SentinelView(one.from(), one.refusal(), one.epoch()))
-            .toList(),
-        shards,
-        nodes(newest),
-        gaps(inventory, sentinels, words),
-        refusals.stream().flatMap(Optional::stream).toList(),
-        Parallel.each(
-            inventory.members(ProcessRole.PROXY),
-            one ->
-                new ProxyView(
-                    one.address(),
-                    askProxy(one, inventory.access(), hasMasters),
-                    one.condition() == Condition.SILENT)),
-        MemberView.latest(words),
-        latest.map(SentinelReport::zones).orElse(List.of()),
-        latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
-        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE),
-        any.map(SentinelReport::group).orElse(GroupView.NONE),
-        NoticeView.of(words));
+    return ClusterSurvey.of(inventory).view();
   }
 
   /** Returns the warnings that do not concern zones. They do not affect readiness. */
@@ -133,35 +91,6 @@ public record ClusterView(
   public MemberView member(Entry process) {
     return members.getOrDefault(
         MemberView.key(process.role().command(), process.name()), MemberView.NONE);
-  }
-
-  private static List<String> gaps(
-      ClusterInventory inventory, List<Entry> sentinels, List<SentinelReport> words) {
-    List<String> running =
-        inventory.processes().stream()
-            .filter(one -> one.condition() == Condition.RUNNING)
-            .map(Entry::name)
-            .toList();
-    List<String> gaps = new ArrayList<>();
-    for (int i = 0; i < words.size(); i++) {
-      if (words.get(i).isReachable()) {
-        gaps.addAll(
-            ConnectivityCheck.gaps(sentinels.get(i).name(), words.get(i).processes(), running));
-      }
-    }
-    return gaps;
-  }
-
-  private static Map<Address, String> nodes(List<Reply> shards) {
-    Map<Address, String> nodes = new HashMap<>();
-    for (Reply shard : shards) {
-      Stream.concat(
-              Stream.of(shard.fields().get("master")),
-              shard.fields().get("replicas").items().stream())
-          .map(Reply::fields)
-          .forEach(copy -> nodes.put(SentinelReport.address(copy), copy.get("node").text()));
-    }
-    return nodes;
   }
 
   /** Returns a proxy address for clients; empty if no proxy is known. */
@@ -210,66 +139,5 @@ public record ClusterView(
       }
     }
     return missing;
-  }
-
-  private static Optional<String> refusal(ShardView shard, ClientAccess access) {
-    try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
-      // Deletes nothing, but is refused exactly where a write would be.
-      Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
-      return reply instanceof Reply.Failure(String message)
-          ? Optional.of(shard.name() + ": " + message)
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.of(shard.name() + ": " + e.getMessage());
-    }
-  }
-
-  /** Returns a key in these slots, because a shard may reject keys of other slots. */
-  private static String keyIn(SlotSet slots) {
-    int i = 0;
-    byte[] tag = {'0'};
-    while (!slots.isEmpty() && !slots.contains(Slots.slotOf(tag))) {
-      tag = Integer.toString(++i).getBytes(StandardCharsets.US_ASCII);
-    }
-    return "vedette:ready{" + i + "}";
-  }
-
-  private static ShardView ask(Map<String, Reply> shard, ClientAccess access) {
-    // Query the master before and after the replicas. The first offset defines "in sync" while
-    // clients write; the second keeps replicas from appearing to be ahead of the master.
-    Address master = SentinelReport.address(shard.get("master").fields());
-    long beforeBytes = CopyInfo.ask(master, access).offsetBytes();
-    List<CopyInfo> replicas = new ArrayList<>();
-    for (Reply replica : shard.get("replicas").items()) {
-      replicas.add(CopyInfo.ask(SentinelReport.address(replica.fields()), access));
-    }
-    return new ShardView(
-        shard.get("name").text(),
-        shard.get("slots").text(),
-        Long.parseLong(shard.get("epoch").text()),
-        beforeBytes,
-        CopyInfo.ask(master, access),
-        replicas,
-        Long.parseLong(shard.get("bytes").text()),
-        Long.parseLong(shard.get("commands-per-second").text()));
-  }
-
-  /**
-   * @param hasMasters whether every shard has a master; if not, DBSIZE would block
-   */
-  private static String askProxy(Entry proxy, ClientAccess access, boolean hasMasters) {
-    if (proxy.condition() != Condition.RUNNING) {
-      return "process " + proxy.condition().text();
-    }
-    try (RespClient client = RespClient.connect(proxy.address(), TIMEOUT_MS, access)) {
-      String pong = client.call("PING").text();
-      if (!hasMasters) {
-        return pong.equals("PONG") ? "waiting for masters" : pong;
-      }
-      // The proxy answers PING itself, while DBSIZE needs every shard's master.
-      return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;
-    } catch (IOException e) {
-      return e.getMessage();
-    }
   }
 }

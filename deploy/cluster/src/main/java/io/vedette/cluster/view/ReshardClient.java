@@ -65,7 +65,7 @@ public final class ReshardClient {
     return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(), "query slot migrations");
   }
 
-  private static List<Move> moves(Map<String, Reply> topology) {
+  static List<Move> moves(Map<String, Reply> topology) {
     List<Move> moves = new ArrayList<>();
     for (Reply told : topology.getOrDefault("moves", new Reply.Nil()).items()) {
       Map<String, Reply> move = told.fields();

@@ -7,7 +7,6 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.NoSentinelReachableException;
-import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
@@ -42,6 +41,7 @@ record SentinelReport(
     List<String> zoneWarnings,
     RecoveryView recovery,
     GroupView group,
+    List<ReshardClient.Move> moves,
     Map<String, Reply> settings) {
   /** Orders reports from the oldest topology to the newest. */
   static final Comparator<SentinelReport> AGE =
@@ -77,6 +77,7 @@ record SentinelReport(
               .toList(),
           RecoveryView.of(told.get("recovery")),
           GroupView.of(told.get("sentinels")),
+          ReshardClient.moves(told),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
@@ -97,6 +98,7 @@ record SentinelReport(
         List.of(),
         RecoveryView.NONE,
         GroupView.NONE,
+        List.of(),
         Map.of());
   }
 
@@ -110,8 +112,7 @@ record SentinelReport(
   }
 
   /** See {@link ClusterInventory#of}. */
-  static ClusterInventory inventory(List<Address> sentinels, ClientAccess access) {
-    List<SentinelReport> words = Parallel.each(sentinels, one -> ask(one, access));
+  static ClusterInventory inventory(List<SentinelReport> words, ClientAccess access) {
     SentinelReport newest = newest(words).orElseThrow(() -> refused(words));
     Map<String, Entry> processes = new LinkedHashMap<>();
     for (SentinelReport word : words) {

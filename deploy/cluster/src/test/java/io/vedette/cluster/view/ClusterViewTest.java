@@ -36,7 +36,8 @@ class ClusterViewTest {
             List.of(),
             RecoveryView.NONE,
             GroupView.NONE,
-            NoticeView.of(List.of()))
+            NoticeView.of(List.of()),
+            List.of())
         .missing();
   }
 

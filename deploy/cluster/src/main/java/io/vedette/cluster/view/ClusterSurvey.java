@@ -1,0 +1,213 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.cluster.view.ClusterView.ProxyView;
+import io.vedette.cluster.view.ClusterView.SentinelView;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Queries the processes of a cluster for a {@link ClusterView}. It asks the sentinels first, and
+ * then all other processes in parallel, so a silent host costs one timeout in each of the two
+ * rounds.
+ */
+public final class ClusterSurvey {
+  private static final int TIMEOUT_MS = 2000;
+
+  private final ClusterInventory inventory;
+
+  /** The sentinels that have just failed to answer. They are not asked again. */
+  private final List<SentinelReport> failed;
+
+  private ClusterSurvey(ClusterInventory inventory, List<SentinelReport> failed) {
+    this.inventory = inventory;
+    this.failed = failed;
+  }
+
+  /** Prepares a survey of known processes. */
+  public static ClusterSurvey of(ClusterInventory inventory) {
+    return new ClusterSurvey(inventory, List.of());
+  }
+
+  /**
+   * Prepares a survey of the processes that these sentinels list. Throws like {@link
+   * ClusterInventory#of}.
+   */
+  public static ClusterSurvey through(List<Address> sentinels, ClientAccess access) {
+    List<SentinelReport> reports = Parallel.each(sentinels, it -> SentinelReport.ask(it, access));
+    return new ClusterSurvey(
+        SentinelReport.inventory(reports, access),
+        reports.stream().filter(report -> !report.isReachable()).toList());
+  }
+
+  public ClusterInventory inventory() {
+    return inventory;
+  }
+
+  ClusterView view() {
+    return view(UnaryOperator.identity());
+  }
+
+  /** Returns a view whose inventory has the HTTP ports that the processes report. */
+  public ClusterView viewWithHttpPorts() {
+    return view(HttpPorts::find);
+  }
+
+  private ClusterView view(UnaryOperator<ClusterInventory> completion) {
+    Supplier<ClusterInventory> completed = Parallel.start(() -> completion.apply(inventory));
+    List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
+    List<SentinelReport> reports = Parallel.each(sentinels, this::askSentinel);
+    Optional<SentinelReport> any = SentinelReport.newest(reports);
+    Optional<SentinelReport> latest = any.filter(one -> !one.shards().isEmpty());
+    List<Reply> listed = latest.map(SentinelReport::shards).orElse(List.of());
+    Supplier<List<ShardView>> shards =
+        Parallel.start(() -> Parallel.each(listed, shard -> askShard(shard.fields())));
+    BooleanSupplier hasMasters =
+        () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
+    Supplier<List<ProxyView>> proxies = Parallel.start(() -> askProxies(hasMasters));
+    List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
+    List<Optional<String>> refusals =
+        Parallel.each(served, shard -> refusal(shard, inventory.access()));
+    return new ClusterView(
+        completed
+            .get()
+            .withReplicas(latest.map(it -> it.number("replicas")).orElse(inventory.replicas())),
+        reports.stream().map(it -> new SentinelView(it.from(), it.refusal(), it.epoch())).toList(),
+        shards.get(),
+        nodes(listed),
+        gaps(inventory, sentinels, reports),
+        refusals.stream().flatMap(Optional::stream).toList(),
+        proxies.get(),
+        MemberView.latest(reports),
+        latest.map(SentinelReport::zones).orElse(List.of()),
+        latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
+        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE),
+        any.map(SentinelReport::group).orElse(GroupView.NONE),
+        NoticeView.of(reports),
+        any.map(SentinelReport::moves).orElse(List.of()));
+  }
+
+  private SentinelReport askSentinel(Entry sentinel) {
+    return failed.stream()
+        .filter(report -> report.from().equals(sentinel.address()))
+        .findAny()
+        .orElseGet(() -> SentinelReport.ask(sentinel.address(), inventory.access()));
+  }
+
+  private ShardView askShard(Map<String, Reply> shard) {
+    // Query the master before and after the replicas. The first offset defines "in sync" while
+    // clients write; the second keeps replicas from appearing to be ahead of the master.
+    CopyInfo before = askCopy(shard.get("master"));
+    List<CopyInfo> replicas = Parallel.each(shard.get("replicas").items(), this::askCopy);
+    return new ShardView(
+        shard.get("name").text(),
+        shard.get("slots").text(),
+        Long.parseLong(shard.get("epoch").text()),
+        before.offsetBytes(),
+        before.reachable() ? askCopy(shard.get("master")) : before,
+        replicas,
+        Long.parseLong(shard.get("bytes").text()),
+        Long.parseLong(shard.get("commands-per-second").text()));
+  }
+
+  private CopyInfo askCopy(Reply copy) {
+    return CopyInfo.ask(SentinelReport.address(copy.fields()), inventory.access());
+  }
+
+  private List<ProxyView> askProxies(BooleanSupplier hasMasters) {
+    return Parallel.each(
+        inventory.members(ProcessRole.PROXY),
+        it ->
+            new ProxyView(
+                it.address(), askProxy(it, hasMasters), it.condition() == Condition.SILENT));
+  }
+
+  /**
+   * @param hasMasters waits for the shards, and returns whether each has a master; if not, DBSIZE
+   *     would block
+   */
+  private String askProxy(Entry proxy, BooleanSupplier hasMasters) {
+    if (proxy.condition() != Condition.RUNNING) {
+      return "process " + proxy.condition().text();
+    }
+    try (RespClient client = RespClient.connect(proxy.address(), TIMEOUT_MS, inventory.access())) {
+      String pong = client.call("PING").text();
+      if (!hasMasters.getAsBoolean()) {
+        return pong.equals("PONG") ? "waiting for masters" : pong;
+      }
+      // The proxy answers PING itself, while DBSIZE needs every shard's master.
+      return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;
+    } catch (IOException e) {
+      return e.getMessage();
+    }
+  }
+
+  private static Optional<String> refusal(ShardView shard, ClientAccess access) {
+    try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
+      // Deletes nothing, but is refused exactly where a write would be.
+      Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
+      return reply instanceof Reply.Failure(String message)
+          ? Optional.of(shard.name() + ": " + message)
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(shard.name() + ": " + e.getMessage());
+    }
+  }
+
+  /** Returns a key in these slots, because a shard may reject keys of other slots. */
+  private static String keyIn(SlotSet slots) {
+    int i = 0;
+    byte[] tag = {'0'};
+    while (!slots.isEmpty() && !slots.contains(Slots.slotOf(tag))) {
+      tag = Integer.toString(++i).getBytes(StandardCharsets.US_ASCII);
+    }
+    return "vedette:ready{" + i + "}";
+  }
+
+  private static List<String> gaps(
+      ClusterInventory inventory, List<Entry> sentinels, List<SentinelReport> reports) {
+    List<String> running =
+        inventory.processes().stream()
+            .filter(one -> one.condition() == Condition.RUNNING)
+            .map(Entry::name)
+            .toList();
+    List<String> gaps = new ArrayList<>();
+    for (int i = 0; i < reports.size(); i++) {
+      if (reports.get(i).isReachable()) {
+        gaps.addAll(
+            ConnectivityCheck.gaps(sentinels.get(i).name(), reports.get(i).processes(), running));
+      }
+    }
+    return gaps;
+  }
+
+  private static Map<Address, String> nodes(List<Reply> shards) {
+    Map<Address, String> nodes = new HashMap<>();
+    for (Reply shard : shards) {
+      Stream.concat(
+              Stream.of(shard.fields().get("master")),
+              shard.fields().get("replicas").items().stream())
+          .map(Reply::fields)
+          .forEach(copy -> nodes.put(SentinelReport.address(copy), copy.get("node").text()));
+    }
+    return nodes;
+  }
+}
