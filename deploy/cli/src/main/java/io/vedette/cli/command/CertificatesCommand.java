@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.certificate.AuthorityFiles;
 import io.vedette.cluster.certificate.CertificateDirectories;
+import io.vedette.cluster.certificate.LoadBalancerNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -54,6 +55,14 @@ final class CertificatesCommand implements Callable<Integer> {
   private List<String> clients = new ArrayList<>();
 
   @Option(
+      names = "--load-balancer",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "Add a load balancer's name or address to the certificates of all hosts, which renews them. Later certificates get it too.")
+  private List<String> loadBalancers = new ArrayList<>();
+
+  @Option(
       names = "--days",
       defaultValue = "825",
       description = "Validity of the certificates in days (default: ${DEFAULT-VALUE}).")
@@ -80,9 +89,10 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (hosts.isEmpty() && clients.isEmpty() && !renewsAll && rotationStep == null) {
+    if (hosts.isEmpty() && clients.isEmpty() && loadBalancers.isEmpty() && !isRenewal()) {
       throw new ParameterException(
-          spec.commandLine(), "Specify a HOST, --client NAME, --renew or --rotate-ca");
+          spec.commandLine(),
+          "Specify a HOST, --client NAME, --load-balancer NAME, --renew or --rotate-ca");
     }
     if (days < 1 || days > MAX_DAYS) {
       throw new ParameterException(spec.commandLine(), "--days must be 1 to " + MAX_DAYS);
@@ -94,11 +104,20 @@ final class CertificatesCommand implements Callable<Integer> {
               Optional.ofNullable(installed),
               Duration.ofDays(days),
               System.out::println);
+      LoadBalancerNames added = new LoadBalancerNames(loadBalancers);
+      if (!loadBalancers.isEmpty() && hosts.isEmpty() && !output.hasHosts()) {
+        throw new ClusterException(
+            directory
+                + " contains no host certificates; specify the directory of 'vedette init --tls', or a HOST");
+      }
       if (rotationStep != null) {
         output.rotateAuthority(step());
       }
-      if (renewsAll || rotationStep != null) {
+      added.addTo(directory);
+      if (isRenewal()) {
         output.renewAll();
+      } else if (!loadBalancers.isEmpty()) {
+        output.renewHosts();
       }
       output.make(hosts);
       for (String client : clients) {
@@ -112,6 +131,10 @@ final class CertificatesCommand implements Callable<Integer> {
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new ClusterException("cannot create certificates in " + directory + ": " + e, e);
     }
+  }
+
+  private boolean isRenewal() {
+    return renewsAll || rotationStep != null;
   }
 
   private AuthorityFiles.RotationStep step() {

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
+import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -10,7 +11,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The {@code init} command. */
 @Command(
@@ -22,6 +26,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class InitCommand implements Callable<Integer> {
   private static final int PASSWORD_BYTES = 24;
+
+  @Spec private CommandSpec spec;
 
   @Option(
       names = "--hosts",
@@ -48,6 +54,14 @@ final class InitCommand implements Callable<Integer> {
 
   @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
   private boolean tls;
+
+  @Option(
+      names = "--load-balancer",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "Name or address of a load balancer, for the certificates of all hosts. Requires --tls.")
+  private List<String> loadBalancers = new ArrayList<>();
 
   @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
   private boolean isCache;
@@ -77,6 +91,11 @@ final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (!tls && !loadBalancers.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--load-balancer requires --tls, because it affects only certificates");
+    }
     byte[] password = new byte[PASSWORD_BYTES];
     new SecureRandom().nextBytes(password);
     HostPlan plan =
@@ -89,7 +108,7 @@ final class InitCommand implements Callable<Integer> {
             data,
             zones,
             isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE);
-    System.out.print(new HostWriter(dir).write(plan));
+    System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;
   }

@@ -3,6 +3,7 @@ package io.vedette.cli.hosts;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.certificate.CertificateDirectories;
+import io.vedette.cluster.certificate.LoadBalancerNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +20,18 @@ public final class HostWriter {
   private static final Duration CERTIFICATES = Duration.ofDays(825);
 
   private final Path directory;
+  private final LoadBalancerNames loadBalancers;
 
-  public HostWriter(Path directory) {
+  public HostWriter(Path directory, LoadBalancerNames loadBalancers) {
     this.directory = directory;
+    this.loadBalancers = loadBalancers;
   }
 
   /** Writes all files and returns a summary. Only the owner can read files with secrets. */
   public String write(HostPlan plan) {
     try {
       refuseOverwriting();
+      loadBalancers.addTo(directory);
       PrivateFile.writeSecret(directory.resolve(HostPlan.SECRET));
       for (String host : plan.hosts()) {
         if (plan.tls()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ class HostPlanTest {
 
   @Test
   void secretsAreTheirOwnersAndNothingIsOverwritten() throws IOException {
-    HostWriter writer = new HostWriter(directory.resolve("new"));
+    HostWriter writer = new HostWriter(directory.resolve("new"), new LoadBalancerNames(List.of()));
     String told = writer.write(plan(true, "db1", "db2", "db3"));
     assertThat(told).contains("6379", "17000", "db1:26379 --tls").doesNotContain("pass\n");
     Path host = directory.resolve("new/db3");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,6 +35,9 @@ public record CertificateDirectories(
   private static final String KEY = "host.key";
   private static final String CONFIGURATION = "closed.conf";
 
+  /** The types dNSName and iPAddress of a subject alternative name (RFC 5280). */
+  private static final List<Integer> HOST_NAME_TYPES = List.of(2, 7);
+
   public CertificateDirectories(Path directory, Path installed, Duration validity) {
     this(directory, Optional.of(installed), validity, _ -> {});
   }
@@ -58,7 +62,7 @@ public record CertificateDirectories(
       throws IOException, GeneralSecurityException {
     Path configuration = own.resolve(CONFIGURATION);
     boolean isRenewal = Files.exists(configuration);
-    issue(authority, own, names);
+    issue(authority, own, LoadBalancerNames.read(directory).after(names));
     Path secret = own.resolve(SECRET);
     if (!isRenewal) {
       PrivateFile.write(secret, Files.readAllLines(directory.resolve(SECRET)));
@@ -121,27 +125,56 @@ public record CertificateDirectories(
 
   /** Renews the certificate of every host and client, for the names that it has. */
   public void renewAll() throws IOException, GeneralSecurityException {
-    List<Path> all;
-    try (Stream<Path> files = Files.list(directory)) {
-      all = files.filter(own -> Files.exists(own.resolve(CERTIFICATE))).sorted().toList();
-    }
+    List<Path> all = subdirectoriesWith(CERTIFICATE);
     if (all.isEmpty()) {
       throw new ClusterException(directory + " contains no certificates to renew");
     }
+    renew(all);
+  }
+
+  /** Renews the certificates of the hosts, if there are any. */
+  public void renewHosts() throws IOException, GeneralSecurityException {
+    renew(subdirectoriesWith(CONFIGURATION));
+  }
+
+  public boolean hasHosts() throws IOException {
+    return !subdirectoriesWith(CONFIGURATION).isEmpty();
+  }
+
+  private List<Path> subdirectoriesWith(String file) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(own -> Files.exists(own.resolve(file))).sorted().toList();
+    }
+  }
+
+  private void renew(List<Path> all) throws IOException, GeneralSecurityException {
     CertificateAuthority authority = authority();
     for (Path own : all) {
-      List<String> names =
-          CertificateAuthority.parse(Files.readString(own.resolve(CERTIFICATE)))
-              .getSubjectAlternativeNames()
-              .stream()
-              .map(name -> name.get(1).toString())
-              .toList();
+      List<String> names = names(own);
       if (Files.exists(own.resolve(CONFIGURATION))) {
         makeHost(authority, own, names);
       } else {
         makeClient(authority, own, names);
       }
     }
+  }
+
+  /** Returns the names and addresses in the certificate of a host or client; none without one. */
+  public static List<String> names(Path own) throws IOException, GeneralSecurityException {
+    Path file = own.resolve(CERTIFICATE);
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    Collection<List<?>> names =
+        CertificateAuthority.parse(Files.readString(file)).getSubjectAlternativeNames();
+    return Stream.ofNullable(names)
+        .flatMap(Collection::stream)
+        .filter(name -> HOST_NAME_TYPES.contains(name.getFirst()))
+        .map(name -> name.get(1).toString())
+        .toList();
   }
 
   private void issue(CertificateAuthority authority, Path own, List<String> names)
