@@ -52,7 +52,7 @@ final class JoinCommand implements Callable<Integer> {
       paramLabel = "HOST",
       description =
           "Name or address that other hosts use to reach this machine (default: the local"
-              + " address of the route to MEMBER).")
+              + " address of the route to MEMBER, or a name from host.crt if that lacks the address).")
   private String host;
 
   @Option(
@@ -115,6 +115,12 @@ final class JoinCommand implements Callable<Integer> {
     Joined joined = join.write(member, Optional.ofNullable(host), zone);
     String names = String.join(" and ", joined.names());
     System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
+    if (!join.isCertified(joined.host())) {
+      System.err.println(
+          "warning: host.crt does not name "
+              + joined.host()
+              + ", so clients that verify host names reject this host; add the name with 'vedette certificates'");
+    }
     if (noStart) {
       return 0;
     }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public final class HostJoin {
    * Queries a member and writes the configuration files.
    *
    * @param member HOST, or HOST:PORT of its control port
-   * @param said the address to announce; empty for the local address on the route to the member
+   * @param said the address to announce; empty to let {@link CertifiedNames} choose
    * @param zone this machine's availability zone; empty for none
    */
   public Joined write(String member, Optional<String> said, String zone) {
@@ -72,10 +73,11 @@ public final class HostJoin {
         requireUnused(file(role), Launcher.checkout().resolve(EXAMPLES));
       }
       List<Endpoint> members = SentinelDiscovery.members(List.of(member));
+      CertifiedNames certified = certifiedNames();
       String host =
           said.isPresent()
               ? HostNames.parse(List.of(said.get())).getFirst()
-              : ownAddress(members.getFirst());
+              : certified.choose(ownAddress(members.getFirst()), HostNames::isOwn);
       Endpoint self = new Endpoint(host, ControlDirectives.DEFAULT_CONTROL_PORTS.getFirst());
       JoinQuery inquiry = new JoinQuery(self, admission());
       List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
@@ -84,6 +86,19 @@ public final class HostJoin {
       return write(inquiry, host, zone, processes, sentinels);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether the host's certificate, if it has one, is valid for this name. */
+  public boolean isCertified(String host) {
+    return certifiedNames().accepts(host);
+  }
+
+  private CertifiedNames certifiedNames() {
+    try {
+      return new CertifiedNames(CertificateDirectories.names(directory));
+    } catch (IOException | GeneralSecurityException e) {
+      throw new ClusterException("cannot read host.crt in " + directory + ": " + e.getMessage(), e);
     }
   }
 

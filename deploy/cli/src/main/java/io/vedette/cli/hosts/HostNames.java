@@ -1,7 +1,9 @@
 package io.vedette.cli.hosts;
 
 import io.vedette.cluster.ClusterException;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +61,23 @@ final class HostNames {
     }
   }
 
-  private static boolean isLocal(String host) {
+  /** Returns whether the name resolves to an address of this machine. Blocking. */
+  static boolean isOwn(String host) {
+    try {
+      for (InetAddress address : InetAddress.getAllByName(host)) {
+        // Debian maps a machine's own name to 127.0.1.1, which no interface lists.
+        if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns whether other machines cannot use this name or address. */
+  static boolean isLocal(String host) {
     if (!isAddress(host)) {
       return lowerCase(host).equals("localhost");
     }
