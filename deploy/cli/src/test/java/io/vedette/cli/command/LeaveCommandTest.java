@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.cli.command.ScriptedProcess.ErrorReply;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -15,6 +16,8 @@ class LeaveCommandTest {
   @AutoClose private final ScriptedProcess sentinel = new ScriptedProcess();
   @AutoClose private final ScriptedProcess node = new ScriptedProcess();
   private final AtomicInteger requests = new AtomicInteger();
+  private final List<Object> processes =
+      new CopyOnWriteArrayList<>(List.of(sentinel.entry("sentinel", "sentinel-1", true)));
 
   LeaveCommandTest() throws IOException {}
 
@@ -26,7 +29,6 @@ class LeaveCommandTest {
     List<?> voters = Stream.of(names).map(it -> List.of("name", it, "control", it + ":1")).toList();
     List<?> group =
         List.of("voters", voters, "has-majority", 1, "problems", List.of(), "warnings", List.of());
-    List<?> processes = List.of(sentinel.entry("sentinel", "sentinel-1", true));
     return List.of("epoch", 1, "revision", revision, "processes", processes, "sentinels", group);
   }
 
@@ -45,6 +47,25 @@ class LeaveCommandTest {
               : topologyWithVoters(2, "sentinel-1");
         });
     assertThat(leave("sentinel-2")).isZero();
+  }
+
+  @Test
+  void aSilentSentinelIsAskedOnce() throws IOException {
+    try (ScriptedProcess silent = new ScriptedProcess()) {
+      processes.add(silent.entry("sentinel", "sentinel-2", false));
+      sentinel.answerAsSentinel(
+          command -> {
+            if (command.startsWith("SENTINEL LEAVE")) {
+              requests.incrementAndGet();
+              return "OK";
+            }
+            return requests.get() == 0
+                ? topologyWithVoters(1, "sentinel-1", "sentinel-2")
+                : topologyWithVoters(2, "sentinel-1");
+          });
+      assertThat(leave("sentinel-2")).isZero();
+      assertThat(silent.connections()).isOne();
+    }
   }
 
   @Test

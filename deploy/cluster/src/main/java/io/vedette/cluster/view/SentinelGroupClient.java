@@ -8,12 +8,14 @@ import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Changes the voting sentinels, and waits for the result. Blocking. */
+/** Changes the voting sentinels, and waits for the result. Blocking and not thread-safe. */
 public final class SentinelGroupClient {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
@@ -28,11 +30,15 @@ public final class SentinelGroupClient {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
+  /** A sentinel that was down and does not answer is dropped, or it would delay every poll. */
+  private final List<Entry> asked;
+
   public SentinelGroupClient(
       ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
+    this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
   /** Returns whether {@code leave} means a sentinel by this name or control address. */
@@ -93,12 +99,12 @@ public final class SentinelGroupClient {
       }
       if (nowMs() - sentMs >= REPEAT_MS) {
         sentMs = nowMs();
-        Address asked = reports.get(turn++ % reports.size()).from();
-        String refusal = send(asked, subcommand, argument);
+        Address target = reports.get(turn++ % reports.size()).from();
+        String refusal = send(target, subcommand, argument);
         boolean isFinal =
             refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO");
         // A sentinel also refuses if an earlier request has taken effect since its last report.
-        if (isFinal && !isChanged.test(SentinelReport.ask(asked, inventory.access()))) {
+        if (isFinal && !isChanged.test(SentinelReport.ask(target, inventory.access()))) {
           throw new ClusterException(refusal.substring(refusal.indexOf(' ') + 1));
         }
         if (turn > 1) {
@@ -121,10 +127,14 @@ public final class SentinelGroupClient {
   }
 
   private List<SentinelReport> reports() {
-    return Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access()))
-        .stream()
-        .filter(SentinelReport::isReachable)
-        .toList();
+    List<SentinelReport> reports =
+        Parallel.each(asked, it -> SentinelReport.ask(it.address(), inventory.access()));
+    List<SentinelReport> answers = reports.stream().filter(SentinelReport::isReachable).toList();
+    asked.removeIf(
+        sentinel ->
+            !sentinel.isAlive()
+                && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
+    return answers;
   }
 
   private static long nowMs() {
