@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.cli.hosts.HostJoin;
 import io.vedette.cli.hosts.HostJoin.Joined;
 import io.vedette.cli.hosts.HostStart;
+import io.vedette.cli.hosts.JoinState;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
@@ -11,6 +12,7 @@ import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.GroupView;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -127,13 +129,27 @@ final class JoinCommand implements Callable<Integer> {
     HostStart start = new HostStart(join, directory, JoinCommand::tell);
     start.start();
     if (!noWait) {
-      ClusterView view = start.await(joined);
-      if (isSentinel) {
-        System.out.println(describe(view.group()));
-      }
-      System.out.println("ready");
+      report(start.await(joined));
     }
     return 0;
+  }
+
+  private static void report(JoinState state) {
+    if (state instanceof JoinState.NodesLost(List<String> nodes)) {
+      System.out.println("joined, but the cluster is not ready:");
+      nodes.forEach(
+          node ->
+              tell(
+                  node
+                      + " is unreachable; start it, or replace its copies with 'vedette leave "
+                      + node
+                      + "'"));
+      return;
+    }
+    if (state instanceof JoinState.Voting(GroupView group)) {
+      System.out.println(describe(group));
+    }
+    System.out.println("ready");
   }
 
   static String describe(GroupView group) {

@@ -70,9 +70,9 @@ public final class HostStart {
   }
 
   /**
-   * Returns when a new sentinel votes, or when the cluster is ready and a new node has its copies.
+   * Waits until the state is no longer {@link JoinState.Waiting}, and a ready node has its copies.
    */
-  public ClusterView await(Joined joined) {
+  public JoinState await(Joined joined) {
     ClientAccess access = MemberConfiguration.read(host.file(host.roles().getFirst())).access();
     String told = "";
     long toldNs = System.nanoTime();
@@ -87,14 +87,15 @@ public final class HostStart {
         }
       }
       ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
-      boolean isSentinel = host.roles().contains("sentinel");
-      String missing =
-          isSentinel ? missingVote(view, joined.names().getFirst()) : missing(view, joined.names());
-      if (missing.isEmpty()) {
-        if (!isSentinel) {
-          CopyRebalanceClient.complete(view.inventory(), progress);
-        }
-        return view;
+      JoinState state =
+          host.roles().contains("sentinel")
+              ? JoinState.ofSentinel(view, joined.names().getFirst())
+              : JoinState.ofHost(view, joined.names());
+      if (state instanceof JoinState.Ready) {
+        CopyRebalanceClient.complete(view.inventory(), progress);
+      }
+      if (!(state instanceof JoinState.Waiting(String missing))) {
+        return state;
       }
       if (!missing.equals(told)) {
         progress.accept(missing);
@@ -111,27 +112,5 @@ public final class HostStart {
       }
       PollSleep.ms(POLL_MS);
     }
-  }
-
-  /** Does not wait for the whole cluster, because the sentinel may replace one that is down. */
-  private static String missingVote(ClusterView view, String name) {
-    if (view.group().contains(name)) {
-      return "";
-    }
-    return view.group().problems().stream()
-        .findFirst()
-        .orElse("no sentinel has received a heartbeat from " + name + " yet");
-  }
-
-  private static String missing(ClusterView view, List<String> names) {
-    for (String name : names) {
-      boolean isHeard =
-          view.inventory().processes().stream()
-              .anyMatch(one -> one.name().equals(name) && one.isAlive());
-      if (!isHeard) {
-        return "no sentinel has received a heartbeat from " + name + " yet";
-      }
-    }
-    return view.missing().isEmpty() ? "" : view.missing().getFirst();
   }
 }
