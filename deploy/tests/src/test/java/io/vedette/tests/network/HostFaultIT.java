@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.cluster.process.ExternalProgram;
-import io.vedette.tests.process.RealTools;
 import io.vedette.tests.process.TestDirectory;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,10 +45,7 @@ class HostFaultIT {
 
   @BeforeAll
   static void start() throws IOException {
-    RealTools.require("ip", "iproute2");
-    RealTools.skipUnless(
-        System.getProperty("user.name").equals("root"), "network namespaces need root");
-    hosts = TestHosts.create(TestDirectory.of("host-fault"));
+    hosts = TestHosts.create(TestDirectory.of("host-fault"), 1);
   }
 
   @AfterAll

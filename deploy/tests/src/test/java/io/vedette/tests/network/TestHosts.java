@@ -2,20 +2,16 @@ package io.vedette.tests.network;
 
 import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cli.command.VedetteCommand;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
-import io.vedette.client.ClientAccess;
-import io.vedette.client.ClientAccess.Login;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.transport.tls.ClientIdentity;
+import io.vedette.tests.process.RealTools;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -24,13 +20,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * A test network of three server hosts and one client host on one switch. Each server host has a
- * node, a sentinel and a proxy. There is one shard with a copy on each server host, and all
- * connections use TLS, as configured by {@code vedette init}.
+ * node, a sentinel and a proxy. Each shard has a copy on each server host, and all connections use
+ * TLS, as configured by {@code vedette init}.
  *
  * <p>The hosts address each other by name, and their system messages are in German. Their addresses
  * are never used outside their network namespaces.
@@ -46,25 +44,28 @@ final class TestHosts implements AutoCloseable {
   private static final int LOOK_MS = 1_000;
 
   private static final String OPERATOR = "operator";
-  private static final List<String> ROLES = List.of("sentinel", "node", "proxy");
+  static final List<String> ROLES = List.of("sentinel", "node", "proxy");
 
   private final String prefix = "vt" + ProcessHandle.current().pid() % 100_000 + "-";
   private final Path directory;
   private final Map<String, ProcessId> processes = new HashMap<>();
+  private final Set<Integer> pluggedIn = new TreeSet<>();
+  private final Map<String, InetAddress> addresses = new ConcurrentHashMap<>();
   private NameServer names;
-  private String password;
-  private Path authority;
-  private ClientAccess access;
+  private HostFiles files;
 
   private TestHosts(Path directory) {
     this.directory = directory;
   }
 
-  /** Creates and configures the hosts. */
-  static TestHosts create(Path directory) throws IOException {
+  /** Creates and configures the hosts, or skips the test if this machine cannot. */
+  static TestHosts create(Path directory, int shards) throws IOException {
+    RealTools.require("ip", "iproute2");
+    RealTools.skipUnless(
+        System.getProperty("user.name").equals("root"), "network namespaces need root");
     TestHosts hosts = new TestHosts(directory);
     try {
-      hosts.build();
+      hosts.build(shards);
       return hosts;
     } catch (IOException | RuntimeException e) {
       hosts.close();
@@ -72,23 +73,28 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  private void build() throws IOException {
+  private void build(int shards) throws IOException {
     String hub = prefix + "sw";
     ip("netns add " + hub);
     ip("-n " + hub + " link add br0 type bridge");
     ip("-n " + hub + " link set br0 up");
-    for (int host : new int[] {1, 2, 3, CLIENT}) {
-      plugIn(host, hub);
-    }
-    Map<String, InetAddress> addresses = new HashMap<>();
+    addMachine(CLIENT);
     for (int host = 1; host <= COUNT; host++) {
-      addresses.put(name(host), InetAddress.ofLiteral(address(host)));
+      addMachine(host);
     }
-    names = on(CLIENT, () -> new NameServer(address(CLIENT), addresses));
-    configure();
+    names = onClient(() -> new NameServer(address(CLIENT), addresses));
+    files = new HostFiles(directory, shards);
   }
 
-  private void plugIn(int host, String hub) throws IOException {
+  HostFiles files() {
+    return files;
+  }
+
+  /** Connects a machine to the switch, and enters its name in the DNS. */
+  void addMachine(int host) throws IOException {
+    String hub = prefix + "sw";
+    pluggedIn.add(host);
+    addresses.put(name(host), InetAddress.ofLiteral("fd79::" + host));
     Files.createDirectories(resolver(host));
     Files.writeString(
         resolver(host).resolve("resolv.conf"), "nameserver " + address(CLIENT) + "\n");
@@ -99,6 +105,14 @@ final class TestHosts implements AutoCloseable {
     ip("-n " + name + " addr add " + address(host) + "/64 dev eth0 nodad");
     ip("-n " + name + " link set eth0 up");
     ip("-n " + name + " link set lo up");
+  }
+
+  /** Gives the name of a host that is cut off to a machine with another address. */
+  void replaceMachine(int host) {
+    ip("-n " + prefix + host + " addr del " + address(host) + "/64 dev eth0");
+    addresses.put(name(host), InetAddress.ofLiteral("fd79::1:" + host));
+    ip("-n " + prefix + host + " addr add " + address(host) + "/64 dev eth0 nodad");
+    heal(host);
   }
 
   /** Returns the directory whose files {@code ip netns exec} mounts over those in {@code /etc}. */
@@ -122,14 +136,14 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  private interface Task<T> {
+  interface Task<T> {
     T run() throws IOException;
   }
 
-  /** Runs a task in a host's network namespace. */
-  private <T> T on(int host, Task<T> task) throws IOException {
+  /** Runs a task in the client host's network namespace, where its sockets then stay. */
+  <T> T onClient(Task<T> task) throws IOException {
     int home = Namespaces.current();
-    int there = Namespaces.named(prefix + host);
+    int there = Namespaces.named(prefix + CLIENT);
     try {
       Namespaces.enter(there);
       try {
@@ -144,8 +158,8 @@ final class TestHosts implements AutoCloseable {
   }
 
   /** Returns a host's address. It is IPv6, because all other tests cover IPv4. */
-  private static String address(int host) {
-    return "fd79::" + host;
+  private String address(int host) {
+    return addresses.get(name(host)).getHostAddress();
   }
 
   /** Returns the host's DNS name. */
@@ -153,42 +167,29 @@ final class TestHosts implements AutoCloseable {
     return "db" + host;
   }
 
+  /** Returns the host that has this DNS name. */
+  static int number(String name) {
+    return Integer.parseInt(name.substring("db".length()));
+  }
+
   /** Starts or ends a DNS outage. */
   void silenceNames(boolean now) {
     names.silence(now);
   }
 
-  /** Follows docs/INSTALLATION.md, adapted to hosts that share a file system. */
-  private void configure() throws IOException {
-    String all = name(1) + "," + name(2) + "," + name(3);
-    Path made = directory.resolve("made");
-    List<String> line = new ArrayList<>(List.of("init", "--hosts", all, "--tls"));
-    line.addAll(
-        List.of("--dir", made.toString(), "--installed", made.resolve("{host}").toString()));
-    line.addAll(List.of("--data", directory.resolve("data/{host}").toString()));
-    assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isZero();
-    password = Files.readString(made.resolve("password")).strip();
-    authority = made.resolve("ca.crt");
-    ClientIdentity client =
-        new ClientIdentity(Optional.of(authority), Optional.empty(), Optional.empty(), "");
-    access =
-        new ClientAccess(
-            List.of(new Login("", password)), Optional.of(client.context().getSocketFactory()));
-  }
-
   /** Deletes a stopped host's data, to simulate a replacement machine. */
   void empty(int host) throws IOException {
-    Directories.delete(directory.resolve("data").resolve(name(host)));
+    Directories.delete(files.installed(host).resolve("data"));
   }
 
   private Path config(int host, String role) {
-    return directory.resolve("made").resolve(name(host)).resolve(role + ".conf");
+    return files.installed(host).resolve(role + ".conf");
   }
 
   /** Creates the database user for {@link #vedette}, through one host's proxy. */
   void addOperator(int host) throws IOException {
     callWithLongTimeout(
-        proxy(host), "ACL", "SETUSER", OPERATOR, "on", ">" + password, "~*", "&*", "+@all");
+        proxy(host), "ACL", "SETUSER", OPERATOR, "on", ">" + files.password(), "~*", "&*", "+@all");
   }
 
   /**
@@ -196,31 +197,64 @@ final class TestHosts implements AutoCloseable {
    * host's sentinel.
    */
   ExternalProgram.Output vedette(int host, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(there(CLIENT)));
+    return vedetteAsDefaultUser(
+        host,
+        Stream.concat(Stream.of(arguments), Stream.of("--user", OPERATOR)).toArray(String[]::new));
+  }
+
+  /** Like {@link #vedette}, with the login that {@code init} creates. */
+  ExternalProgram.Output vedetteAsDefaultUser(int host, String... arguments) {
+    List<String> line = new ArrayList<>(List.of(arguments));
+    line.addAll(List.of("--sentinel", new Address(name(host), SENTINEL_PORT).toString()));
+    line.addAll(List.of("--tls", "--cacert", files.authority().toString()));
+    return run(CLIENT, line);
+  }
+
+  /** Runs {@code vedette join db1} on a new host. */
+  ExternalProgram.Output join(int host, String... options) {
+    List<String> line =
+        new ArrayList<>(List.of("join", name(1), "--dir", files.installed(host).toString()));
+    line.addAll(List.of(options));
+    return run(host, line);
+  }
+
+  private ExternalProgram.Output run(int host, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(there(host)));
     command.add("VEDETTE_BUILD=never");
-    command.add("REDISCLI_AUTH=" + password);
+    command.add("REDISCLI_AUTH=" + files.password());
     command.add(Launcher.checkout().resolve("deploy/vedette").toString());
-    command.addAll(List.of(arguments));
-    command.addAll(List.of("--sentinel", new Address(name(host), SENTINEL_PORT).toString()));
-    command.addAll(List.of("--tls", "--cacert", authority.toString(), "--user", OPERATOR));
+    command.addAll(arguments);
     return ExternalProgram.run(command, WAIT_TIMEOUT);
+  }
+
+  /** Starts a program on the client host. It runs until the hosts are closed. */
+  ProcessId startOnClient(Path log, String... command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(Stream.of(there(CLIENT)), Stream.of(command)).toList());
+    return ProcessId.of(
+        builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().pid());
   }
 
   /** Starts all processes of these hosts, as after a power cut. */
   void start(int... hosts) {
     for (int host : hosts) {
-      for (String role : ROLES) {
-        Path log = log(host, role);
-        List<String> arguments = List.of(role, "--config", config(host, role).toString());
-        Launcher launcher = Launcher.ofCheckout().behind(there(host));
-        processes.put(role + host, launcher.start(log, arguments));
-      }
+      ROLES.forEach(role -> start(host, role));
     }
+  }
+
+  void start(int host, String role) {
+    List<String> arguments = List.of(role, "--config", config(host, role).toString());
+    Launcher launcher = Launcher.ofCheckout().behind(there(host));
+    processes.put(role + host, launcher.start(log(host, role), arguments));
+  }
+
+  ProcessId process(int host, String role) {
+    return processes.get(role + host);
   }
 
   /** Kills all processes of a host at once. */
   void kill(int host) {
-    ROLES.forEach(role -> processes.get(role + host).signal("KILL"));
+    ROLES.forEach(role -> process(host, role).signal("KILL"));
   }
 
   /** Silently drops all traffic to and from the host. */
@@ -240,6 +274,10 @@ final class TestHosts implements AutoCloseable {
     return new Address(address(host), PROXY_PORT);
   }
 
+  Address sentinel(int host) {
+    return new Address(address(host), SENTINEL_PORT);
+  }
+
   Reply ask(Address at, String... command) throws IOException {
     return ask(at, LOOK_MS, command);
   }
@@ -250,10 +288,9 @@ final class TestHosts implements AutoCloseable {
   }
 
   private Reply ask(Address at, int timeoutMs, String... command) throws IOException {
-    return on(
-        CLIENT,
+    return onClient(
         () -> {
-          try (RespClient client = RespClient.connect(at, timeoutMs, access)) {
+          try (RespClient client = RespClient.connect(at, timeoutMs, files.access())) {
             return client.call(command);
           }
         });
@@ -261,7 +298,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Epoch and revision of the topology that this host's sentinel knows. */
   String topology(int host) throws IOException {
-    Address sentinel = new Address(address(host), SENTINEL_PORT);
+    Address sentinel = sentinel(host);
     Map<String, Reply> told = callWithLongTimeout(sentinel, "SENTINEL", "TOPOLOGY").fields();
     return told.get("epoch").text() + "." + told.get("revision").text();
   }
@@ -269,10 +306,9 @@ final class TestHosts implements AutoCloseable {
   /** Returns the master's host according to this host's sentinel; 0 if unknown. */
   int masterBySentinel(int host) {
     try {
-      Address sentinel = new Address(address(host), SENTINEL_PORT);
+      Address sentinel = sentinel(host);
       Reply master = ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "shard-0");
-      String address = master.items().getFirst().text();
-      return Integer.parseInt(address.substring(name(0).length() - 1));
+      return number(master.items().getFirst().text());
     } catch (IOException | RuntimeException e) {
       return 0;
     }
@@ -282,7 +318,7 @@ final class TestHosts implements AutoCloseable {
   boolean isWhole() {
     try {
       for (int host = 1; host <= COUNT; host++) {
-        Address sentinel = new Address(address(host), SENTINEL_PORT);
+        Address sentinel = sentinel(host);
         List<Reply> known = ask(sentinel, "SENTINEL", "TOPOLOGY").fields().get("processes").items();
         long alive =
             known.stream().filter(p -> p.fields().get("alive").equals(new Reply.Number(1))).count();
@@ -336,11 +372,22 @@ final class TestHosts implements AutoCloseable {
     if (names != null) {
       names.close();
     }
-    for (int host : new int[] {1, 2, 3, CLIENT}) {
+    for (int host : pluggedIn) {
+      killRemaining(host);
       Directories.delete(resolver(host));
+      ExternalProgram.run(List.of("ip", "netns", "del", prefix + host), WAIT_TIMEOUT);
     }
-    for (String name : List.of("1", "2", "3", Integer.toString(CLIENT), "sw")) {
-      ExternalProgram.run(List.of("ip", "netns", "del", prefix + name), WAIT_TIMEOUT);
-    }
+    ExternalProgram.run(List.of("ip", "netns", "del", prefix + "sw"), WAIT_TIMEOUT);
+  }
+
+  /** Kills the processes in a host's namespace that others have started, such as {@code join}. */
+  private void killRemaining(int host) {
+    ExternalProgram.run(List.of("ip", "netns", "pids", prefix + host), WAIT_TIMEOUT)
+        .text()
+        .lines()
+        .filter(line -> line.matches("\\d+"))
+        .map(Long::parseLong)
+        .filter(pid -> pid != ProcessHandle.current().pid())
+        .forEach(pid -> ProcessId.of(pid).signal("KILL"));
   }
 }

@@ -78,7 +78,7 @@ public final class RealTools {
   }
 
   /** Also searches the directories of system programs, which a user's PATH can lack. */
-  static Optional<Path> onPath(String command) {
+  public static Optional<Path> onPath(String command) {
     return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
         .map(directory -> Path.of(directory, command))
         .filter(Files::isExecutable)
