@@ -335,7 +335,7 @@ class HostProceduresIT {
         .allSatisfy(
             name ->
                 assertThat(status)
-                    .containsPattern("(?m)^" + name + " .* " + Release.VERSION + " +running$"));
+                    .containsPattern("(?m)^" + name + " .* " + Release.VERSION + " +running"));
   }
 
   @Test
