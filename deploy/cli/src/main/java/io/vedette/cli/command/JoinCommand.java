@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.cli.hosts.HostJoin;
 import io.vedette.cli.hosts.HostJoin.Joined;
 import io.vedette.cli.hosts.HostStart;
+import io.vedette.cli.hosts.JoinState;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
@@ -11,6 +12,7 @@ import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.GroupView;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,7 +54,7 @@ final class JoinCommand implements Callable<Integer> {
       paramLabel = "HOST",
       description =
           "Name or address that other hosts use to reach this machine (default: the local"
-              + " address of the route to MEMBER).")
+              + " address of the route to MEMBER, or a name from host.crt if that lacks the address).")
   private String host;
 
   @Option(
@@ -115,19 +117,39 @@ final class JoinCommand implements Callable<Integer> {
     Joined joined = join.write(member, Optional.ofNullable(host), zone);
     String names = String.join(" and ", joined.names());
     System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
+    if (!join.isCertified(joined.host())) {
+      System.err.println(
+          "warning: host.crt does not name "
+              + joined.host()
+              + ", so clients that verify host names reject this host; add the name with 'vedette certificates'");
+    }
     if (noStart) {
       return 0;
     }
     HostStart start = new HostStart(join, directory, JoinCommand::tell);
     start.start();
     if (!noWait) {
-      ClusterView view = start.await(joined);
-      if (isSentinel) {
-        System.out.println(describe(view.group()));
-      }
-      System.out.println("ready");
+      report(start.await(joined));
     }
     return 0;
+  }
+
+  private static void report(JoinState state) {
+    if (state instanceof JoinState.NodesLost(List<String> nodes)) {
+      System.out.println("joined, but the cluster is not ready:");
+      nodes.forEach(
+          node ->
+              tell(
+                  node
+                      + " is unreachable; start it, or replace its copies with 'vedette leave "
+                      + node
+                      + "'"));
+      return;
+    }
+    if (state instanceof JoinState.Voting(GroupView group)) {
+      System.out.println(describe(group));
+    }
+    System.out.println("ready");
   }
 
   static String describe(GroupView group) {

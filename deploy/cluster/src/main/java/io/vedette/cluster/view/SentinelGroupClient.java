@@ -8,12 +8,14 @@ import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Changes the voting sentinels, and waits for the result. Blocking. */
+/** Changes the voting sentinels, and waits for the result. Blocking and not thread-safe. */
 public final class SentinelGroupClient {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
@@ -28,11 +30,15 @@ public final class SentinelGroupClient {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
+  /** A sentinel that was down and does not answer is dropped, or it would delay every poll. */
+  private final List<Entry> asked;
+
   public SentinelGroupClient(
       ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
+    this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
   /** Returns whether {@code leave} means a sentinel by this name or control address. */
@@ -78,13 +84,11 @@ public final class SentinelGroupClient {
     SentinelReport first =
         SentinelReport.newest(reports)
             .orElseThrow(() -> new ClusterException("no sentinel responds"));
+    Predicate<SentinelReport> isChanged =
+        isDone.and(report -> SentinelReport.AGE.compare(report, first) > 0);
     for (; ; reports = reports()) {
       // One report is not enough, because it may be that of the sentinel that is about to stop.
-      long done =
-          reports.stream()
-              .filter(it -> SentinelReport.AGE.compare(it, first) > 0)
-              .filter(isDone)
-              .count();
+      long done = reports.stream().filter(isChanged).count();
       if (2 * done > reports.size()) {
         return;
       }
@@ -95,8 +99,12 @@ public final class SentinelGroupClient {
       }
       if (nowMs() - sentMs >= REPEAT_MS) {
         sentMs = nowMs();
-        String refusal = send(reports.get(turn++ % reports.size()).from(), subcommand, argument);
-        if (refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO")) {
+        Address target = reports.get(turn++ % reports.size()).from();
+        String refusal = send(target, subcommand, argument);
+        boolean isFinal =
+            refusal.startsWith("ERR ") && waitedMs >= SETTLE_MS || refusal.startsWith("NO");
+        // A sentinel also refuses if an earlier request has taken effect since its last report.
+        if (isFinal && !isChanged.test(SentinelReport.ask(target, inventory.access()))) {
           throw new ClusterException(refusal.substring(refusal.indexOf(' ') + 1));
         }
         if (turn > 1) {
@@ -119,10 +127,14 @@ public final class SentinelGroupClient {
   }
 
   private List<SentinelReport> reports() {
-    return Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access()))
-        .stream()
-        .filter(SentinelReport::isReachable)
-        .toList();
+    List<SentinelReport> reports =
+        Parallel.each(asked, it -> SentinelReport.ask(it.address(), inventory.access()));
+    List<SentinelReport> answers = reports.stream().filter(SentinelReport::isReachable).toList();
+    asked.removeIf(
+        sentinel ->
+            !sentinel.isAlive()
+                && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
+    return answers;
   }
 
   private static long nowMs() {
