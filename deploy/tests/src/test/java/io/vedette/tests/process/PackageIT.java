@@ -35,22 +35,18 @@ class PackageIT {
    */
   private static Path directory;
 
-  private static Path tarball;
+  private static TestPackages packages;
   private static Path installed;
   private static Installation unpacked;
 
   @BeforeAll
   static void buildAndUnpack() throws IOException {
     directory = Files.createTempDirectory("vedette-package");
-    bash(
-        "env -u VEDETTE_JVM_OPTS -u VEDETTE_AOT VEDETTE_BUILD=never '%s/deploy/vedette' package"
-            + " $(type -P dpkg-deb >/dev/null && echo --deb) '%s/built'",
-        Launcher.checkout(), directory);
-    tarball = Path.of(bash("echo '%s'/built/*.tar.gz", directory));
+    packages = TestPackages.build();
     bash(
         "cd '%s' && chmod 755 . && mkdir 'read only' && tar -xzf '%s' -C 'read only'"
             + " && chmod -R a-w 'read only'",
-        directory, tarball);
+        directory, packages.tarball());
     installed = Path.of(bash("echo '%s/read only'/*", directory));
     unpacked = Installation.of(installed.resolve("bin/vedette"), directory.resolve("tarball"));
   }
@@ -69,7 +65,7 @@ class PackageIT {
   @Test
   void theDebianPackageRunsAServerAndACluster() throws Exception {
     RealTools.require("dpkg-deb", "dpkg");
-    bash("cd '%s' && mkdir deb && dpkg-deb --extract built/*.deb deb/root", directory);
+    bash("cd '%s' && mkdir deb && dpkg-deb --extract '%s' deb/root", directory, packages.deb());
     Installation deb =
         Installation.of(directory.resolve("deb/root/usr/bin/vedette"), directory.resolve("deb"));
     assertThat(runServer(deb)).containsPattern(CACHE_FILE);
@@ -78,7 +74,7 @@ class PackageIT {
 
   @Test
   void theImageRunsAServerAndACluster() throws Exception {
-    Installation image = Installation.ofImage(tarball, directory.resolve("container"));
+    Installation image = Installation.ofImage(packages.tarball(), directory.resolve("container"));
     assertThat(runServer(image)).containsPattern(CACHE_FILE);
     runCluster(image, SMALL_CLUSTER);
   }
