@@ -8,7 +8,9 @@ max_retried_classes=5
 missing_test_tools() {
   local tool tools=(redis-server:redis-server redis-cli:redis-tools redis-benchmark:redis-tools redis-check-aof:redis-tools)
   [ "$1" = quick ] || tools+=(redis-sentinel:redis-sentinel ip:iproute2 iptables:iptables strace:strace mkfs.xfs:xfsprogs
-    spin:spin gcc:gcc haproxy:haproxy sidekiq:ruby-sidekiq node:nodejs npm:npm)
+    spin:spin gcc:gcc haproxy:haproxy sidekiq:ruby-sidekiq node:nodejs npm:npm podman:podman runc:runc
+    podman-compose:podman-compose debootstrap:debootstrap /usr/lib/podman/netavark:netavark
+    /usr/lib/podman/aardvark-dns:aardvark-dns)
   for tool in "${tools[@]}"; do
     PATH=$PATH:/usr/sbin:/sbin type -P "${tool%%:*}" >/dev/null || printf '%s\n' "${tool##*:}"
   done

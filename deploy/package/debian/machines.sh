@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Test machines for the package: podman containers that run systemd as PID 1, so that services behave as on a
-# real host. Sourced by the test scripts in this directory, which need root.
+# real host. Sourced by try-hosts, which needs root.
 
 machine_image=localhost/vedette-try-debian
 folder=$(mktemp -d)
@@ -41,16 +41,4 @@ start_machine() {
 end_machines() {
   [ ${#machines[@]} = 0 ] || podman rm -f -t 5 "${machines[@]}" >/dev/null
   rm -rf "$folder"
-}
-
-failed=0
-# expect LABEL COMMAND...: reports whether the command succeeds, and prints its output if it fails.
-expect() {
-  if "${@:2}" >"$folder/said" 2>&1; then
-    printf 'ok      %s\n' "$1"
-  else
-    printf 'FAILED  %s\n' "$1"
-    sed 's/^/        /' "$folder/said"
-    failed=1
-  fi
 }

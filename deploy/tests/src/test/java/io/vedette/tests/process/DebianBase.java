@@ -1,0 +1,44 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Installation.bash;
+
+import io.vedette.cluster.process.Launcher;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Builds a minimal system with systemd, so that tests need no image registry. It is both the base
+ * of Vedette's image and the machine on which the Debian package is installed.
+ */
+final class DebianBase {
+  static final String IMAGE = "localhost/base";
+
+  private static final Path ARCHIVE = Launcher.checkout().resolve("deploy/target/test-base.tar");
+
+  /** Works in memory, because dpkg syncs every file. Each machine generates its own machine ID. */
+  private static final String BOOTSTRAP =
+      """
+      set -e
+      . /etc/os-release
+      mount -t tmpfs -o mode=755 tmpfs "$0.root"
+      cd "$0.root"
+      debootstrap --variant=minbase --include=systemd-sysv "${VERSION_CODENAME:-stable}" .
+      rm -f var/cache/apt/archives/*.deb var/lib/apt/lists/*_*
+      : >etc/machine-id
+      tar --one-file-system -cf "$0.new" .
+      mv "$0.new" "$0"
+      """;
+
+  private DebianBase() {}
+
+  /** Returns a tar archive of the root file system. Later test runs reuse it. */
+  static Path build() {
+    if (!Files.exists(ARCHIVE)) {
+      bash(
+          "mkdir -p %1$s.root && unshare --mount --pid --kill-child bash -c %2$s %1$s"
+              + " && rmdir %1$s.root",
+          ContainerHost.quote(ARCHIVE), ContainerHost.quote(BOOTSTRAP));
+    }
+    return ARCHIVE;
+  }
+}
