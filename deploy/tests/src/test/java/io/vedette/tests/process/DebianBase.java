@@ -35,8 +35,7 @@ final class DebianBase {
   static Path build() {
     if (!Files.exists(ARCHIVE)) {
       bash(
-          "mkdir -p %1$s.root && unshare --mount --pid --kill-child bash -c %2$s %1$s"
-              + " && rmdir %1$s.root",
+          "mkdir -p %1$s.root && exec unshare --mount --pid --kill-child bash -c %2$s %1$s",
           ContainerHost.quote(ARCHIVE), ContainerHost.quote(BOOTSTRAP));
     }
     return ARCHIVE;
