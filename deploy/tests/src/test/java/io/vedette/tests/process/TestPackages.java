@@ -29,7 +29,7 @@ record TestPackages(Path tarball, Path deb) {
       if (!Files.exists(builtFrom) || !Files.readString(builtFrom).equals(inputs)) {
         Directories.delete(DIRECTORY);
         bash(
-            "env -u VEDETTE_JVM_OPTS -u VEDETTE_AOT VEDETTE_BUILD=never '%s/deploy/vedette' package"
+            "env -u VEDETTE_AOT VEDETTE_BUILD=never '%s/deploy/vedette' package"
                 + " $(type -P dpkg-deb >/dev/null && echo --deb) '%s'",
             Launcher.checkout(), DIRECTORY);
         Files.writeString(builtFrom, inputs);
