@@ -2,6 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.ProcessMemoryLimit;
+import io.vedette.node.proxy.client.UnreadReplies;
 import io.vedette.node.subsystem.memory.HeapCapacity;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
@@ -57,6 +58,10 @@ public final class HeapOptions {
     if (maxMemoryBytes > 0) {
       heapBytes = Math.min(heapBytes, HeapCapacity.forData(maxMemoryBytes).heapBytes());
       dataBytes = Math.min(dataBytes, maxMemoryBytes);
+    }
+    if (limitBytes > 0) {
+      // The JVM itself and the copies' buffers need the rest of the memory outside the heap.
+      options.add(option("-D" + UnreadReplies.PROPERTY + "=", (limitBytes - heapBytes) / 3));
     }
     options.add(option("-Xmx", heapBytes));
     options.add(option("-XX:MaxDirectMemorySize=", dataBytes / 4 + 32 * MIB));

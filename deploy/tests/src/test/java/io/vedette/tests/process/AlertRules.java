@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,6 @@ final class AlertRules {
   private static final Pattern SAMPLE =
       Pattern.compile("(?m)^(\\w+)(?:\\{(.*)})? (-?[\\d.]+(?:[eE][-+]?\\d+)?)$");
   private static final Pattern ALERT = Pattern.compile("\\{[^{}]*alertname=\"(\\w+)\"[^{}]*}");
-  private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Path promtool = RealTools.fromCache("prometheus", "promtool");
   private final String rules = Files.readString(FILES.resolve("alerts.yml"));
@@ -60,7 +58,7 @@ final class AlertRules {
         try {
           HttpResponse<String> reply =
               client.send(
-                  HttpRequest.newBuilder(uri).timeout(SCRAPE_TIMEOUT).build(),
+                  HttpRequest.newBuilder(uri).timeout(Servers.WAIT_TIMEOUT).build(),
                   HttpResponse.BodyHandlers.ofString());
           samples.put("up{" + target, reply.statusCode() == 200 ? "1" : "0");
           for (Matcher sample = SAMPLE.matcher(reply.body()); sample.find(); ) {

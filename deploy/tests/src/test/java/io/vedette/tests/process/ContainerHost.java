@@ -164,7 +164,10 @@ final class ContainerHost implements AutoCloseable {
 
   /** Polls less often than usual, because each attempt starts several processes. */
   static ConditionFactory poll() {
-    return await().atMost(WAIT_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300));
+    return await()
+        .atMost(WAIT_TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(300));
   }
 
   /** Quotes one word for the shell. */

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs the image, the Compose file and the Debian package's services with podman. The tests are
@@ -82,7 +81,8 @@ class ContainersIT {
     RealTools.Output trial =
         host.attempt(
             "mkdir root && cp -a /{bin,lib,lib64} root/ 2>/dev/null; podman run --rm %s"
-                + " --volume /usr:/usr:ro --rootfs $PWD/root /usr/bin/true", RUN_OPTIONS);
+                + " --volume /usr:/usr:ro --rootfs $PWD/root /usr/bin/true",
+            RUN_OPTIONS);
     return trial.status() == 0 ? null : trial.text();
   }
 
@@ -101,7 +101,8 @@ class ContainersIT {
   @AfterEach
   void saveLogsAndRemoveContainers(TestInfo test) throws IOException {
     if (packages != null) {
-      Path directory = TestDirectory.of("containers-" + test.getTestMethod().orElseThrow().getName());
+      Path directory =
+          TestDirectory.of("containers-" + test.getTestMethod().orElseThrow().getName());
       Files.writeString(directory.resolve("containers.log"), host.logs());
       host.reset();
     }
@@ -212,7 +213,8 @@ class ContainersIT {
   private static void upgrade(SystemdMachine machine) {
     String pid = machine.mainPid("node");
     machine.run("echo '# changed' >>/etc/vedette/server.conf");
-    machine.run("cd /usr/sbin; printf '#!/bin/sh\\nexit 101\\n' >policy-rc.d; chmod +x policy-rc.d");
+    machine.run(
+        "cd /usr/sbin; printf '#!/bin/sh\\nexit 101\\n' >policy-rc.d; chmod +x policy-rc.d");
     machine.run("dpkg -i " + PACKAGE + "; rm /usr/sbin/policy-rc.d");
     assertThat(machine.mainPid("node")).as("policy-rc.d forbids the restart").isEqualTo(pid);
     assertThat(host.run("%s set kept yes", machine.redisCli())).isEqualTo("OK");
@@ -225,7 +227,8 @@ class ContainersIT {
 
   private static void remove(SystemdMachine machine) {
     machine.run("systemctl enable vedette-node; dpkg --remove vedette");
-    assertThat(machine.run("systemctl list-units --no-legend --state active 'vedette-*'")).isEmpty();
+    assertThat(machine.run("systemctl list-units --no-legend --state active 'vedette-*'"))
+        .isEmpty();
     machine.run("test ! -e /usr/lib/vedette; grep '^# changed' /etc/vedette/server.conf");
     machine.run("dpkg -i " + PACKAGE + "; systemctl is-enabled vedette-node");
     machine.run("dpkg --purge vedette; test ! -e /etc/vedette");
@@ -276,26 +279,13 @@ class ContainersIT {
 
   @Test
   void aFullNodeStaysWithinTheChartsMemoryLimit() throws IOException {
-    loadFullNode(FullNodeLoad.COPY_PORT);
-  }
-
-  @Test
-  @EnabledIfSystemProperty(
-      named = "memory.proxy",
-      matches = "true",
-      disabledReason = "fails: a proxy limits the unread replies of each client, but not their sum")
-  void slowClientsOfItsProxyKeepAFullNodeWithinTheChartsMemoryLimit() throws IOException {
-    loadFullNode(FullNodeLoad.PROXY_PORT);
-  }
-
-  private static void loadFullNode(int readersPort) throws IOException {
     ChartPods pods = new ChartPods("nodes.config.maxmemory-policy=allkeys-lru");
     assumeMemoryLimits();
     Path volumes = TestDirectory.of("containers-volumes");
     pods.start(host, IMAGE, PASSWORD, volumes);
     try {
       host.run("podman exec %s %s", ChartPods.SENTINEL, STATUS);
-      new FullNodeLoad(host, ChartPods.address(ChartPods.NODE), PASSWORD).run(readersPort);
+      new FullNodeLoad(host, ChartPods.address(ChartPods.NODE), PASSWORD).run();
       System.out.println(host.run("podman exec %s grep VmHWM /proc/1/status", ChartPods.NODE));
     } finally {
       String exitStatus = host.inspect(ChartPods.NODE, "State.ExitCode");

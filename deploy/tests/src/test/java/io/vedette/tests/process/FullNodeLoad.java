@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the data and other clients read their replies slowly.
  */
 record FullNodeLoad(ContainerHost host, String address, String password) {
-  static final int PROXY_PORT = 6379;
-  static final int COPY_PORT = 10000;
+  private static final int PROXY_PORT = 6379;
+  private static final int COPY_PORT = 10000;
 
   /**
    * Eight clients ask for 200 replies of 1 MB each, which is more than the memory limit, and read
@@ -28,13 +28,14 @@ record FullNodeLoad(ContainerHost host, String address, String password) {
       done
       """;
 
-  /** Runs the load, with the slow readers on this port. */
-  void run(int readersPort) {
+  /** Runs the load, with slow readers on both the proxy and the copy. */
+  void run() {
     fill();
     long rewrites = info("aof_rewrites");
     long evicted = info("evicted_keys");
     assertThat(call("setrange large 999999 x")).isEqualTo("1000000");
-    host.run(SLOW_READERS, address, readersPort, password);
+    host.run(SLOW_READERS, address, PROXY_PORT, password);
+    host.run(SLOW_READERS, address, COPY_PORT, password);
     poll().until(() -> Long.parseLong(host.run("stat -c %%s read")) > 0);
     assertThat(call("bgrewriteaof")).contains("rewriting");
     do {
@@ -57,7 +58,9 @@ record FullNodeLoad(ContainerHost host, String address, String password) {
     poll().until(() -> info("aof_rewrite_in_progress") == 0);
   }
 
-  /** Returns a command that writes through the proxy. Without a timeout, it outlasts a dead node. */
+  /**
+   * Returns a command that writes through the proxy. Without a timeout, it outlasts a dead node.
+   */
   private String write(int valueBytes, int count) {
     return ("timeout 60 redis-benchmark -h " + address + " -a " + password)
         + (" -q -t set -c 4 -P 16 -r 1000000000 -d " + valueBytes + " -n " + count);

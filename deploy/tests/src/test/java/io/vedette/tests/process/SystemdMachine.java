@@ -29,7 +29,7 @@ record SystemdMachine(ContainerHost host, String name) {
     host.startContainer(
         "--name %1$s --hostname %1$s --network %2$s --systemd always"
             + " --cap-add SYS_ADMIN --cpu-shares 4096"
- + " --volume %3$s:%4$s:ro --volume %5$s:%6$s:ro %7$s /sbin/init",
+            + " --volume %3$s:%4$s:ro --volume %5$s:%6$s:ro %7$s /sbin/init",
         name,
         network,
         quote(deb),

@@ -10,6 +10,7 @@ import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SessionSnapshot;
+import io.vedette.node.proxy.client.UnreadReplies;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -54,7 +55,12 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   /** The session state handed over by another process; null for a newly connected client. */
   private final SessionSnapshot handoffSnapshot;
 
+  private final UnreadReplies.Client unread = UnreadReplies.ofProcess().add(this::closeForMemory);
+
   private ProxySession session;
+
+  /** The size of the replies that wait for earlier ones. */
+  private long heldBytes;
 
   /** Input that is not a complete command yet, or that the paused session has not run. */
   private CommandBatch batch;
@@ -254,6 +260,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void onWritable() {
+    countUnread(heldBytes);
     if (session != null) {
       session.onWritable();
     }
@@ -263,6 +270,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   public void channelInactive(ChannelHandlerContext context) {
     endOutput(true);
     dropOutput();
+    unread.update(0);
     if (session != null) {
       loop.updateClock();
       loop.remove(this);
@@ -405,6 +413,20 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   @Override
   public long queuedBytes() {
     return outputBytes() + (out == null ? 0 : out.readableBytes());
+  }
+
+  @Override
+  public void countUnread(long held) {
+    heldBytes = held;
+    unread.update(discardsOutput() ? 0 : held + queuedBytes());
+  }
+
+  private void closeForMemory() {
+    LOG.warn(
+        "Closing the connection to client {}: the unread replies of all clients exceed the proxy's limit, and it has the most",
+        channel.remoteAddress());
+    // The caller may be in the middle of delivering a reply to another client.
+    channel.eventLoop().execute(channel::close);
   }
 
   @Override

@@ -19,6 +19,13 @@ public interface ClientOutput {
   /** Returns the number of output bytes not yet sent. */
   long queuedBytes();
 
+  /**
+   * Counts the unsent output towards {@link UnreadReplies}, which may close the connection.
+   *
+   * @param heldBytes the replies that wait for earlier ones
+   */
+  default void countUnread(long heldBytes) {}
+
   /** Resumes or pauses reading from the socket. */
   void setReading(boolean on);
 

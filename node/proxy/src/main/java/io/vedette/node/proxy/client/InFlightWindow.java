@@ -12,8 +12,9 @@ public final class InFlightWindow {
   /** The initial window, used until reply sizes are known. */
   public static final int FIRST_COMMANDS = 64;
 
-  /** The target for the total reply size of the commands in flight. */
-  private static final int EXPECTED_BYTES = 32 << 20;
+  /** The target for the total reply size of the commands in flight. Several clients must fit. */
+  private static final int EXPECTED_BYTES =
+      (int) Math.min(32 << 20, UnreadReplies.PROCESS_LIMIT_BYTES / 8);
 
   private static final int SMALL_REPLY_BYTES = EXPECTED_BYTES / MAX_COMMANDS;
 

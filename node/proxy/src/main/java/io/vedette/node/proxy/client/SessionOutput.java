@@ -102,6 +102,7 @@ final class SessionOutput {
   void push(byte[] bytes, int from, int to) {
     if (session.state().deliversReplies()) {
       output.append(bytes, from, to);
+      output.countUnread(replies.heldBytes());
       if (exceedsPushLimit(output.queuedBytes())) {
         output.close();
       }
@@ -128,6 +129,7 @@ final class SessionOutput {
   }
 
   void enforceOutputLimit() {
+    output.countUnread(replies.heldBytes());
     long bytes = replies.heldBytes() + output.queuedBytes();
     OutputBufferLimit limit = core.outputLimits().normal();
     boolean isExceeded =
