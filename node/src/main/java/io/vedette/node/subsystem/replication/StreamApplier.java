@@ -97,6 +97,10 @@ public final class StreamApplier {
       return;
     }
     batch.visit(0, complete, intoHeld);
+    if (nextExec(batch, 0) == batch.size()) {
+      // Parsing the held bytes for every batch would take quadratic time.
+      return;
+    }
     CommandBatch joined = parsed(held);
     held = new CommandBatch();
     int applied = applyWhole(joined);
@@ -130,10 +134,7 @@ public final class StreamApplier {
     int next = 0;
     while (next < batch.size()) {
       if (is(batch, next, 0, "MULTI")) {
-        int exec = next + 1;
-        while (exec < batch.size() && !is(batch, exec, 0, "EXEC")) {
-          exec++;
-        }
+        int exec = nextExec(batch, next + 1);
         if (exec == batch.size() || !supports(batch, next + 1, exec)) {
           break;
         }
@@ -160,6 +161,15 @@ public final class StreamApplier {
       batch.visit(logged, applied, intoLog);
     }
     return applied;
+  }
+
+  /** Returns the index of the first EXEC at or after a command, or the batch's size. */
+  private static int nextExec(CommandBatch batch, int from) {
+    int exec = from;
+    while (exec < batch.size() && !is(batch, exec, 0, "EXEC")) {
+      exec++;
+    }
+    return exec;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
@@ -10,6 +11,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,5 +198,18 @@ class StreamApplierTest {
     assertThat(log.offset()).isEqualTo(resp("SET a").length());
     assertThat(feed(resp("PING", "SELECT 15", "SET e"), 1000)).isNull();
     assertThat(executed).containsExactly("0 SETa", "15 SETe");
+  }
+
+  @Test
+  void aLongTransactionInSmallPiecesCostsNoMoreThanAFewCopies() throws ProtocolException {
+    String text = resp("MULTI") + resp("SET key value").repeat(20_000) + resp("EXEC");
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+
+    feed(text, 2048);
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes)
+        .isLessThan(50L * text.length());
+    assertThat(executed).hasSize(20_000);
   }
 }
