@@ -146,7 +146,7 @@ class ScriptsIT {
       for (int i = 0; i < 20; i++) {
         assertThat(client.call("FCALL", "hit", "1", "k" + i, "1").text()).isEqualTo("2");
       }
-      assertDoneOrUndone(client);
+      assertUndeclaredKeysWork(client);
       assertBusyDuringALongScript(cluster, client);
       cluster.kill(cluster.nodeOfMaster(0));
       assertKnown(client, sha);
@@ -205,16 +205,16 @@ class ScriptsIT {
     }
   }
 
-  /** A script reaches undeclared keys of any shard and database. A refused one has no effect. */
-  private static void assertDoneOrUndone(RespClient client) throws IOException {
+  /** A script reaches undeclared keys of any shard and database, and takes effect once. */
+  private static void assertUndeclaredKeysWork(RespClient client) throws IOException {
     String push = "redis.call('rpush', KEYS[1], 'x') ";
     String read = "for i = 1, 50 do redis.call('get', 'any' .. i) end";
     client.require("EVAL", push + read, "1", "own");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("1");
     client.require("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
-    Reply refused = client.call("EVAL", push + "return redis.call('randomkey')", "1", "own");
-    assertThat(refused.text()).startsWith("ERR RANDOMKEY in a script");
-    assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
+    Reply random = client.require("EVAL", push + "return redis.call('randomkey')", "1", "own");
+    assertThat(client.call("EXISTS", random.text()).text()).isEqualTo("1");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("3");
   }
 }
