@@ -51,8 +51,9 @@ public final class UnreadReplies {
     private final Runnable disconnect;
     private boolean isCounted;
 
-    /** Guarded by the enclosing instance. */
+    // Guarded by the enclosing instance.
     private boolean isDisconnected;
+    private long largestReplyBytes;
 
     private Client(Runnable disconnect) {
       this.disconnect = disconnect;
@@ -75,15 +76,19 @@ public final class UnreadReplies {
     if (client.isDisconnected) {
       return null;
     }
-    // The new reply is not held against the limit, so that a single larger one can pass.
-    boolean wasExceeded = totalBytes > limitBytes;
     Long before = bytes == 0 ? counted.remove(client) : counted.put(client, bytes);
     long growthBytes = bytes - (before == null ? 0 : before);
     totalBytes += growthBytes;
-    if (!wasExceeded || growthBytes <= 0) {
+    client.largestReplyBytes = Math.min(bytes, Math.max(client.largestReplyBytes, growthBytes));
+    if (totalBytes <= limitBytes || growthBytes <= 0) {
       return null;
     }
     Client largest = Collections.max(counted.entrySet(), Map.Entry.comparingByValue()).getKey();
+    // One reply is exempt, so that a value above the limit can be read.
+    if (totalBytes - largest.largestReplyBytes <= limitBytes) {
+      return null;
+    }
+
     largest.isDisconnected = true;
     totalBytes -= counted.remove(largest);
     return largest;

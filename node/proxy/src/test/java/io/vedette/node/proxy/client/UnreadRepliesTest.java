@@ -40,6 +40,18 @@ class UnreadRepliesTest {
   }
 
   @Test
+  void laterRepliesDoNotDisconnectTheReaderOfOneLargeValue() {
+    UnreadReplies.Client large = client("large", 200 * MIB);
+    large.update(200 * MIB + 5);
+    client("other", 2 * MIB);
+    assertThat(disconnected).isEmpty();
+    for (long size = 201; size <= 300; size++) {
+      large.update(size * MIB);
+    }
+    assertThat(disconnected).containsExactly("large");
+  }
+
+  @Test
   void manySlowClientsStayWithinTheLimit() {
     List<UnreadReplies.Client> clients =
         IntStream.range(0, 50).mapToObj(i -> client("client-" + i, 0)).toList();
