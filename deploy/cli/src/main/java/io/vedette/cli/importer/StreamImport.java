@@ -116,11 +116,15 @@ final class StreamImport {
         applyPending(name.equals("exec"));
       }
     }
-    CommandBatch done = input;
-    done.movePartialTo(nextInput);
-    done.clear(KEPT_BYTES);
-    input = nextInput;
-    nextInput = done;
+    // Moving an unfinished command after every read would take quadratic time.
+    if (input.size() > 0) {
+      CommandBatch done = input;
+      done.movePartialTo(nextInput);
+      done.clear(KEPT_BYTES);
+      input = nextInput;
+      nextInput = done;
+    }
+
     batch.execute(target, staleKeys);
     return writes;
   }

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class StreamImportTest {
   private static final ModuleData REFUSED = new ModuleData(false, Set.of("vadd"));
@@ -85,6 +86,17 @@ class StreamImportTest {
       out.writeBytes(CommandText.of(command.split(" ")));
     }
     return out.toByteArray();
+  }
+
+  @Test
+  @Timeout(20)
+  void aLargeCommandInSmallReadsTakesLinearTime() throws Exception {
+    byte[] stream = stream("PING " + "x".repeat(32 << 20));
+    StreamImport copy = newImport(REFUSED, true, 0);
+    for (int at = 0; at < stream.length && !Thread.interrupted(); at += 1024) {
+      copy.take(stream, at, Math.min(1024, stream.length - at));
+    }
+    assertThat(copy.offset()).isEqualTo(stream.length);
   }
 
   @Test
