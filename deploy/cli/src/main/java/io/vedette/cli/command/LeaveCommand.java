@@ -74,6 +74,11 @@ final class LeaveCommand implements Callable<Integer> {
           "%s left the cluster after %.1f s%n",
           node,
           (System.nanoTime() - startNs) / 1e9);
+    } else if (leave.isLost()) {
+      System.out.println(
+          "once its copies are replaced, run 'vedette leave --cancel "
+              + node
+              + "' to let a new node use its name");
     }
     return 0;
   }

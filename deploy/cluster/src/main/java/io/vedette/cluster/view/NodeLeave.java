@@ -8,6 +8,7 @@ import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class NodeLeave {
   private static final int EXIT_GRACE_MS = 3_000;
 
   private final ClusterInventory inventory;
+  private final List<Address> sentinels;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
@@ -34,6 +36,7 @@ public final class NodeLeave {
 
   public NodeLeave(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
+    this.sentinels = new ArrayList<>(inventory.sentinels());
     this.timeout = timeout;
     this.progress = progress;
   }
@@ -41,12 +44,22 @@ public final class NodeLeave {
   /** Requests the removal. Throws if it is rejected. */
   public void begin(String node) {
     Map<String, Reply> before = topology();
+    // A sentinel that has restarted does not know a lost node without copies.
+    for (int i = 1; i < sentinels.size() && !isKnown(node, before); i++) {
+      Collections.rotate(sentinels, -1);
+      before = topology();
+    }
     isLost = !isAlive(node, before);
     Optional<String> refusal = send("LEAVE", node);
     // The request may have taken effect at a sentinel whose reply was lost.
     if (refusal.isPresent() && (!isKnown(node, before) || isKnown(node, topology()))) {
       throw new ClusterException(refusal.get());
     }
+  }
+
+  /** Whether the node was unreachable when {@link #begin} requested its removal. */
+  public boolean isLost() {
+    return isLost;
   }
 
   /** Cancels the removal. The node keeps its remaining copies. */
@@ -149,7 +162,7 @@ public final class NodeLeave {
 
   private <T> T ask(Question<T> question) {
     String refusal = "no sentinel is known";
-    for (Address address : inventory.sentinels()) {
+    for (Address address : sentinels) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         return question.ask(sentinel);
       } catch (IOException e) {
