@@ -38,9 +38,9 @@ public final class ShutdownGate {
       Directive.integer("shutdown-deadline", 0, 0, Integer.MAX_VALUE).immutable();
 
   /**
-   * Unless the first replies are consent, the process stops only after this long without an
+   * Unless all sentinels consent at once, the process stops only after this long without an
    * objection. A sentinel that stalls or restarts must not release a process that the database
-   * still needs.
+   * still needs, and one that has just crashed may still count as healthy for the others.
    */
   static final long QUIET_MS = 10_000;
 
@@ -92,7 +92,9 @@ public final class ShutdownGate {
     long nextLogMs = startMs;
     boolean hasBeenRefused = false;
     for (long nowMs = startMs; nowMs - startMs < timeoutMs; nowMs = clockMs.getAsLong()) {
-      List<String> replies = awaitReplies();
+      List<CompletableFuture<String>> queries = askSentinels.get();
+      List<String> replies = awaitReplies(queries);
+      boolean haveAllReplied = !replies.isEmpty() && replies.size() == queries.size();
       Optional<String> objection = replies.stream().filter(reply -> !reply.isEmpty()).findFirst();
       if (objection.isPresent()) {
         hasBeenRefused = true;
@@ -102,7 +104,7 @@ public final class ShutdownGate {
           LOG.warn(
               "Delaying the shutdown: {}. SIGINT stops this process at once.", objection.get());
         }
-      } else if (!hasBeenRefused && !replies.isEmpty() || nowMs - quietSinceMs >= QUIET_MS) {
+      } else if (!hasBeenRefused && haveAllReplied || nowMs - quietSinceMs >= QUIET_MS) {
         return;
       }
       sleepMs.accept(RETRY_MS);
@@ -114,8 +116,8 @@ public final class ShutdownGate {
   }
 
   /** Returns the replies of the sentinels that answer before the query times out. */
-  private List<String> awaitReplies() {
-    return askSentinels.get().stream()
+  private static List<String> awaitReplies(List<CompletableFuture<String>> queries) {
+    return queries.stream()
         .flatMap(reply -> reply.thenApply(Stream::of).exceptionally(_ -> Stream.empty()).join())
         .toList();
   }

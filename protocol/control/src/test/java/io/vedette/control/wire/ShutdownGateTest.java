@@ -38,7 +38,7 @@ class ShutdownGateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"yyy,0", "nyy,100000", "yxx,0", "ynx,100000", "nxx,100000", "xxx,10000"})
+  @CsvSource({"yyy,0", "nyy,100000", "yyx,10000", "ynx,100000", "nxx,100000", "xxx,10000"})
   void anyObjectionDelaysTheShutdown(String replies, long expectedMs) {
     assertThat(delayMs(TIMEOUT_MS, _ -> replies)).isEqualTo(expectedMs);
   }
@@ -48,6 +48,11 @@ class ShutdownGateTest {
   void aShortBreakInTheObjectionsDoesNotEndTheWait(String between) {
     assertThat(delayMs(TIMEOUT_MS, ms -> ms <= 50_000 && ms / 5_000 % 2 == 0 ? "nnn" : between))
         .isEqualTo(50_000 + ShutdownGate.QUIET_MS);
+  }
+
+  @Test
+  void aSentinelThatHasJustCrashedIsNotCountedAsHealthy() {
+    assertThat(delayMs(TIMEOUT_MS, ms -> ms < 3_000 ? "yyx" : "nnx")).isEqualTo(TIMEOUT_MS);
   }
 
   @Test
