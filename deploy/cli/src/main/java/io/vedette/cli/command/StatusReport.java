@@ -5,6 +5,7 @@ import io.vedette.client.Address;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.text.TextTable;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterView.ProxyView;
@@ -216,6 +217,10 @@ final class StatusReport {
   }
 
   private static String state(Entry process, MemberView member) {
+    if (process.condition() == ClusterInventory.Condition.SILENT && !member.hasLeft()) {
+      // The sentinels cannot tell a dead process from one on a partitioned host.
+      return "exited or unreachable";
+    }
     if (!process.isAlive()) {
       return member.hasLeft() ? "exited cleanly" : "exited";
     }
