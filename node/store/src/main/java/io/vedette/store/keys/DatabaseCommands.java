@@ -1,11 +1,19 @@
 package io.vedette.store.keys;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
 /** Commands on whole databases. */
 final class DatabaseCommands {
   private DatabaseCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("swapdb", DatabaseCommands::swapDb)
+        .register("flushdb", DatabaseCommands::flushDb)
+        .register("flushall", DatabaseCommands::flushAll);
+  }
 
   /** The number of an existing database, from an argument. */
   static int index(Execution x, int argument) {

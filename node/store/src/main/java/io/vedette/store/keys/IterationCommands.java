@@ -1,6 +1,7 @@
 package io.vedette.store.keys;
 
 import io.vedette.runtime.glob.Glob;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keyspace.Database;
@@ -16,6 +17,10 @@ public final class IterationCommands {
   private record Visited(byte[] key, ValueType type, boolean hasExpiry) {}
 
   private IterationCommands() {}
+
+  static void register(Commands commands) {
+    commands.register("keys", IterationCommands::keys).register("scan", IterationCommands::scan);
+  }
 
   static void keys(Execution x) {
     Database db = x.db();

@@ -21,22 +21,12 @@ public final class KeyCommands {
         .register("unlink", KeyCommands::delete)
         .register("type", KeyCommands::type)
         .register("dbsize", KeyCommands::dbSize)
-        .register("randomkey", KeyCommands::randomKey)
-        .register("keys", IterationCommands::keys)
-        .register("scan", IterationCommands::scan)
-        .register("copy", MoveCommands::copy)
-        .register("move", MoveCommands::move)
-        .register("rename", MoveCommands::rename)
-        .register("renamenx", MoveCommands::renameNx)
-        .register("swapdb", DatabaseCommands::swapDb)
-        .register("flushdb", DatabaseCommands::flushDb)
-        .register("flushall", DatabaseCommands::flushAll)
-        .register("object|encoding", ObjectCommands::encoding)
-        .register("object|refcount", ObjectCommands::refCount)
-        .register("object|idletime", ObjectCommands::idleTime)
-        .register("object|freq", ObjectCommands::freq)
-        .register("object|help", ObjectCommands::help);
+        .register("randomkey", KeyCommands::randomKey);
     registerExpiry(commands);
+    IterationCommands.register(commands);
+    MoveCommands.register(commands);
+    DatabaseCommands.register(commands);
+    ObjectCommands.register(commands);
   }
 
   private static void registerExpiry(Commands commands) {

@@ -1,6 +1,7 @@
 package io.vedette.store.keys;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
@@ -13,6 +14,14 @@ final class MoveCommands {
   private static final int TARGET = 2;
 
   private MoveCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("copy", MoveCommands::copy)
+        .register("move", MoveCommands::move)
+        .register("rename", MoveCommands::rename)
+        .register("renamenx", MoveCommands::renameNx);
+  }
 
   static void copy(Execution x) {
     boolean replace = false;

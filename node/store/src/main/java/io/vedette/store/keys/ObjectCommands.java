@@ -2,6 +2,7 @@ package io.vedette.store.keys;
 
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.Entry;
@@ -14,6 +15,15 @@ final class ObjectCommands {
           + " time to adjust.";
 
   private ObjectCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("object|encoding", ObjectCommands::encoding)
+        .register("object|refcount", ObjectCommands::refCount)
+        .register("object|idletime", ObjectCommands::idleTime)
+        .register("object|freq", ObjectCommands::freq)
+        .register("object|help", ObjectCommands::help);
+  }
 
   static void encoding(Execution x) {
     Object entry = look(x);

@@ -1,6 +1,7 @@
 package io.vedette.store.type.bitmap;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
@@ -48,6 +49,10 @@ final class BitOpCommand {
   }
 
   private BitOpCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("bitop", BitOpCommand::bitOp);
+  }
 
   static void bitOp(Execution x) {
     Operation operation = operation(x);

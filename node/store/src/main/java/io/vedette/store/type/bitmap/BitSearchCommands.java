@@ -1,6 +1,7 @@
 package io.vedette.store.type.bitmap;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.type.string.StringPieces;
 
@@ -9,6 +10,12 @@ final class BitSearchCommands {
   private static final int KEY = 1;
 
   private BitSearchCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("bitcount", BitSearchCommands::bitCount)
+        .register("bitpos", BitSearchCommands::bitPos);
+  }
 
   /** Implements BITCOUNT. As in Redis, the range is not validated if the key is missing. */
   static void bitCount(Execution x) {

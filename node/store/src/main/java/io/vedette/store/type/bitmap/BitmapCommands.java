@@ -8,12 +8,10 @@ public final class BitmapCommands {
 
   public static void register(Commands commands) {
     commands
-        .register("setbit", SingleBitCommands::setBit)
-        .register("getbit", SingleBitCommands::getBit)
-        .register("bitcount", BitSearchCommands::bitCount)
-        .register("bitpos", BitSearchCommands::bitPos)
-        .register("bitop", BitOpCommand::bitOp)
         .register("bitfield", x -> BitFieldCommand.execute(x, false))
         .register("bitfield_ro", x -> BitFieldCommand.execute(x, true));
+    SingleBitCommands.register(commands);
+    BitSearchCommands.register(commands);
+    BitOpCommand.register(commands);
   }
 }

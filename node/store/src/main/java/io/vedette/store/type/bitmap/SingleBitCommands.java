@@ -2,6 +2,7 @@ package io.vedette.store.type.bitmap;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.string.StringPieces;
@@ -13,6 +14,12 @@ final class SingleBitCommands {
   private static final int HIGHEST_BIT = 0x80;
 
   private SingleBitCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("setbit", SingleBitCommands::setBit)
+        .register("getbit", SingleBitCommands::getBit);
+  }
 
   static void setBit(Execution x) {
     long bit = BitOffset.of(x, 2);

@@ -1,5 +1,6 @@
 package io.vedette.store.type.hash;
 
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
@@ -11,6 +12,12 @@ final class FieldGetSetCommands {
   private static final int KEY = 1;
 
   private FieldGetSetCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("hgetex", FieldGetSetCommands::getEx)
+        .register("hsetex", FieldGetSetCommands::setEx);
+  }
 
   static void getEx(Execution x) {
     HashValue hash = HashLookup.forWrite(x);

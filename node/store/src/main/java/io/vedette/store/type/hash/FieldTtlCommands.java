@@ -2,6 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
@@ -20,6 +21,12 @@ final class FieldTtlCommands {
   private static final int NO_TIME = -1;
 
   private FieldTtlCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("hpersist", FieldTtlCommands::persist)
+        .register("hgetdel", FieldTtlCommands::getDelete);
+  }
 
   static void ttl(Execution x, ExpiryUnit unit) {
     HashValue hash = HashLookup.namedFields(x);

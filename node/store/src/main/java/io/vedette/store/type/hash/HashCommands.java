@@ -18,22 +18,13 @@ public final class HashCommands {
         .register("hmget", HashCommands::mGet)
         .register("hlen", HashCommands::length)
         .register("hstrlen", HashCommands::valueLength)
-        .register("hexists", HashCommands::exists)
-        .register("hset", HashWriteCommands::set)
-        .register("hmset", HashWriteCommands::mSet)
-        .register("hsetnx", HashWriteCommands::setNx)
-        .register("hdel", HashWriteCommands::delete)
-        .register("hincrby", HashCounterCommands::incrBy)
-        .register("hincrbyfloat", HashCounterCommands::incrByFloat)
-        .register("hgetall", HashIterationCommands::getAll)
-        .register("hkeys", HashIterationCommands::keys)
-        .register("hvals", HashIterationCommands::values)
-        .register("hscan", HashIterationCommands::scan)
-        .register("hrandfield", HashRandomCommand::randField)
-        .register("hpersist", FieldTtlCommands::persist)
-        .register("hgetdel", FieldTtlCommands::getDelete)
-        .register("hgetex", FieldGetSetCommands::getEx)
-        .register("hsetex", FieldGetSetCommands::setEx);
+        .register("hexists", HashCommands::exists);
+    HashWriteCommands.register(commands);
+    HashCounterCommands.register(commands);
+    HashIterationCommands.register(commands);
+    HashRandomCommand.register(commands);
+    FieldTtlCommands.register(commands);
+    FieldGetSetCommands.register(commands);
   }
 
   private static void get(Execution x) {

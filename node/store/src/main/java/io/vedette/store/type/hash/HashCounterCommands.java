@@ -2,6 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.number.LongDouble;
@@ -14,6 +15,12 @@ final class HashCounterCommands {
   private static final int AMOUNT = 3;
 
   private HashCounterCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("hincrby", HashCounterCommands::incrBy)
+        .register("hincrbyfloat", HashCounterCommands::incrByFloat);
+  }
 
   static void incrBy(Execution x) {
     long amount = x.integer(AMOUNT);

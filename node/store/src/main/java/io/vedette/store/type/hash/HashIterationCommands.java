@@ -1,6 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.type.hash.FieldReplies.Form;
@@ -11,6 +12,14 @@ final class HashIterationCommands {
   private static final int CURSOR = 2;
 
   private HashIterationCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("hgetall", HashIterationCommands::getAll)
+        .register("hkeys", HashIterationCommands::keys)
+        .register("hvals", HashIterationCommands::values)
+        .register("hscan", HashIterationCommands::scan);
+  }
 
   static void getAll(Execution x) {
     HashValue hash = HashLookup.allFields(x);

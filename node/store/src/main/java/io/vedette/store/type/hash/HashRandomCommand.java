@@ -2,6 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.RandomSample;
 import io.vedette.store.type.hash.FieldReplies.Form;
@@ -16,6 +17,10 @@ final class HashRandomCommand {
   private static final long FIELDS_AT_ONCE = 1000;
 
   private HashRandomCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("hrandfield", HashRandomCommand::randField);
+  }
 
   static void randField(Execution x) {
     if (x.argumentCount() == COUNT) {

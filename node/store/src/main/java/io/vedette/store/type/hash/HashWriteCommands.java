@@ -1,6 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.PackedLimits;
@@ -12,6 +13,14 @@ final class HashWriteCommands {
   private static final int VALUE = 3;
 
   private HashWriteCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("hset", HashWriteCommands::set)
+        .register("hmset", HashWriteCommands::mSet)
+        .register("hsetnx", HashWriteCommands::setNx)
+        .register("hdel", HashWriteCommands::delete);
+  }
 
   static void set(Execution x) {
     x.reply().integer(setAll(x));

@@ -15,9 +15,8 @@ public final class HyperLogLogCommands {
     commands
         .register("pfadd", HyperLogLogCommands::add)
         .register("pfcount", HyperLogLogCommands::count)
-        .register("pfmerge", HyperLogLogCommands::merge)
-        .register("pfdebug", InspectionCommands::debug)
-        .register("pfselftest", InspectionCommands::selfTest);
+        .register("pfmerge", HyperLogLogCommands::merge);
+    InspectionCommands.register(commands);
   }
 
   private static void add(Execution x) {

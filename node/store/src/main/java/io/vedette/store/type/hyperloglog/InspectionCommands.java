@@ -1,6 +1,7 @@
 package io.vedette.store.type.hyperloglog;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
@@ -19,6 +20,12 @@ final class InspectionCommands {
   private static final long TEST_SPARSE_MAX_BYTES = 3_000;
 
   private InspectionCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("pfdebug", InspectionCommands::debug)
+        .register("pfselftest", InspectionCommands::selfTest);
+  }
 
   static void debug(Execution x) {
     if (x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY)) == null) {

@@ -1,6 +1,7 @@
 package io.vedette.store.type.list;
 
 import io.vedette.store.command.BlockTimeout;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.PopRequest;
@@ -9,6 +10,13 @@ import io.vedette.store.keyspace.ValueType;
 /** Implements the blocking list commands, which are replicated as their non-blocking variants. */
 final class ListBlockingCommands {
   private ListBlockingCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("blmpop", ListBlockingCommands::popFromFirst)
+        .register("blmove", ListBlockingCommands::move)
+        .register("brpoplpush", ListBlockingCommands::moveTailToHead);
+  }
 
   static void pop(Execution x, ListEnd end) {
     int timeout = x.argumentCount() - 1;

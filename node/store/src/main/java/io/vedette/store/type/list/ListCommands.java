@@ -15,24 +15,18 @@ public final class ListCommands {
         .register("rpush", x -> ListPushCommands.push(x, ListEnd.TAIL))
         .register("lpushx", x -> ListPushCommands.pushExisting(x, ListEnd.HEAD))
         .register("rpushx", x -> ListPushCommands.pushExisting(x, ListEnd.TAIL))
-        .register("linsert", ListPushCommands::insert)
-        .register("lset", ListPushCommands::set)
         .register("lpop", x -> ListPopCommands.pop(x, ListEnd.HEAD))
         .register("rpop", x -> ListPopCommands.pop(x, ListEnd.TAIL))
-        .register("lmpop", ListPopCommands::popFromFirst)
-        .register("lrem", ListPopCommands::remove)
-        .register("ltrim", ListPopCommands::trim)
-        .register("lmove", ListMoveCommands::move)
-        .register("rpoplpush", ListMoveCommands::moveTailToHead)
         .register("blpop", x -> ListBlockingCommands.pop(x, ListEnd.HEAD))
         .register("brpop", x -> ListBlockingCommands.pop(x, ListEnd.TAIL))
-        .register("blmpop", ListBlockingCommands::popFromFirst)
-        .register("blmove", ListBlockingCommands::move)
-        .register("brpoplpush", ListBlockingCommands::moveTailToHead)
         .register("llen", ListCommands::length)
         .register("lindex", ListCommands::index)
-        .register("lrange", ListCommands::range)
-        .register("lpos", ListPositionCommand::positions);
+        .register("lrange", ListCommands::range);
+    ListPushCommands.register(commands);
+    ListPopCommands.register(commands);
+    ListMoveCommands.register(commands);
+    ListBlockingCommands.register(commands);
+    ListPositionCommand.register(commands);
   }
 
   private static void length(Execution x) {

@@ -1,5 +1,6 @@
 package io.vedette.store.type.list;
 
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
@@ -11,6 +12,12 @@ final class ListMoveCommands {
   private static final int TARGET = 2;
 
   private ListMoveCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("lmove", ListMoveCommands::move)
+        .register("rpoplpush", ListMoveCommands::moveTailToHead);
+  }
 
   static void move(Execution x) {
     moveOrNull(x, ListEnd.of(x, 3), ListEnd.of(x, 4));

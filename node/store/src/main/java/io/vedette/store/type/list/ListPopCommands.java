@@ -3,6 +3,7 @@ package io.vedette.store.type.list;
 import static io.vedette.store.type.list.ListCommands.KEY;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.PopRequest;
@@ -11,6 +12,13 @@ import io.vedette.store.event.EventClass;
 /** Implements the commands that remove list elements. */
 final class ListPopCommands {
   private ListPopCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("lmpop", ListPopCommands::popFromFirst)
+        .register("lrem", ListPopCommands::remove)
+        .register("ltrim", ListPopCommands::trim);
+  }
 
   static void pop(Execution x, ListEnd end) {
     if (x.argumentCount() > 3) {

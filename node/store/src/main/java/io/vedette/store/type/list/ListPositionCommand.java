@@ -3,6 +3,7 @@ package io.vedette.store.type.list;
 import static io.vedette.store.type.list.ListCommands.KEY;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.Arrays;
 
@@ -29,6 +30,10 @@ final class ListPositionCommand {
   private long maxLength;
 
   private ListPositionCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("lpos", ListPositionCommand::positions);
+  }
 
   static void positions(Execution x) {
     ListPositionCommand options = new ListPositionCommand();

@@ -3,6 +3,7 @@ package io.vedette.store.type.list;
 import static io.vedette.store.type.list.ListCommands.KEY;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
@@ -12,6 +13,10 @@ final class ListPushCommands {
   private static final CommandError OUT_OF_RANGE = new CommandError("ERR index out of range");
 
   private ListPushCommands() {}
+
+  static void register(Commands commands) {
+    commands.register("linsert", ListPushCommands::insert).register("lset", ListPushCommands::set);
+  }
 
   static void push(Execution x, ListEnd end) {
     pushAll(x, end, x.findOrCreate(KEY, ListValue.KIND));

@@ -2,6 +2,7 @@ package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
@@ -14,6 +15,17 @@ final class SetAlgebraCommands {
   private static final int COUNT = 1;
 
   private SetAlgebraCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("sinter", SetAlgebraCommands::inter)
+        .register("sintercard", SetAlgebraCommands::interCard)
+        .register("sinterstore", SetAlgebraCommands::interStore)
+        .register("sunion", SetAlgebraCommands::union)
+        .register("sunionstore", SetAlgebraCommands::unionStore)
+        .register("sdiff", SetAlgebraCommands::diff)
+        .register("sdiffstore", SetAlgebraCommands::diffStore);
+  }
 
   private static List<SetValue> sets(Execution x, int first, int end) {
     return SourceKeys.find(x, first, end, entry -> Execution.typed(entry, SetValue.KIND));

@@ -19,19 +19,10 @@ public final class SetCommands {
         .register("smismember", SetCommands::smismember)
         .register("scard", SetCommands::cardinality)
         .register("smembers", SetCommands::members)
-        .register("sscan", SetCommands::scan)
-        .register("sadd", SetWriteCommands::add)
-        .register("srem", SetWriteCommands::remove)
-        .register("smove", SetWriteCommands::move)
-        .register("spop", SetRandomCommands::pop)
-        .register("srandmember", SetRandomCommands::randMember)
-        .register("sinter", SetAlgebraCommands::inter)
-        .register("sintercard", SetAlgebraCommands::interCard)
-        .register("sinterstore", SetAlgebraCommands::interStore)
-        .register("sunion", SetAlgebraCommands::union)
-        .register("sunionstore", SetAlgebraCommands::unionStore)
-        .register("sdiff", SetAlgebraCommands::diff)
-        .register("sdiffstore", SetAlgebraCommands::diffStore);
+        .register("sscan", SetCommands::scan);
+    SetWriteCommands.register(commands);
+    SetRandomCommands.register(commands);
+    SetAlgebraCommands.register(commands);
   }
 
   private static SetValue find(Execution x) {

@@ -2,6 +2,7 @@ package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.RandomSample;
@@ -19,6 +20,12 @@ final class SetRandomCommands {
   private static final int REMNANT_FACTOR = 5;
 
   private SetRandomCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("spop", SetRandomCommands::pop)
+        .register("srandmember", SetRandomCommands::randMember);
+  }
 
   static void pop(Execution x) {
     if (x.argumentCount() > COUNT + 1) {

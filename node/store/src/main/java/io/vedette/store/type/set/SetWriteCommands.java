@@ -1,6 +1,7 @@
 package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
@@ -15,6 +16,13 @@ final class SetWriteCommands {
   private static final int MOVED = 3;
 
   private SetWriteCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("sadd", SetWriteCommands::add)
+        .register("srem", SetWriteCommands::remove)
+        .register("smove", SetWriteCommands::move);
+  }
 
   static void add(Execution x) {
     SetValue set = x.findForWrite(KEY, SetValue.KIND);

@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,6 +62,10 @@ final class AutoClaimCommand {
   }
 
   private AutoClaimCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("xautoclaim", AutoClaimCommand::claim);
+  }
 
   static void claim(Execution x) {
     Options options = Options.of(x);

@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,10 @@ final class ClaimCommand {
   private static final int FIRST_ID = 5;
 
   private ClaimCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("xclaim", ClaimCommand::claim);
+  }
 
   /**
    * The options of XCLAIM.

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class FrozenGroups {
   /** The next item to write. */
-  private enum Step {
+  private enum Section {
     START,
     GROUP,
     PENDING,
@@ -27,7 +27,7 @@ final class FrozenGroups {
 
   private final List<StreamGroup> groups;
   private final byte[] id = new byte[StreamId.BYTES];
-  private Step step = Step.START;
+  private Section section = Section.START;
   private int group;
   private int consumer;
   private PendingCursor at;
@@ -43,9 +43,9 @@ final class FrozenGroups {
    */
   boolean writeSome(RdbWriter out, int budgetBytes) {
     int left = budgetBytes;
-    while (left > 0 && (step == Step.START || group < groups.size())) {
+    while (left > 0 && (section == Section.START || group < groups.size())) {
       left -=
-          switch (step) {
+          switch (section) {
             case START -> start(out);
             case GROUP -> group(out, groups.get(group));
             case PENDING -> pending(out, left);
@@ -53,12 +53,12 @@ final class FrozenGroups {
             case CONSUMER_PENDING -> consumerPending(out, left);
           };
     }
-    return step == Step.START || group < groups.size();
+    return section == Section.START || group < groups.size();
   }
 
   private int start(RdbWriter out) {
     out.length(groups.size());
-    step = Step.GROUP;
+    section = Section.GROUP;
     return 1;
   }
 
@@ -69,7 +69,7 @@ final class FrozenGroups {
     out.length(written.entriesRead);
     out.length(written.pending.size());
     at = written.pending.first();
-    step = Step.PENDING;
+    section = Section.PENDING;
     return HEAD_BYTES + written.name().length;
   }
 
@@ -88,7 +88,7 @@ final class FrozenGroups {
     if (at.isAtEnd()) {
       out.length(groups.get(group).consumers().size());
       consumer = 0;
-      step = Step.CONSUMER;
+      section = Section.CONSUMER;
       bytes++;
     }
     return bytes;
@@ -103,7 +103,7 @@ final class FrozenGroups {
   private int consumer(RdbWriter out, StreamGroup of) {
     if (consumer == of.consumers().size()) {
       group++;
-      step = Step.GROUP;
+      section = Section.GROUP;
       return 0;
     }
     StreamConsumer written = of.consumers().get(consumer);
@@ -111,7 +111,7 @@ final class FrozenGroups {
     out.writeLittleEndian(written.seenTimeMs, Long.BYTES);
     out.length(written.pending.size());
     at = written.pending.first();
-    step = Step.CONSUMER_PENDING;
+    section = Section.CONSUMER_PENDING;
     return HEAD_BYTES + written.name().length;
   }
 
@@ -123,7 +123,7 @@ final class FrozenGroups {
     }
     if (at.isAtEnd()) {
       consumer++;
-      step = Step.CONSUMER;
+      section = Section.CONSUMER;
     }
     return bytes;
   }

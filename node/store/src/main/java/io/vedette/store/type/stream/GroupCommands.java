@@ -24,15 +24,14 @@ final class GroupCommands {
         .register("xgroup|createconsumer", GroupCommands::createConsumer)
         .register("xgroup|delconsumer", GroupCommands::deleteConsumer)
         .register("xgroup|help", HelpText.handler(HELP))
-        .register("xreadgroup", GroupReadCommand::read)
         .register("xack", GroupCommands::acknowledge)
-        .register("xpending", XPendingCommand::pending)
-        .register("xnack", NackCommand::nack)
-        .register("xclaim", ClaimCommand::claim)
-        .register("xautoclaim", AutoClaimCommand::claim)
-        .register("xinfo|groups", GroupInfo::groups)
-        .register("xinfo|help", HelpText.handler(GroupInfo.HELP))
-        .register("xinfo|consumers", GroupInfo::consumers);
+        .register("xinfo|help", HelpText.handler(GroupInfo.HELP));
+    GroupReadCommand.register(commands);
+    XPendingCommand.register(commands);
+    NackCommand.register(commands);
+    ClaimCommand.register(commands);
+    AutoClaimCommand.register(commands);
+    GroupInfo.register(commands);
   }
 
   /** The options of XGROUP CREATE and SETID. */

@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.OptionalLong;
 
@@ -20,6 +21,12 @@ final class GroupInfo {
   };
 
   private GroupInfo() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("xinfo|groups", GroupInfo::groups)
+        .register("xinfo|consumers", GroupInfo::consumers);
+  }
 
   /** The stream that XINFO is asked about. */
   static StreamValue stream(Execution x) {

@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.keyspace.ValueType;
@@ -24,6 +25,10 @@ final class GroupReadCommand {
     this.x = x;
     this.options = ReadOptions.of(x, true);
     this.after = new StreamId[options.streams()];
+  }
+
+  static void register(Commands commands) {
+    commands.register("xreadgroup", GroupReadCommand::read);
   }
 
   static void read(Execution x) {

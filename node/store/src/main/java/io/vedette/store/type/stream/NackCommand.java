@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.List;
 
@@ -32,6 +33,10 @@ final class NackCommand {
   private record Options(Mode mode, List<StreamId> ids, long deliveries, boolean force) {}
 
   private NackCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("xnack", NackCommand::nack);
+  }
 
   static void nack(Execution x) {
     GroupLookup found = GroupLookup.write(x, KEY, GROUP).required();

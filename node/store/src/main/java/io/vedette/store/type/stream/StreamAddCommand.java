@@ -3,6 +3,7 @@ package io.vedette.store.type.stream;
 import static io.vedette.store.type.stream.StreamCommands.KEY;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
@@ -21,6 +22,10 @@ final class StreamAddCommand {
       new CommandError("ERR Elements are too large to be stored");
 
   private StreamAddCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("xadd", StreamAddCommand::add);
+  }
 
   /** The arguments after the ID. */
   private record Fields(Execution x, int first, int count) implements EntryFields {

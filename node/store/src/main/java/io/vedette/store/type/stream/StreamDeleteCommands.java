@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 
@@ -18,6 +19,12 @@ final class StreamDeleteCommands {
   private record Options(ReferencePolicy policy, int firstId, int ids) {}
 
   private StreamDeleteCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("xdelex", StreamDeleteCommands::delete)
+        .register("xackdel", StreamDeleteCommands::acknowledgeAndDelete);
+  }
 
   static void delete(Execution x) {
     StreamValue stream = x.findForWrite(KEY, StreamValue.KIND);

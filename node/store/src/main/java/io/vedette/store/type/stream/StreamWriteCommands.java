@@ -31,12 +31,11 @@ final class StreamWriteCommands {
 
   static void register(Commands commands) {
     commands
-        .register("xadd", StreamAddCommand::add)
         .register("xdel", StreamWriteCommands::delete)
-        .register("xdelex", StreamDeleteCommands::delete)
-        .register("xackdel", StreamDeleteCommands::acknowledgeAndDelete)
         .register("xtrim", StreamWriteCommands::trim)
         .register("xsetid", StreamWriteCommands::setId);
+    StreamAddCommand.register(commands);
+    StreamDeleteCommands.register(commands);
   }
 
   private static void delete(Execution x) {

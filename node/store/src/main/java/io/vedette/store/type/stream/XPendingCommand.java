@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 
 /**
@@ -38,6 +39,10 @@ final class XPendingCommand {
   }
 
   private XPendingCommand() {}
+
+  static void register(Commands commands) {
+    commands.register("xpending", XPendingCommand::pending);
+  }
 
   static void pending(Execution x) {
     int arguments = x.argumentCount();

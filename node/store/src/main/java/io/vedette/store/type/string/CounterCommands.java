@@ -1,6 +1,7 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
@@ -13,6 +14,15 @@ final class CounterCommands {
   private static final int KEY = 1;
 
   private CounterCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("incr", CounterCommands::incr)
+        .register("decr", CounterCommands::decr)
+        .register("incrby", CounterCommands::incrBy)
+        .register("decrby", CounterCommands::decrBy)
+        .register("incrbyfloat", CounterCommands::incrByFloat);
+  }
 
   static void incr(Execution x) {
     add(x, 1);

@@ -1,6 +1,7 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
@@ -13,6 +14,18 @@ final class GetCommands {
   private static final int KEY = 1;
 
   private GetCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("get", GetCommands::get)
+        .register("mget", GetCommands::mGet)
+        .register("getdel", GetCommands::getDel)
+        .register("delifeq", GetCommands::delIfEqual)
+        .register("delex", GetCommands::delIf)
+        .register("digest", GetCommands::digest)
+        .register("getex", GetCommands::getEx)
+        .register("strlen", GetCommands::strLen);
+  }
 
   static void get(Execution x) {
     StringEntry.reply(x.reply(), findInBuffer(x, KEY));

@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
@@ -64,6 +65,10 @@ final class IncrExCommand {
         throw CommandError.SYNTAX;
       }
     }
+  }
+
+  static void register(Commands commands) {
+    commands.register("increx", IncrExCommand::incrEx);
   }
 
   static void incrEx(Execution x) {

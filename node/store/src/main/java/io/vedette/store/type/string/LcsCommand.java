@@ -1,6 +1,7 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,10 @@ final class LcsCommand {
         lengths[i * (b.length + 1) + j] = longest;
       }
     }
+  }
+
+  static void register(Commands commands) {
+    commands.register("lcs", LcsCommand::lcs);
   }
 
   static void lcs(Execution x) {

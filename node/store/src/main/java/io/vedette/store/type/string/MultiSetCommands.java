@@ -1,6 +1,7 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
@@ -13,6 +14,13 @@ final class MultiSetCommands {
   private static final String INVALID_COUNT = "ERR invalid numkeys value";
 
   private MultiSetCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("mset", MultiSetCommands::mSet)
+        .register("msetnx", MultiSetCommands::mSetNx)
+        .register("msetex", MultiSetCommands::mSetEx);
+  }
 
   static void mSet(Execution x) {
     requirePairs(x);

@@ -1,6 +1,7 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
@@ -13,6 +14,14 @@ final class RangeCommands {
   private static final byte[] EMPTY = {};
 
   private RangeCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("append", RangeCommands::append)
+        .register("setrange", RangeCommands::setRange)
+        .register("getrange", RangeCommands::getRange)
+        .register("substr", RangeCommands::getRange);
+  }
 
   static void append(Execution x) {
     int added = x.length(2);

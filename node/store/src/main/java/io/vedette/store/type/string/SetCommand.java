@@ -2,6 +2,7 @@ package io.vedette.store.type.string;
 
 import io.vedette.offheap.PagedBytes;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
@@ -15,6 +16,15 @@ final class SetCommand {
   private static final int FIRST_OPTION = 3;
 
   private SetCommand() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("set", SetCommand::set)
+        .register("setnx", SetCommand::setNx)
+        .register("setex", SetCommand::setEx)
+        .register("psetex", SetCommand::pSetEx)
+        .register("getset", SetCommand::getSet);
+  }
 
   static void set(Execution x) {
     if (x.argumentCount() == FIRST_OPTION) {

@@ -23,14 +23,13 @@ public final class ZSetCommands {
         .register("zrank", x -> rank(x, false))
         .register("zrevrank", x -> rank(x, true))
         .register("zcount", x -> count(x, ScoreRange.parse(x, MIN, MAX)))
-        .register("zlexcount", x -> count(x, LexRange.parse(x, MIN, MAX)))
-        .register("zscan", ZSetIterationCommands::scan)
-        .register("zrandmember", ZSetIterationCommands::randMember);
+        .register("zlexcount", x -> count(x, LexRange.parse(x, MIN, MAX)));
     ZSetWriteCommands.register(commands);
     ZRangeCommands.register(commands);
     ZRemoveRangeCommands.register(commands);
     ZPopCommands.register(commands);
     ZCombineCommands.register(commands);
+    ZSetIterationCommands.register(commands);
   }
 
   static ZSetValue find(Execution x) {

@@ -2,6 +2,7 @@ package io.vedette.store.type.zset;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.RandomSample;
 import io.vedette.store.command.ScanOptions;
@@ -14,6 +15,12 @@ final class ZSetIterationCommands {
   private static final int WITH_SCORES = 3;
 
   private ZSetIterationCommands() {}
+
+  static void register(Commands commands) {
+    commands
+        .register("zscan", ZSetIterationCommands::scan)
+        .register("zrandmember", ZSetIterationCommands::randMember);
+  }
 
   static void scan(Execution x) {
     long cursor = ScanOptions.cursor(x, CURSOR);
