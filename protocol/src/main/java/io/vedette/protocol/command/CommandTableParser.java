@@ -27,7 +27,7 @@ final class CommandTableParser {
     for (int start = 0; start < text.length(); lineNumber++) {
       int end = text.indexOf('\n', start);
       end = end < 0 ? text.length() : end;
-      if (end > start && text.charAt(start) != '#') {
+      if (end > start && text.charAt(start) != '#' && text.charAt(start) != ' ') {
         parseLine(text.substring(start, end), lineNumber + 1);
       }
       start = end + 1;

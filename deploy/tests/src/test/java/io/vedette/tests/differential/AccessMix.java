@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.command.docs.CommandDoc;
+import io.vedette.protocol.command.docs.CommandDocs;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -21,41 +24,12 @@ final class AccessMix implements CommandMix {
   /** The index of the command after {@code ACL DRYRUN user}. */
   private static final int DRYRUN_COMMAND = 3;
 
-  /** Commands that Redis 7.0 lacks, or that have a different arity there. */
-  private static final Set<String> NEWER =
-      Set.of(
-          "client|no-touch",
-          "client|setinfo",
-          "cluster|myshardid",
-          "command|getkeys",
-          "command|getkeysandflags",
-          "clusterscan",
-          "delex",
-          "delifeq",
-          "digest",
-          "hexpire",
-          "hexpireat",
-          "hexpiretime",
-          "hgetdel",
-          "hgetex",
-          "hotkeys",
-          "hpersist",
-          "hpexpire",
-          "hpexpireat",
-          "hpexpiretime",
-          "hpttl",
-          "hsetex",
-          "httl",
-          "increx",
-          "msetex",
-          "waitaof",
-          "xackdel",
-          "xcfgset",
-          "xdelex",
-          "xidmprecord",
-          "xnack",
-          "zrank",
-          "zrevrank");
+  /** Unsupported commands of later servers, which ACL rules may name. */
+  private static final Set<String> UNDOCUMENTED_NEWER = Set.of("xcfgset", "xidmprecord");
+
+  /** Commands whose arity differs in Redis 7.0. */
+  private static final Set<String> CHANGED_ARITY =
+      Set.of("command|getkeys", "command|getkeysandflags", "zrank", "zrevrank");
 
   private static final List<String> COMMANDS =
       IntStream.range(0, CommandTable.standard().size())
@@ -97,8 +71,17 @@ final class AccessMix implements CommandMix {
       Pattern.compile(
           "permissions to (run|access) the '(.*)'( command| key| channel)", Pattern.DOTALL);
 
+  /** Whether Redis 7.0 lacks the command, or has a different arity for it. */
   private static boolean isNewer(String name) {
-    return NEWER.contains(name) || NEWER.contains(name.split("\\|")[0]);
+    CommandDoc doc = CommandDocs.standard().find(name);
+    return doc == null
+        ? UNDOCUMENTED_NEWER.contains(name)
+        : CHANGED_ARITY.contains(name) || isNewerThanRedis70(doc.since());
+  }
+
+  private static boolean isNewerThanRedis70(String version) {
+    int[] parts = Stream.of(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
+    return Arrays.compare(parts, new int[] {7, 1}) >= 0;
   }
 
   @Override

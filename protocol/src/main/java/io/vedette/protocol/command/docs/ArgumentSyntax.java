@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Parses the argument syntax that the header of {@code commands.docs} describes. */
+/** Parses the argument syntax that the header of {@code commands.table} describes. */
 final class ArgumentSyntax {
   private static final String ENDS_NAME = " (){}@?*+<!/=";
 

@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * The documentation of commands, by name. It comes from the resource {@code commands.docs}, whose
+ * The documentation of commands, by name. It comes from the resource {@code commands.table}, whose
  * header describes the format. Immutable and thread-safe.
  */
 public final class CommandDocs {
-  private static final String RESOURCE = "commands.docs";
+  private static final String RESOURCE = "/io/vedette/protocol/command/commands.table";
 
   private final Map<String, CommandDoc> docs;
 
@@ -26,7 +26,7 @@ public final class CommandDocs {
   }
 
   /**
-   * Parses text in the format of {@code commands.docs}.
+   * Parses text in the format of {@code commands.table}.
    *
    * @throws IllegalArgumentException identifying the malformed line
    */

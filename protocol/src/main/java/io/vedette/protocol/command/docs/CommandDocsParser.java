@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the lines of {@code commands.docs}. */
+/** Reads the indented lines of {@code commands.table}. */
 final class CommandDocsParser {
   private static final String INDENT = "  ";
+  private static final String GROUP = "group ";
 
   private final Map<String, CommandDoc> docs = new LinkedHashMap<>();
+  private String name;
   private Draft draft;
 
   /** A partly parsed command. */
@@ -56,8 +58,8 @@ final class CommandDocsParser {
           add(line.strip());
         } else if (!line.isBlank() && line.charAt(0) != '#') {
           finish();
-          draft = new Draft();
-          draft.head = line.split(" ");
+          draft = null;
+          name = line.split(" ", 2)[0];
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
@@ -76,6 +78,11 @@ final class CommandDocsParser {
 
   private void add(String line) {
     int blank = line.indexOf(' ');
+    if (name != null && draft == null && line.startsWith(GROUP)) {
+      draft = new Draft();
+      draft.head = (name + ' ' + line.substring(GROUP.length())).split(" ");
+      return;
+    }
     if (draft == null || blank < 0) {
       throw new IllegalArgumentException("unrecognized line: " + line);
     }

@@ -54,7 +54,8 @@ class CommandDocsTest {
         CommandDocs.parse(
             """
             # head
-            old string 1.0.0
+            old  1  -  -  -  -
+              group string 1.0.0
               summary Does it.
               complexity O(1)
               deprecated 2.0.0 `NEW`
@@ -62,7 +63,9 @@ class CommandDocsTest {
               arguments key@0 X?<1.5.0
               arguments how{count/integer COUNT=all/pure-token}*
 
-            bare server 3.0.0
+            bare  1  -  -  -  -
+
+              group server 3.0.0
               summary Does that.
             """);
     assertThat(reply(some.find("bare"), 2))
@@ -94,20 +97,21 @@ class CommandDocsTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "get string ; missing group, version or summary for get",
-        "get string 1.0.0 ; missing group, version or summary for get",
+        "get|  group string ; missing group, version or summary for get",
+        "get|  group string 1.0.0 ; missing group, version or summary for get",
         "'  summary Lost.' ; line 1: unrecognized line: summary Lost.",
-        "get string 1.0.0|  summary Gets.|  nonsense x ; line 3: unrecognized line:"
+        "get|  group string 1.0.0|  summary Gets.|  nonsense x ; line 4: unrecognized line:"
             + " nonsense x",
-        "get string 1.0.0|  summary Gets.|  history 2.0.0 ; line 3: missing text after" + " 2.0.0",
-        "get string 1.0.0|  summary Gets.|get string 1.0.0|  summary Gets. ; get is"
+        "get|  group string 1.0.0|  summary Gets.|  history 2.0.0 ; line 4: missing text after"
+            + " 2.0.0",
+        "get|  group string 1.0.0|  summary Gets.|get|  group string 1.0.0|  summary Gets. ; get is"
             + " documented twice",
-        "get string 1.0.0|  summary Gets.|  arguments a(b ; line 3: unclosed argument"
+        "get|  group string 1.0.0|  summary Gets.|  arguments a(b ; line 4: unclosed argument"
             + " list of a",
-        "get string 1.0.0|  summary Gets.|  arguments a) ; line 3: unexpected )",
-        "get string 1.0.0|  summary Gets.|  arguments a/number ; line 3: missing type"
+        "get|  group string 1.0.0|  summary Gets.|  arguments a) ; line 4: unexpected )",
+        "get|  group string 1.0.0|  summary Gets.|  arguments a/number ; line 4: missing type"
             + " after a/number",
-        "get string 1.0.0|  summary Gets.|  arguments a ? ; line 3: missing name at ?",
+        "get|  group string 1.0.0|  summary Gets.|  arguments a ? ; line 4: missing name at ?",
       })
   void aMalformedLineIsNamed(String text, String reason) {
     assertThatThrownBy(() -> CommandDocs.parse(text.replace('|', '\n')))
