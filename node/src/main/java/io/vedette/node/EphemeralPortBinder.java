@@ -2,7 +2,7 @@ package io.vedette.node;
 
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.process.ServerAddresses;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigSet;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.vedette.node;
 
 import io.vedette.http.WebDirectives;
 import io.vedette.node.copy.CopyDirectives;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
@@ -82,12 +82,12 @@ public final class VedetteOptions {
     }
     for (Directive<?> directive : PROCESS_DIRECTIVES) {
       if (config.isGiven(directive)) {
-        throw new IllegalArgumentException(refusal(directive));
+        throw new IllegalArgumentException(unsupportedMessage(directive));
       }
       config.onApply(
           List.of(directive),
           () -> {
-            throw new InvalidValueException(refusal(directive));
+            throw new InvalidValueException(unsupportedMessage(directive));
           });
     }
     try {
@@ -126,7 +126,7 @@ public final class VedetteOptions {
     }
   }
 
-  private static String refusal(Directive<?> directive) {
+  private static String unsupportedMessage(Directive<?> directive) {
     return "'"
         + directive.name()
         + "' affects the whole process and cannot be set on an embedded server; use"

@@ -2,8 +2,8 @@ package io.vedette.node.copy;
 
 import io.vedette.node.subsystem.aof.AofDisk;
 import io.vedette.node.subsystem.recovery.LoadingState;
-import io.vedette.node.subsystem.replication.MasterConnector;
-import io.vedette.node.subsystem.replication.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.replica.MasterConnector;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.transaction.PeerConnector;
 import java.util.Optional;

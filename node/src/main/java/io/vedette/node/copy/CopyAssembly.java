@@ -6,6 +6,7 @@ import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.admission.ClientPause;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.engine.dispatch.InternalCommands;
@@ -24,7 +25,6 @@ import io.vedette.node.subsystem.control.CleanShutdownFile;
 import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
-import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
@@ -271,7 +271,6 @@ public final class CopyAssembly {
               copy,
               membership.shard(),
               replication,
-              appendOnly,
               confirm,
               memory,
               isolation,

@@ -7,7 +7,7 @@ import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.memory.MemoryShare;
-import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.runtime.config.ConfigFile;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.CopyRoleController;
-import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.recovery.LoadingState;
@@ -17,6 +17,9 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.EventClass;
@@ -135,7 +138,7 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   @Override
-  public String readRefusal(Session client) {
+  public Refusal readRefusal(Session client) {
     if (awaitsRole()) {
       return isLoading() ? null : control.refusal(0);
     }
@@ -143,13 +146,17 @@ public final class ServingState implements CopyState, Subsystem {
         && confirm.guardsReads(client)
         && !replication.isReplica()
         && !mayAcknowledge()) {
-      return "MASTERDOWN This master has no lease, so its data may be stale.";
+      return Refusal.of(
+          ErrorCode.MASTERDOWN, "This master has no lease, so its data may be stale.");
     }
     if (replication.isDataReleased()) {
-      return "LOADING This replica has no data until its full resync completes.";
+      return Refusal.of(
+          ErrorCode.LOADING, "This replica has no data until its full resync completes.");
     }
     return replication.guards().refusesStaleReads()
-        ? "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
+        ? Refusal.of(
+            ErrorCode.MASTERDOWN,
+            "Link with MASTER is down and replica-serve-stale-data is set to 'no'.")
         : null;
   }
 
@@ -159,50 +166,50 @@ public final class ServingState implements CopyState, Subsystem {
    * proxies.
    */
   @Override
-  public String fencedReadRefusal(Session client) {
+  public Refusal fencedReadRefusal(Session client) {
     return control != null
             && control.isHandingOver()
             && (confirm.guardsReads(client)
                 || events.wants(EventClass.KEY_MISS) && client.proxy() != null)
-        ? "MASTERDOWN This master is handing over, so its data may be stale."
+        ? Refusal.of(ErrorCode.MASTERDOWN, "This master is handing over, so its data may be stale.")
         : null;
   }
 
   @Override
-  public String diskRefusal() {
-    String refusal = aof.writeRefusal();
+  public Refusal diskRefusal() {
+    Refusal refusal = aof.writeRefusal();
     return refusal == null ? saves.writeRefusal() : refusal;
   }
 
   @Override
-  public String writeRefusal(Session client) {
+  public Refusal writeRefusal(Session client) {
     return writeRefusal(client, false);
   }
 
   @Override
-  public String admittedWriteRefusal(Session client) {
+  public Refusal admittedWriteRefusal(Session client) {
     return writeRefusal(client, true);
   }
 
-  private String writeRefusal(Session client, boolean isAdmitted) {
+  private Refusal writeRefusal(Session client, boolean isAdmitted) {
     if (client != null && client.proxy() != null && control.role() == CopyRole.MASTER) {
       // An isolated master lacks replicas too. Report the role error before NOREPLICAS, so that the
       // proxy waits for the new master.
-      String deposed = roleRefusal(isAdmitted);
+      Refusal deposed = roleRefusal(isAdmitted);
       if (deposed != null) {
         return deposed;
       }
     }
     if (replication.guards().lacksReplicas()) {
-      return "NOREPLICAS Not enough good replicas to write.";
+      return Refusals.NO_REPLICAS;
     }
     boolean isMaster = !replication.isReplica() && !awaitsRole();
-    String unconfirmable = isMaster ? confirm.writeRefusal(client) : null;
+    Refusal unconfirmable = isMaster ? confirm.writeRefusal(client) : null;
     if (unconfirmable != null) {
       return unconfirmable;
     }
     if (replication.guards().isReadOnly()) {
-      return "READONLY You can't write against a read only replica.";
+      return Refusals.READ_ONLY_REPLICA;
     }
     if (awaitsRole() && isLoading()) {
       // Roles are assigned after loading, so the write is refused with LOADING instead.
@@ -211,13 +218,13 @@ public final class ServingState implements CopyState, Subsystem {
     return control == null ? null : roleRefusal(isAdmitted);
   }
 
-  private String roleRefusal(boolean isAdmitted) {
+  private Refusal roleRefusal(boolean isAdmitted) {
     long nowMs = clock.lastLeaseMs();
     return isAdmitted ? control.refusal(nowMs) : control.admissionRefusal(nowMs);
   }
 
   @Override
-  public String publishRefusal() {
+  public Refusal publishRefusal() {
     return control != null && control.role() != CopyRole.REPLICA
         ? control.refusal(clock.lastLeaseMs())
         : null;

@@ -2,6 +2,7 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -27,7 +28,7 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
      * Returns the error for a command whose keys are locked, on a connection that a proxy's clients
      * share. Returns null if the command may run.
      */
-    String refusal(Session session, CommandSpec spec, CommandBatch batch, int command);
+    Refusal refusal(Session session, CommandSpec spec, CommandBatch batch, int command);
 
     /** Whether a key that the command needs is locked. */
     boolean isLocked(Session session, CommandSpec spec, CommandBatch batch, int command);

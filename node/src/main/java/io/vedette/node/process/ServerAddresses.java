@@ -2,7 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.engine.socket.UnixSocket;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.InvalidValueException;

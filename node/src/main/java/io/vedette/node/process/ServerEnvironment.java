@@ -1,7 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.node.machine.OomScore;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;

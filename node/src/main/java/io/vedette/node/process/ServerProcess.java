@@ -2,11 +2,11 @@ package io.vedette.node.process;
 
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.snapshot.SavePoints;
 import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigFile;

@@ -9,7 +9,7 @@ import io.vedette.control.ControlPlane;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.node.engine.dispatch.ShardActor;
 import io.vedette.node.engine.dispatch.ShardRunner;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

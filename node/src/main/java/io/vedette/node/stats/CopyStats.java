@@ -3,6 +3,7 @@ package io.vedette.node.stats;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.stats.LatencyHistograms;
 import io.vedette.protocol.stats.RateMeter;
 import java.util.Arrays;
@@ -119,11 +120,11 @@ public final class CopyStats {
   }
 
   /** Counts a command rejected before execution; {@code spec} is null for an unknown one. */
-  public void rejected(CommandSpec spec, String error) {
+  public void rejected(CommandSpec spec, Refusal refusal) {
     if (spec != null) {
       rejected[spec.id()]++;
     }
-    errorReply(error);
+    errorReply(refusal.reply());
   }
 
   /** Counts an executed command that returned an error. */

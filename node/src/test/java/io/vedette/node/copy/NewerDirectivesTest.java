@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigReader;

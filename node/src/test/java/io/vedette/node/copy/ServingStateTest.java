@@ -7,6 +7,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.runtime.ShardClock;
@@ -18,7 +19,6 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.aof.BaseSnapshots;
 import io.vedette.node.subsystem.control.ClusteredReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;
-import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.recovery.LoadEvent;
 import io.vedette.node.subsystem.recovery.LoadingState;
@@ -117,15 +117,15 @@ class ServingStateTest {
 
   @Test
   void aCopyThatIsStillLoadingIsNotBlamedForItsRole() {
-    assertThat(state.readRefusal(null)).startsWith("MASTERDOWN");
-    assertThat(state.writeRefusal(null)).startsWith("MASTERDOWN");
+    assertThat(state.readRefusal(null).reply()).startsWith("MASTERDOWN");
+    assertThat(state.writeRefusal(null).reply()).startsWith("MASTERDOWN");
     loading.begin(null, new Nobody(), 0);
     assertThat(state.isLoading()).isTrue();
     assertThat(state.readRefusal(null)).isNull();
     assertThat(state.writeRefusal(null)).isNull();
     loading.on(new LoadEvent.Failed("no such file"));
-    assertThat(state.readRefusal(null)).startsWith("MASTERDOWN");
-    assertThat(state.writeRefusal(null)).startsWith("MASTERDOWN");
+    assertThat(state.readRefusal(null).reply()).startsWith("MASTERDOWN");
+    assertThat(state.writeRefusal(null).reply()).startsWith("MASTERDOWN");
   }
 
   /**
@@ -135,7 +135,7 @@ class ServingStateTest {
   @Test
   void aCopyWithoutARoleIsNotBlamedForItsSettings() throws Exception {
     rig.config.change(List.of("confirm-writes", "majority"), false);
-    assertThat(state.writeRefusal(null)).startsWith("MASTERDOWN");
+    assertThat(state.writeRefusal(null).reply()).startsWith("MASTERDOWN");
   }
 
   @Test
@@ -183,7 +183,7 @@ class ServingStateTest {
     rig.config.change(List.of("confirm-writes", "majority"), false);
     assertThat(state.fencedReadRefusal(null)).isNull();
     control.onFence(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
-    assertThat(state.fencedReadRefusal(null)).startsWith("MASTERDOWN");
+    assertThat(state.fencedReadRefusal(null).reply()).startsWith("MASTERDOWN");
     rig.config.change(List.of("confirm-writes", "no"), false);
     assertThat(state.fencedReadRefusal(null)).isNull();
   }

@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.resp.Refusal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ class FencedReadsTest {
 
   @BeforeEach
   void fence() {
-    rig.state.fencedReadRefusal = "MASTERDOWN fenced";
+    rig.state.fencedReadRefusal = Refusal.parse("MASTERDOWN fenced");
   }
 
   @ParameterizedTest
@@ -28,7 +29,7 @@ class FencedReadsTest {
     rig.state.fencedReadRefusal = null;
     client.send("MULTI");
     client.send("GET k");
-    rig.state.fencedReadRefusal = "MASTERDOWN fenced";
+    rig.state.fencedReadRefusal = Refusal.parse("MASTERDOWN fenced");
     assertThat(client.send("EXEC")).startsWith("-EXECABORT").endsWith("MASTERDOWN fenced");
   }
 

@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class HeldCommandsTest {
   @Test
   void aMasterThatMustNotWriteServesReadsWithoutSideEffects() {
     client.send("PFADD h a");
-    rig.state.publishRefusal = "READONLY The lease of this master has expired.";
+    rig.state.publishRefusal = Refusal.parse("READONLY The lease of this master has expired.");
     rig.state.mayAcknowledge = false;
     long offset = rig.replication.offset();
     assertThat(client.send("PFCOUNT h")).isEqualTo(":1");
@@ -62,7 +63,7 @@ class HeldCommandsTest {
   void writesAtAReplicaAreRefusedAtOnce() {
     rig.state.isReplica = true;
     rig.state.holdsCommands = true;
-    rig.state.writeRefusal = "READONLY You can't write against a read only replica.";
+    rig.state.writeRefusal = Refusal.parse("READONLY You can't write against a read only replica.");
     assertThat(client.send("SET k v")).startsWith("-READONLY");
     assertThat(client.send("GET k")).isEmpty();
   }
@@ -105,7 +106,7 @@ class HeldCommandsTest {
     ShardRig.Connection waiting = waitingForAnExpiredTarget();
     long offset = rig.replication.offset();
     // The lease expires after the write was admitted.
-    rig.state.publishRefusal = "READONLY The lease of this master has expired.";
+    rig.state.publishRefusal = Refusal.parse("READONLY The lease of this master has expired.");
     client.send("RPUSH src a");
     assertThat(waiting.take()).isEqualTo("$1 a");
     assertThat(rig.logged(offset)).containsSubsequence("RPUSH", "DEL $3 dst", "LMOVE");
@@ -139,7 +140,7 @@ class HeldCommandsTest {
   void aProxyRetriesPfcountAtTheMasterThatCanCacheTheEstimate() {
     client.send("PFADD h a");
     client.client.session().proxy(new ProxySocket("proxy"));
-    rig.state.writeRefusal = "READONLY This master is handing over.";
+    rig.state.writeRefusal = Refusal.parse("READONLY This master is handing over.");
     assertThat(client.send("PFCOUNT h")).startsWith("-READONLY");
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.resp.Refusal;
 import org.junit.jupiter.api.Test;
 
 class MultiExecTest {
@@ -129,7 +130,7 @@ class MultiExecTest {
   void execIsRefusedWhereItsWritesAre() {
     client.send("MULTI");
     client.send("SET k 1");
-    rig.state.writeRefusal = "READONLY You can't write against a read only replica.";
+    rig.state.writeRefusal = Refusal.parse("READONLY You can't write against a read only replica.");
     assertThat(client.send("EXEC"))
         .isEqualTo(
             "-EXECABORT Transaction discarded because of: READONLY You can't write against a read"
@@ -142,7 +143,7 @@ class MultiExecTest {
 
   @Test
   void staleAndLoadingCopiesServeOnlyWhatNeedsNoData() {
-    rig.state.readRefusal = "MASTERDOWN Link with MASTER is down";
+    rig.state.readRefusal = Refusal.parse("MASTERDOWN Link with MASTER is down");
     assertThat(client.send("GET k")).isEqualTo("-MASTERDOWN Link with MASTER is down");
     assertThat(client.send("ECHO x")).isEqualTo("$1 x");
     rig.state.readRefusal = null;

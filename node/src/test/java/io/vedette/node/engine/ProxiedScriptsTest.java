@@ -3,6 +3,7 @@ package io.vedette.node.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,7 @@ class ProxiedScriptsTest {
   /** The proxy resends the script, so the commands behind it must not run first. */
   @Test
   void aRefusalInsideAScriptAlsoRefusesTheCommandsBehindIt() {
-    rig.state.publishRefusal = "READONLY No lease.";
+    rig.state.publishRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(proxy.send("EVAL \"return redis.call('publish', 'c', 'm')\" 0\r\nINCR a"))
         .startsWith("-READONLY No lease.")
@@ -68,7 +69,7 @@ class ProxiedScriptsTest {
 
   @Test
   void aRefusalBecauseOfAScriptsFlagsAlsoRefusesTheCommandsBehindIt() {
-    rig.state.admittedWriteRefusal = "READONLY No lease.";
+    rig.state.admittedWriteRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(proxy.send("EVAL \"#!lua\\nreturn 1\" 0\r\nGET a"))
         .startsWith("-READONLY No lease.")
@@ -77,7 +78,7 @@ class ProxiedScriptsTest {
 
   @Test
   void aScriptThatHasPublishedIsNotResent() {
-    rig.state.admittedWriteRefusal = "READONLY No lease.";
+    rig.state.admittedWriteRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(proxy.send("EVAL \"redis.call('publish', 'c', 'm') redis.call('incr', 'k')\" 0"))
         .startsWith("-ERR READONLY No lease.");
@@ -85,7 +86,7 @@ class ProxiedScriptsTest {
 
   @Test
   void aRefusalIsRecognizedAfterTheScriptHasReadMore() {
-    rig.state.admittedWriteRefusal = "READONLY No lease.";
+    rig.state.admittedWriteRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(
             proxy.send(
@@ -124,7 +125,7 @@ class ProxiedScriptsTest {
   @ValueSource(strings = {"NOREPLICAS Not enough good replicas to write.", "MISCONF No AOF."})
   void scriptsGetTheSameRepliesAsOnADirectConnectionWhileWritesAreRefused(String refusal) {
     direct.send("SET k 1");
-    rig.state.writeRefusal = refusal;
+    rig.state.writeRefusal = Refusal.parse(refusal);
 
     assertThat(proxy.send(READ)).isEqualTo("$1 1");
     assertThat(proxy.send("MULTI\r\n" + READ + "\r\nEXEC")).isEqualTo("+OK +QUEUED *1 $1 1");
@@ -135,8 +136,8 @@ class ProxiedScriptsTest {
   @ValueSource(strings = {READ, "EVAL_RO \"return redis.call('get', 'k')\" 0"})
   void aMasterThatRefusesReadsRefusesScriptsToo(String script) {
     direct.send("MULTI\r\n" + script);
-    rig.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
-    rig.state.readRefusal = "MASTERDOWN No lease.";
+    rig.state.writeRefusal = Refusal.parse("NOREPLICAS Not enough good replicas to write.");
+    rig.state.readRefusal = Refusal.parse("MASTERDOWN No lease.");
 
     assertThat(proxy.send(script)).isEqualTo("-MASTERDOWN No lease.");
     assertThat(direct.send("EXEC")).startsWith("-EXECABORT");
@@ -157,7 +158,7 @@ class ProxiedScriptsTest {
 
   @Test
   void aScriptThatMayWriteDoesNotStartIfTheProxyWillResendIt() {
-    rig.state.writeRefusal = "READONLY No lease.";
+    rig.state.writeRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(proxy.send(READ)).isEqualTo("-READONLY No lease.");
   }

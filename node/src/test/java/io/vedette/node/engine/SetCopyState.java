@@ -1,6 +1,8 @@
 package io.vedette.node.engine;
 
 import io.vedette.node.engine.admission.CopyState;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import java.util.function.BooleanSupplier;
@@ -15,14 +17,14 @@ public final class SetCopyState implements CopyState {
   public boolean mayAcknowledge = true;
   public BooleanSupplier lacksMemory = () -> false;
   public BooleanSupplier lacksMemoryForClientState = () -> false;
-  public String readRefusal;
-  public String fencedReadRefusal;
+  public Refusal readRefusal;
+  public Refusal fencedReadRefusal;
   public boolean awaitsSuccessor;
-  public String writeRefusal;
-  public String publishRefusal;
+  public Refusal writeRefusal;
+  public Refusal publishRefusal;
 
   /** The refusal of scripts that have already been admitted, instead of {@link #writeRefusal}. */
-  public String admittedWriteRefusal;
+  public Refusal admittedWriteRefusal;
 
   /** The number of further admission checks that succeed before the lease is about to expire. */
   public long admittedWrites = Long.MAX_VALUE;
@@ -79,7 +81,7 @@ public final class SetCopyState implements CopyState {
   }
 
   @Override
-  public String fencedReadRefusal(Session client) {
+  public Refusal fencedReadRefusal(Session client) {
     return fencedReadRefusal;
   }
 
@@ -89,22 +91,24 @@ public final class SetCopyState implements CopyState {
   }
 
   @Override
-  public String readRefusal(Session client) {
+  public Refusal readRefusal(Session client) {
     return readRefusal;
   }
 
   @Override
-  public String writeRefusal(Session client) {
-    return admittedWrites-- > 0 ? writeRefusal : "READONLY The lease is about to expire.";
+  public Refusal writeRefusal(Session client) {
+    return admittedWrites-- > 0
+        ? writeRefusal
+        : Refusal.of(ErrorCode.READONLY, "The lease is about to expire.");
   }
 
   @Override
-  public String admittedWriteRefusal(Session client) {
+  public Refusal admittedWriteRefusal(Session client) {
     return admittedWriteRefusal == null ? writeRefusal : admittedWriteRefusal;
   }
 
   @Override
-  public String publishRefusal() {
+  public Refusal publishRefusal() {
     return publishRefusal;
   }
 

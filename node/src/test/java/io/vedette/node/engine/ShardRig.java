@@ -8,6 +8,7 @@ import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.admission.ClientPause;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.blocking.BlockedClients;
@@ -29,12 +30,12 @@ import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.acl.AccessSubsystem;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
-import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSettings;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
@@ -46,10 +47,9 @@ import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.ReplicationPort;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.script.ScriptSubsystem;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.node.subsystem.tracking.CacheInvalidation;
 import io.vedette.node.subsystem.tracking.TrackingSubsystem;
 import io.vedette.node.subsystem.transaction.KeyIsolation;
@@ -58,6 +58,7 @@ import io.vedette.node.subsystem.transaction.TransactionSubsystem;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.config.ConfigSet;
@@ -223,7 +224,6 @@ public final class ShardRig {
               copy,
               shard,
               replication,
-              Durability.NONE,
               confirm,
               memory,
               isolation,
@@ -269,12 +269,12 @@ public final class ShardRig {
       }
 
       @Override
-      public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+      public Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
         return slots.refusal(spec, session, batch, command);
       }
 
       @Override
-      public String moved(CommandSpec spec, CommandBatch batch, int command) {
+      public Refusal moved(CommandSpec spec, CommandBatch batch, int command) {
         return slots.moved(spec, batch, command);
       }
     };

@@ -175,6 +175,10 @@ public final class ReplyBuffer {
     line('+', status);
   }
 
+  public void error(Refusal refusal) {
+    error(refusal.reply());
+  }
+
   /** Writes an error that includes its prefix, such as {@code ERR}. Line breaks become spaces. */
   public void error(String codeAndText) {
     line('-', codeAndText.replace('\r', ' ').replace('\n', ' '));

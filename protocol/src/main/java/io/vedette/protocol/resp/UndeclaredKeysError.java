@@ -19,11 +19,10 @@ public final class UndeclaredKeysError {
 
   private UndeclaredKeysError() {}
 
-  /** Formats the error with {@code code} as its prefix. */
-  public static String error(String code, Collection<byte[]> keys) {
-    return keys.stream()
-        .map(HEX::formatHex)
-        .collect(Collectors.joining("" + BETWEEN, code + ' ', " " + ProxyCommands.FOREIGN_KEY));
+  /** Returns the refusal that lists these keys. */
+  public static Refusal of(ErrorCode code, Collection<byte[]> keys) {
+    String listed = keys.stream().map(HEX::formatHex).collect(Collectors.joining("" + BETWEEN));
+    return Refusal.of(code, listed + " " + ProxyCommands.FOREIGN_KEY);
   }
 
   /** Parses the keys from an error, which must include its prefix. */

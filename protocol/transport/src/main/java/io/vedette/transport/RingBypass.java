@@ -3,6 +3,7 @@ package io.vedette.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.uring.IoUring;
 import io.netty.channel.uring.IoUringSocketChannel;
+import io.vedette.runtime.state.ProtocolState;
 import java.lang.reflect.Field;
 
 /**
@@ -23,10 +24,19 @@ final class RingBypass {
    */
   private static final Field RING = findRingField();
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     ON_RING,
     CANCELING,
-    BYPASSING
+    BYPASSING;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case ON_RING -> next == CANCELING;
+        case CANCELING -> true;
+        case BYPASSING -> next == ON_RING;
+      };
+    }
   }
 
   private final Channel channel;
@@ -65,7 +75,7 @@ final class RingBypass {
       smallReads = 0;
       // Cancel again if necessary: a new receive may have replaced the one that was being canceled.
       if (state != State.BYPASSING && !isCancelQueued) {
-        state = State.CANCELING;
+        transitionTo(State.CANCELING);
         isCancelQueued = true;
         channel.eventLoop().execute(this::cancelReceive);
       }
@@ -73,7 +83,7 @@ final class RingBypass {
       if (state == State.BYPASSING) {
         swapRing(ring);
       }
-      state = State.ON_RING;
+      transitionTo(State.ON_RING);
     }
   }
 
@@ -87,7 +97,7 @@ final class RingBypass {
   /** Called when the kernel has canceled a receive, before Netty submits the next one. */
   void onReceiveCanceled() {
     if (state == State.CANCELING) {
-      state = State.BYPASSING;
+      transitionTo(State.BYPASSING);
       ring = swapRing(null);
     }
   }
@@ -100,5 +110,9 @@ final class RingBypass {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("the field was made accessible", e);
     }
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

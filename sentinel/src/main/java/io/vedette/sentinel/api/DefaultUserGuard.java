@@ -9,6 +9,8 @@ import io.vedette.auth.login.AccessGuard;
 import io.vedette.auth.login.Authenticator;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.Set;
 
 /**
@@ -82,22 +84,22 @@ final class DefaultUserGuard {
   }
 
   /** Returns the error for a command that the client may not run, or null if it may. */
-  String refusal(SentinelSession session, CommandSpec spec, CommandBatch batch) {
+  Refusal refusal(SentinelSession session, CommandSpec spec, CommandBatch batch) {
     if (!isDefaultUser(session) || PUBLIC_COMMANDS.contains(spec.name())) {
       return null;
     }
     boolean isOpen = databaseUser.enabled() && databaseUser.needsNoPassword();
     if (!isOpen && session.account() != authenticated) {
-      return "NOAUTH Authentication required. '"
-          + spec.name()
-          + "' needs the password of a database user.";
+      return Refusal.of(
+          ErrorCode.NOAUTH,
+          "Authentication required. '" + spec.name() + "' needs the password of a database user.");
     }
     AclDenial denial = databaseUser.isUnlimited() ? null : databaseUser.denial(spec, batch, 0);
     if (denial == null) {
       return null;
     }
     access.logDenial(session, denial, DenialLog.Context.TOPLEVEL);
-    return denial.toClient(User.DEFAULT);
+    return denial.toRefusal(User.DEFAULT);
   }
 
   private boolean isDefaultUser(SentinelSession session) {

@@ -5,7 +5,10 @@ import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ErrorReply;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -97,7 +100,7 @@ final class SentinelCommands {
       }
     }
     session.lastCommand = command == null ? "NULL" : command.name();
-    String refusal = refusal(session, command, args, batch);
+    Refusal refusal = refusal(session, command, args, batch);
     if (refusal != null) {
       out.error(refusal);
       return;
@@ -119,51 +122,57 @@ final class SentinelCommands {
     return args;
   }
 
-  private String refusal(
+  private Refusal refusal(
       SentinelSession session, ApiCommand command, String[] args, CommandBatch batch) {
     if (command == null) {
       return unknown(args);
     }
     CommandSpec spec = command.spec();
     if (!spec.accepts(args.length)) {
-      return "ERR wrong number of arguments for '" + spec.name() + "' command";
+      return Refusals.wrongArity(spec.name());
     }
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
-      return "NOAUTH Authentication required.";
+      return Refusals.NO_AUTH;
     }
-    String refusal = context.users().defaultUserGuard().refusal(session, spec, batch);
+    Refusal refusal = context.users().defaultUserGuard().refusal(session, spec, batch);
     if (refusal != null) {
       return refusal;
     }
     AclDenial denial = context.users().access().checkAndLog(session, spec, batch, 0);
     if (denial != null) {
-      return denial.toClient(session.account().user().name());
+      return denial.toRefusal(session.account().user().name());
     }
     if (session.protocol() == 2
         && session.isSubscriber()
         && !WHILE_SUBSCRIBED.contains(spec.name())) {
-      return "ERR Can't execute '"
-          + args[0].toLowerCase(Locale.ROOT)
-          + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in"
-          + " this context";
+      return Refusal.of(
+          ErrorCode.ERR,
+          "Can't execute '"
+              + args[0].toLowerCase(Locale.ROOT)
+              + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in"
+              + " this context");
     }
     return null;
   }
 
-  private static String unknownSubcommand(String[] args) {
-    return "ERR unknown subcommand '"
-        + clip(args[1], 0)
-        + "'. Try "
-        + args[0].toUpperCase(Locale.ROOT)
-        + " HELP.";
+  private static Refusal unknownSubcommand(String[] args) {
+    return Refusal.of(
+        ErrorCode.ERR,
+        "unknown subcommand '"
+            + clip(args[1], 0)
+            + "'. Try "
+            + args[0].toUpperCase(Locale.ROOT)
+            + " HELP.");
   }
 
-  private static String unknown(String[] args) {
+  private static Refusal unknown(String[] args) {
     StringBuilder quoted = new StringBuilder();
     for (int i = 1; i < args.length && quoted.length() < QUOTED_ARGUMENT_CHARS; i++) {
       quoted.append('\'').append(clip(args[i], quoted.length())).append("' ");
     }
-    return "ERR unknown command '" + clip(args[0], 0) + "', with args beginning with: " + quoted;
+    return Refusal.of(
+        ErrorCode.ERR,
+        "unknown command '" + clip(args[0], 0) + "', with args beginning with: " + quoted);
   }
 
   static String clip(String text, int used) {

@@ -419,17 +419,6 @@ public final class Election {
   }
 
   private void transitionTo(ElectionState next) {
-    boolean legal =
-        switch (next) {
-          case Following _ -> true;
-          case Waiting _ -> state instanceof Following;
-          case Candidate _ -> state instanceof Waiting;
-          case Leading leading ->
-              state instanceof Candidate candidate && candidate.epoch() == leading.epoch();
-        };
-    if (!legal) {
-      throw new IllegalStateException(state + " to " + next);
-    }
-    state = next;
+    state = state.transitionTo(next);
   }
 }

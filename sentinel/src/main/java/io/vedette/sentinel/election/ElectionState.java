@@ -1,9 +1,21 @@
 package io.vedette.sentinel.election;
 
+import io.vedette.runtime.state.ProtocolState;
 import java.util.List;
 
 /** A sentinel's state in the leader election; see {@link Election}. */
-public sealed interface ElectionState {
+public sealed interface ElectionState extends ProtocolState<ElectionState> {
+  @Override
+  default boolean canTransitionTo(ElectionState next) {
+    return switch (next) {
+      case Following _ -> true;
+      case Waiting _ -> this instanceof Following;
+      case Candidate _ -> this instanceof Waiting;
+      case Leading leading ->
+          this instanceof Candidate candidate && candidate.epoch() == leading.epoch();
+    };
+  }
+
   /**
    * A follower, which votes for others and runs for election when work is pending.
    *

@@ -2,12 +2,22 @@ package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.FenceAck;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** The state of one shard's failover or handover; see {@link FailoverStateMachine}. */
-public sealed interface FailoverState {
+public sealed interface FailoverState extends ProtocolState<FailoverState> {
+  @Override
+  default boolean canTransitionTo(FailoverState next) {
+    return switch (next) {
+      case Fencing _ -> this instanceof Fencing;
+      case Selected _, Aborted _ -> this instanceof Fencing || this instanceof Selected;
+      case Promoted _ -> this instanceof Selected;
+    };
+  }
+
   /**
    * The leader is fencing the shard copies, so that they reject older epochs.
    *

@@ -156,7 +156,7 @@ public final class FailoverStateMachine {
     Map<String, FenceAck> answers = new HashMap<>(fencing.answers());
     answers.put(ack.node(), ack);
     long first = fencing.firstAnswerMs() < 0 ? nowMs : fencing.firstAnswerMs();
-    state = new Fencing(fencing.sinceMs(), fencing.sentMs(), first, answers);
+    transitionTo(new Fencing(fencing.sinceMs(), fencing.sentMs(), first, answers), out);
     decide(nowMs, out);
   }
 
@@ -173,7 +173,8 @@ public final class FailoverStateMachine {
       giveUp(out);
     } else if (nowMs - fencing.sentMs() >= REFENCE_MS) {
       sendFences(out);
-      state = new Fencing(fencing.sinceMs(), nowMs, fencing.firstAnswerMs(), fencing.answers());
+      transitionTo(
+          new Fencing(fencing.sinceMs(), nowMs, fencing.firstAnswerMs(), fencing.answers()), out);
     }
   }
 
@@ -315,15 +316,7 @@ public final class FailoverStateMachine {
   }
 
   private void transitionTo(FailoverState next, Outbox out) {
-    boolean legal =
-        switch (next) {
-          case Fencing _ -> false;
-          case Selected _, Aborted _ -> isActive();
-          case Promoted _ -> state instanceof Selected;
-        };
-    if (!legal) {
-      throw new IllegalStateException(state + " to " + next);
-    }
+    state = state.transitionTo(next);
     switch (next) {
       case Selected selected when !selected.node().equals(shard.master()) ->
           out.emit(
@@ -332,6 +325,5 @@ public final class FailoverStateMachine {
       case Aborted _ -> out.emit("-failover-abort-no-good-slave", MemberNames.master(shard));
       case Fencing _, Selected _, Promoted _ -> {}
     }
-    state = next;
   }
 }

@@ -8,6 +8,7 @@ import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.state.ProtocolState;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 
@@ -28,12 +29,23 @@ import io.vedette.sentinel.effect.Outbox;
  * without the slots. At that point the outcome is final.
  */
 final class SlotHandover {
-  enum State {
+  enum State implements ProtocolState<State> {
     FENCING,
     CATCHING_UP,
     READY,
     RELEASING,
-    DONE
+    DONE;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return next == DONE
+          || switch (this) {
+            case FENCING -> next == CATCHING_UP || next == RELEASING;
+            case CATCHING_UP -> next == READY || next == RELEASING;
+            case READY -> next == RELEASING;
+            case RELEASING, DONE -> false;
+          };
+    }
   }
 
   private static final int ASK_AGAIN_MS = 20;
@@ -112,7 +124,7 @@ final class SlotHandover {
         && from.isMaster(ack.node(), ack.incarnation())
         && ack.epoch() == epoch) {
       fencedAt = ack.progress();
-      state = State.CATCHING_UP;
+      transitionTo(State.CATCHING_UP);
       ask(nowMs, out);
     }
   }
@@ -123,7 +135,7 @@ final class SlotHandover {
         && to.isMaster(caughtUp.node(), caughtUp.incarnation())
         && caughtUp.replicationId().equals(fencedAt.replId())
         && caughtUp.offset() >= fencedAt.appliedOffset()) {
-      state = State.READY;
+      transitionTo(State.READY);
     }
   }
 
@@ -132,7 +144,7 @@ final class SlotHandover {
       return;
     }
     if (nowMs - sinceMs >= GIVE_UP_MS) {
-      state = State.RELEASING;
+      transitionTo(State.RELEASING);
       out.emit("-slots-handover-timeout", text());
     } else if (nowMs - askedMs >= ASK_AGAIN_MS) {
       ask(nowMs, out);
@@ -147,10 +159,10 @@ final class SlotHandover {
   Topology decide(Topology base) {
     Shard giver = base.shard(from.name()).orElseThrow();
     if (state == State.READY && !isUnchanged(base)) {
-      state = State.RELEASING;
+      transitionTo(State.RELEASING);
     }
     if (giver.epoch() == epoch) {
-      state = State.DONE;
+      transitionTo(State.DONE);
       return base;
     }
     Shard released = giver.withMaster(giver.master(), giver.masterIncarnation(), epoch);
@@ -184,11 +196,15 @@ final class SlotHandover {
 
   void onCommitted(Topology committed) {
     if (committed.shard(from.name()).filter(shard -> shard.epoch() == epoch).isPresent()) {
-      state = State.DONE;
+      transitionTo(State.DONE);
     }
   }
 
   private String text() {
     return move.slots() + " " + from.name() + " " + to.name();
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

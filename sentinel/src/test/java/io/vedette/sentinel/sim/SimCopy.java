@@ -34,7 +34,7 @@ import java.util.Set;
  * Replicas pull, and each pull acknowledges their offset. A replica whose log is a prefix of the
  * master's gets the rest in chunks, as in a partial resync.
  */
-final class SimCopy {
+public final class SimCopy {
   static final int PULL_MS = 25;
   private static final int PIECE = 5;
 

@@ -4,6 +4,7 @@ import io.vedette.cli.client.CommandChannel;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,12 +47,22 @@ final class Cutover {
   /** More replicas than a master can have. */
   private static final String UNREACHABLE_REPLICAS = "1000000";
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     READY,
     PAUSED,
     REJECTING,
     COMPLETE,
-    ABORTED
+    ABORTED;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case READY -> next == PAUSED || next == ABORTED;
+        case PAUSED -> next == REJECTING || next == ABORTED;
+        case REJECTING -> next == COMPLETE || next == ABORTED;
+        case COMPLETE, ABORTED -> false;
+      };
+    }
   }
 
   /** A master of the source, with a connection that no other thread uses. */
@@ -162,7 +173,7 @@ final class Cutover {
 
   private synchronized void pause() {
     masters.forEach(master -> originals.put(master, readSettings(master)));
-    transition(State.READY, State.PAUSED);
+    advanceTo(State.PAUSED);
     // Printed in advance, because the process cannot undo anything if it is killed.
     log.accept("pausing writes on the source. If the import is killed now, run " + undoCommands());
     pausedAtMs = clockMs.getAsLong();
@@ -182,7 +193,7 @@ final class Cutover {
 
   private synchronized void rejectWrites() {
     checkPause();
-    transition(State.PAUSED, State.REJECTING);
+    advanceTo(State.REJECTING);
     for (Master master : masters) {
       for (String name : originals.get(master).keySet()) {
         require(master, "CONFIG", "SET", name, name.equals(MAX_LAG) ? "10" : UNREACHABLE_REPLICAS);
@@ -198,7 +209,7 @@ final class Cutover {
 
   private synchronized void complete(Address target) {
     checkPause();
-    transition(State.REJECTING, State.COMPLETE);
+    advanceTo(State.COMPLETE);
     masters.forEach(this::unpause);
     log.accept(
         String.format(
@@ -216,7 +227,7 @@ final class Cutover {
     if (reached == State.COMPLETE || reached == State.ABORTED) {
       return;
     }
-    state = State.ABORTED;
+    transitionTo(State.ABORTED);
     if (reached == State.READY) {
       return;
     }
@@ -251,11 +262,11 @@ final class Cutover {
     }
   }
 
-  private void transition(State from, State to) {
-    if (state != from) {
+  private void advanceTo(State next) {
+    if (state == State.ABORTED) {
       throw new ClusterException("the cutover was interrupted");
     }
-    state = to;
+    transitionTo(next);
   }
 
   private String undoCommands() {
@@ -286,5 +297,9 @@ final class Cutover {
               + message);
     }
     return reply;
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

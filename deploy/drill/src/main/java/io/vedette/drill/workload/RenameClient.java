@@ -6,6 +6,7 @@ import io.vedette.drill.check.Invariants;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
 import io.vedette.drill.workload.ChaosConnection.Result;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,10 +17,15 @@ import java.util.Optional;
 final class RenameClient implements ChaosClient {
   private static final String TOKEN = "token";
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     CREATE,
     RENAME,
-    READ
+    READ;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return next != READ || this == RENAME;
+    }
   }
 
   private final ChaosKeys placement;
@@ -67,7 +73,7 @@ final class RenameClient implements ChaosClient {
   private Result create(ChaosConnection session) {
     Result result = session.call("SET", oldName(), TOKEN);
     if (result.isConfirmed()) {
-      state = State.RENAME;
+      transitionTo(State.RENAME);
     } else if (result.outcome() == Outcome.UNKNOWN) {
       advance(1, State.CREATE);
     }
@@ -79,7 +85,7 @@ final class RenameClient implements ChaosClient {
     if (outcome != Outcome.REFUSED) {
       attempts = outcome;
     }
-    state = State.READ;
+    transitionTo(State.READ);
     return outcome;
   }
 
@@ -99,7 +105,7 @@ final class RenameClient implements ChaosClient {
       } else if (hasNewName) {
         advance(1, State.RENAME);
       } else {
-        state = State.RENAME;
+        transitionTo(State.RENAME);
       }
     }
     return result;
@@ -108,7 +114,7 @@ final class RenameClient implements ChaosClient {
   private void advance(int generations, State next) {
     generation += generations;
     attempts = Outcome.REFUSED;
-    state = next;
+    transitionTo(next);
   }
 
   private String oldName() {
@@ -117,5 +123,9 @@ final class RenameClient implements ChaosClient {
 
   private String newName() {
     return placement.key(TOKEN, generation + 1);
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

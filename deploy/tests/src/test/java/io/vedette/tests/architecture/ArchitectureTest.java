@@ -1,25 +1,38 @@
 package io.vedette.tests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.runtime.state.ProtocolState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -183,6 +196,107 @@ class ArchitectureTest {
   void actorMessagesCarryNoClosures() {
     assertThat(ActorProtocols.protocols(CLASSES)).contains(ShardMessage.class);
     assertThat(ActorProtocols.closures(CLASSES)).isEmpty();
+  }
+
+  /** A feature can be read and tested alone only if it does not stand on many others. */
+  @Test
+  void chainsOfDependenciesBetweenSubsystemsAreShort() {
+    Map<String, Set<String>> uses = new TreeMap<>();
+    for (JavaClass type : CLASSES) {
+      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+        String from = subsystemOf(type);
+        String to = subsystemOf(dependency.getTargetClass());
+        if (from != null && to != null && !from.equals(to)) {
+          uses.computeIfAbsent(from, _ -> new TreeSet<>()).add(to);
+        }
+      }
+    }
+    assertThat(uses.keySet())
+        .isNotEmpty()
+        .allSatisfy(first -> assertThat(longestChain(first, uses)).hasSizeLessThanOrEqualTo(6));
+  }
+
+  private static String subsystemOf(JavaClass type) {
+    String[] parts = type.getPackageName().split("\\.");
+    return type.getPackageName().startsWith("io.vedette.node.subsystem.") ? parts[4] : null;
+  }
+
+  private static List<String> longestChain(String first, Map<String, Set<String>> uses) {
+    List<String> rest =
+        uses.getOrDefault(first, Set.of()).stream()
+            .map(next -> longestChain(next, uses))
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of());
+    return Stream.concat(Stream.of(first), rest.stream()).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"master, replica", "replica, master"})
+  void theTwoSidesOfReplicationDoNotDependOnEachOther(String side, String other) {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage("..subsystem.replication." + side)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..subsystem.replication." + other));
+  }
+
+  @Test
+  void refusalsAreTypesInsteadOfTexts() {
+    check(
+        noMethods()
+            .that()
+            .areDeclaredInClassesThat()
+            .resideInAnyPackage(
+                "io.vedette.node..",
+                "io.vedette.store..",
+                "io.vedette.auth..",
+                "io.vedette.sentinel..")
+            .and()
+            .haveNameMatching("refusal.*|[a-z]+[A-Za-z]*Refusal")
+            .should()
+            .haveRawReturnType(String.class));
+  }
+
+  /** Covers each field whose type is named like a state and declared in the same package. */
+  @Test
+  void everyProtocolStateHasOneTransitionGate() {
+    Map<String, List<String>> gates = new TreeMap<>();
+    for (JavaClass owner : CLASSES) {
+      for (JavaField field : owner.getFields()) {
+        JavaClass type = field.getRawType();
+        boolean isState =
+            type.isAssignableTo(ProtocolState.class)
+                || type.isEnum() && type.getSimpleName().matches(".*(State|Stage|Phase|Step)");
+        if (isState
+            && type.getPackage().equals(owner.getPackage())
+            && !field.getModifiers().contains(JavaModifier.FINAL)) {
+          gates.put(
+              field.getFullName(),
+              field.getAccessesToSelf().stream()
+                  .filter(access -> access.getAccessType() == AccessType.SET)
+                  .map(JavaFieldAccess::getOrigin)
+                  .filter(writer -> !writer.isConstructor())
+                  .map(writer -> checksTransition(writer) ? writer.getName() : "unchecked")
+                  .distinct()
+                  .toList());
+        }
+      }
+    }
+    assertThat(gates)
+        .hasSizeGreaterThan(20)
+        .allSatisfy(
+            (field, writers) ->
+                assertThat(writers).as(field).hasSize(1).doesNotContain("unchecked"));
+  }
+
+  private static boolean checksTransition(JavaCodeUnit writer) {
+    return writer.getMethodCallsFromSelf().stream()
+        .anyMatch(
+            call ->
+                call.getName().equals("transitionTo")
+                    && call.getTargetOwner().isAssignableTo(ProtocolState.class));
   }
 
   private static void check(ArchRule rule) {

@@ -6,7 +6,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.proxy.ProxyDirectives;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.sentinel.SentinelSettings;

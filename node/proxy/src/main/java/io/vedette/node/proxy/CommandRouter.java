@@ -20,6 +20,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
 import java.util.List;
@@ -97,9 +98,9 @@ final class CommandRouter implements CommandDispatch {
         session.closeNow();
         return true;
       }
-      String refusal = local.users().refusal(session.info(), spec, batch, command);
+      Refusal refusal = local.users().refusal(session.info(), spec, batch, command);
       if (refusal != null) {
-        session.transaction.refuse(refusal);
+        session.transaction.refuse(refusal.reply());
         return true;
       }
     }
@@ -118,9 +119,9 @@ final class CommandRouter implements CommandDispatch {
 
   private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     Route route = routes.of(spec);
-    String refusal = PubSubRoutes.refusal(session, spec);
+    Refusal refusal = PubSubRoutes.refusal(session, spec);
     if (refusal != null) {
-      session.transaction.refuse(refusal);
+      session.transaction.refuse(refusal.reply());
       return true;
     }
     if (session.crossShard.isActive()

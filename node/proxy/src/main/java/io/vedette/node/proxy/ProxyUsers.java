@@ -14,6 +14,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -82,13 +83,13 @@ final class ProxyUsers {
   }
 
   /** The error for a command that the client's user may not run, else null. */
-  String refusal(ProxyClientInfo client, CommandSpec spec, CommandBatch batch, int command) {
+  Refusal refusal(ProxyClientInfo client, CommandSpec spec, CommandBatch batch, int command) {
     User user = client.account().user();
     if (user.isUnlimited()) {
       return null;
     }
     AclDenial denial = access.checkAndLog(client, spec, batch, command);
-    return denial == null ? null : denial.toClient(user.name());
+    return denial == null ? null : denial.toRefusal(user.name());
   }
 
   /**

@@ -5,6 +5,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -24,7 +25,7 @@ final class PubSubRoutes {
   }
 
   /** The error that refuses a command because its client is a subscriber; null if it may run. */
-  static String refusal(ProxySession session, CommandSpec spec) {
+  static Refusal refusal(ProxySession session, CommandSpec spec) {
     return session.isSubscriber()
             && session.protocol() == 2
             && !SubscriberRules.isAllowedToSubscribers(spec)

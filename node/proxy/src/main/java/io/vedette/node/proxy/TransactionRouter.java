@@ -201,7 +201,7 @@ final class TransactionRouter {
       boolean isNumber = Decimal.isLong(argument, 0, argument.length);
       long value = isNumber ? Decimal.parse(argument, 0, argument.length) : 0;
       if (i < numbers - 2
-          || WaitArguments.error(i, numbers, isNumber, value, core.nowMs()) != null) {
+          || WaitArguments.refusal(i, numbers, isNumber, value, core.nowMs()) != null) {
         rewritten.add(argument);
       } else {
         rewritten.add(i == numbers - 1 ? MIN_WAIT_MS : 0);

@@ -6,6 +6,9 @@ import io.vedette.auth.login.AccessGuard;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.ProxySocket;
@@ -22,24 +25,24 @@ import java.util.Locale;
  */
 public final class CommandPreconditions {
   private static final int SHOWN_BYTES = 128;
-  private static final String NOAUTH = "NOAUTH Authentication required.";
 
-  /** The error for a command that may allocate memory when {@code maxmemory} is exceeded. */
-  public static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
-
-  private static final String NO_MULTI = "ERR Command not allowed inside a transaction";
+  private static final Refusal NO_MULTI =
+      Refusal.of(ErrorCode.ERR, "Command not allowed inside a transaction");
   private static final String PERMISSION_REVOKED =
-      "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
+      "ACLs rules changed between the moment the transaction was accumulated and the EXEC"
           + " call. This command is no longer allowed for the following reason: ";
-  private static final String LOADING = "LOADING Redis is loading the dataset in memory";
+  private static final Refusal LOADING =
+      Refusal.of(ErrorCode.LOADING, "Redis is loading the dataset in memory");
 
   /** PING is refused after a disk error too, so that monitoring notices the failure. */
   private static final String PING = "ping";
 
-  private static final String PROTECTED =
-      "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you"
-          + " can run it from a local connection, otherwise you need to set this option in the"
-          + " configuration file, and then restart the server.";
+  private static final Refusal PROTECTED =
+      Refusal.of(
+          ErrorCode.ERR,
+          "DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you"
+              + " can run it from a local connection, otherwise you need to set this option in the"
+              + " configuration file, and then restart the server.");
 
   private final Commands commands;
   private final CopyState copy;
@@ -74,8 +77,8 @@ public final class CommandPreconditions {
     return spec != null && (spec.has(CommandFlag.READONLY) || spec.runsScript());
   }
 
-  /** Returns the error that refuses the command, including its prefix, or null if it may run. */
-  public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  /** Returns why the command is refused, or null if it may run. */
+  public Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     int arguments = batch.argumentCount(command);
     if (spec == null) {
       return unknownCommand(batch, command);
@@ -84,7 +87,7 @@ public final class CommandPreconditions {
       return session.proxy().stale();
     }
     if (!spec.accepts(arguments)) {
-      return "ERR wrong number of arguments for '" + spec.name() + "' command";
+      return Refusals.wrongArity(spec.name());
     }
     if (arguments > 1 && spec.isContainer()) {
       return unknownSubcommand(spec, batch, command);
@@ -96,7 +99,7 @@ public final class CommandPreconditions {
       return PROTECTED;
     }
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
-      return NOAUTH;
+      return Refusals.NO_AUTH;
     }
     Transaction transaction = session.transaction();
     if (transaction != null && spec.has(CommandFlag.NO_MULTI)) {
@@ -104,17 +107,17 @@ public final class CommandPreconditions {
     }
     AclDenial denial = access.checkAndLog(session, spec, batch, command);
     if (denial != null) {
-      return denial.toClient(session.account().user().name());
+      return denial.toRefusal(session.account().user().name());
     }
     if (session.kind() == ClientKind.MASTER) {
       return null;
     }
-    String misrouted = routingRefusal(spec, session, batch, command);
+    Refusal misrouted = routingRefusal(spec, session, batch, command);
     return misrouted == null ? refusalByCopy(spec, session, transaction) : misrouted;
   }
 
   /** Returns the error for a command that another copy must serve, or null. */
-  private String routingRefusal(
+  private Refusal routingRefusal(
       CommandSpec spec, Session session, CommandBatch batch, int command) {
     ProxySocket proxy = session.proxy();
     if (proxy == null) {
@@ -128,13 +131,13 @@ public final class CommandPreconditions {
   /**
    * Returns the error for a queued command that its user is no longer permitted to run, or null.
    */
-  public String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  public Refusal refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
     AclDenial denial = access.denial(session, spec, batch, command);
     if (denial == null) {
       return null;
     }
     access.logDenial(session, denial, DenialLog.Context.MULTI);
-    return PERMISSION_REVOKED + lost(denial);
+    return Refusal.of(ErrorCode.NOPERM, PERMISSION_REVOKED + lost(denial));
   }
 
   private static String lost(AclDenial denial) {
@@ -145,36 +148,36 @@ public final class CommandPreconditions {
     };
   }
 
-  private String refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
+  private Refusal refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
     // EXEC is checked against the commands that it will execute.
     Transaction executed =
         transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
     if (copy.lacksMemory()
         && (needsMemory(spec, transaction, executed)
             || addsClientState(spec) && copy.lacksMemoryForClientState())) {
-      return OOM;
+      return Refusals.OUT_OF_MEMORY;
     }
     boolean writes = spec.isWrite() || executed != null && executed.writes();
-    String diskRefusal = copy.diskRefusal();
+    Refusal diskRefusal = copy.diskRefusal();
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
     if (writes || session.proxy() != null && mayWrite(spec, executed)) {
       // A proxy can resend only a request that was refused as a whole, so such a refusal must come
       // before a script starts. Any other refusal reaches the script at its first write.
-      String refusal = copy.writeRefusal(session);
-      if (refusal != null && (writes || ProxySocket.isRetried(refusal))) {
+      Refusal refusal = copy.writeRefusal(session);
+      if (refusal != null && (writes || refusal.retry() == ErrorCode.Retry.IN_ORDER)) {
         return refusal;
       }
     }
     if (spec.has(CommandFlag.PUBLISHES) || executed != null && executed.publishes()) {
-      String refusal = copy.publishRefusal();
+      Refusal refusal = copy.publishRefusal();
       if (refusal != null) {
         return refusal;
       }
     }
     if (session.kind() == ClientKind.PUBSUB) {
-      String refusal = SubscriberRules.refusal(spec, session);
+      Refusal refusal = SubscriberRules.refusal(spec, session);
       if (refusal != null) {
         return refusal;
       }
@@ -183,12 +186,12 @@ public final class CommandPreconditions {
     if (!spec.has(CommandFlag.STALE)
         || executed != null && !executed.allHave(CommandFlag.STALE)
         || runsScript(spec, executed) && !copy.isReplica()) {
-      String refusal = copy.readRefusal(session);
+      Refusal refusal = copy.readRefusal(session);
       if (refusal != null) {
         return refusal;
       }
     }
-    String fenced = mayReadKeys(spec) ? copy.fencedReadRefusal(session) : null;
+    Refusal fenced = mayReadKeys(spec) ? copy.fencedReadRefusal(session) : null;
     if (fenced != null) {
       return fenced;
     }
@@ -230,16 +233,18 @@ public final class CommandPreconditions {
     };
   }
 
-  private static String unknownSubcommand(CommandSpec container, CommandBatch batch, int command) {
-    return String.format(
-        Locale.ROOT,
-        "ERR unknown subcommand '%s'. Try %s HELP.",
-        shown(batch, command, 1),
-        container.name().toUpperCase(Locale.ROOT));
+  private static Refusal unknownSubcommand(CommandSpec container, CommandBatch batch, int command) {
+    return Refusal.of(
+        ErrorCode.ERR,
+        String.format(
+            Locale.ROOT,
+            "unknown subcommand '%s'. Try %s HELP.",
+            shown(batch, command, 1),
+            container.name().toUpperCase(Locale.ROOT)));
   }
 
-  private static String unknownCommand(CommandBatch batch, int command) {
-    StringBuilder text = new StringBuilder("ERR unknown command '");
+  private static Refusal unknownCommand(CommandBatch batch, int command) {
+    StringBuilder text = new StringBuilder("unknown command '");
     text.append(shown(batch, command, 0)).append("', with args beginning with: ");
     int shownBytes = 0;
     for (int i = 1; i < batch.argumentCount(command) && shownBytes < SHOWN_BYTES; i++) {
@@ -249,7 +254,7 @@ public final class CommandPreconditions {
       text.append('\'').append(argument).append("' ");
       shownBytes += length + 3;
     }
-    return text.toString();
+    return Refusal.of(ErrorCode.ERR, text.toString());
   }
 
   private static String shown(CommandBatch batch, int command, int argument) {

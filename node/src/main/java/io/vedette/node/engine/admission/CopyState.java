@@ -1,5 +1,6 @@
 package io.vedette.node.engine.admission;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Session;
 
 /**
@@ -14,50 +15,46 @@ public interface CopyState {
   boolean isLoading();
 
   /**
-   * Returns the error with which reads are refused ({@code MASTERDOWN ...}), or null if they are
-   * allowed.
+   * Returns why reads are refused, or null if they are allowed.
    *
    * @param client the requesting client; null for one with default settings
    */
-  String readRefusal(Session client);
+  Refusal readRefusal(Session client);
 
   /**
-   * Returns the error with which a fenced master refuses to return keys to this client, or null.
-   * Unlike {@link #readRefusal}, it does not apply to PSYNC, which the successor may still need.
+   * Returns why a fenced master refuses to return keys to this client, or null. Unlike {@link
+   * #readRefusal}, it does not apply to PSYNC, which the successor may still need.
    */
-  default String fencedReadRefusal(Session client) {
+  default Refusal fencedReadRefusal(Session client) {
     return null;
   }
 
   /**
-   * Returns the error with which clients' writes are refused ({@code READONLY ...}, {@code
-   * NOREPLICAS ...}), or null if they are accepted.
+   * Returns why clients' writes are refused ({@code READONLY ...}, {@code NOREPLICAS ...}), or null
+   * if they are accepted.
    *
    * @param client the requesting client; null for one with default settings
    */
-  String writeRefusal(Session client);
+  Refusal writeRefusal(Session client);
 
   /**
    * Like {@link #writeRefusal}, for a request that is already running. It may use the last part of
    * the lease, because refusing it there would leave a transaction partly executed.
    */
-  default String admittedWriteRefusal(Session client) {
+  default Refusal admittedWriteRefusal(Session client) {
     return writeRefusal(client);
   }
 
   /**
-   * Returns the error with which publishing is refused, or null if it is allowed. Messages enter
-   * the replication log, so a master that must not write must not publish either.
+   * Returns why publishing is refused, or null if it is allowed. Messages enter the replication
+   * log, so a master that must not write must not publish either.
    */
-  default String publishRefusal() {
+  default Refusal publishRefusal() {
     return null;
   }
 
-  /**
-   * Returns the error with which writes and PING are refused after a disk error ({@code MISCONF
-   * ...}), or null.
-   */
-  default String diskRefusal() {
+  /** Returns why writes and PING are refused after a disk error ({@code MISCONF ...}), or null. */
+  default Refusal diskRefusal() {
     return null;
   }
 

@@ -2,6 +2,7 @@ package io.vedette.node.engine.admission;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Session;
 
 /**
@@ -23,12 +24,12 @@ public interface SlotGuard {
         }
 
         @Override
-        public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+        public Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
           return null;
         }
 
         @Override
-        public String moved(CommandSpec spec, CommandBatch batch, int command) {
+        public Refusal moved(CommandSpec spec, CommandBatch batch, int command) {
           return null;
         }
       };
@@ -51,8 +52,8 @@ public interface SlotGuard {
    * Returns an error such as {@code MOVED <slot> <host:port>}, or null if the command may run here.
    * For EXEC, it checks all queued commands.
    */
-  String refusal(CommandSpec spec, Session session, CommandBatch batch, int command);
+  Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command);
 
   /** Returns the MOVED error for the first key that another shard owns; null if there is none. */
-  String moved(CommandSpec spec, CommandBatch batch, int command);
+  Refusal moved(CommandSpec spec, CommandBatch batch, int command);
 }

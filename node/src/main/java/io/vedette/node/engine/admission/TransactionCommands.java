@@ -1,7 +1,8 @@
 package io.vedette.node.engine.admission;
 
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -15,7 +16,6 @@ import java.util.Set;
  */
 public final class TransactionCommands {
   private static final String EXEC = Transaction.EXEC;
-  private static final String GENERAL_CODE = "ERR ";
 
   /** Commands that a transaction does not queue. */
   private static final Set<String> AT_ONCE =
@@ -38,33 +38,33 @@ public final class TransactionCommands {
   }
 
   /**
-   * Fails any open transaction after a rejected command, and returns the error to send.
+   * Fails any open transaction after a refused command, and returns the refusal to send.
    *
-   * @param spec the rejected command; null if unknown
-   * @param error the message, including its prefix
+   * @param spec the refused command; null if unknown
    */
-  public static String recordRejection(CommandSpec spec, Session session, String error) {
+  public static Refusal recordRejection(CommandSpec spec, Session session, Refusal refusal) {
     Transaction transaction = session.transaction();
     if (spec != null && spec.name().equals(EXEC)) {
       end(session);
-      if (isRedirectOrRetry(error)) {
-        return error;
-      }
-      String reason = error.startsWith(GENERAL_CODE) ? error.substring(4) : error;
-      return "EXECABORT Transaction discarded because of: " + reason;
+      return refusalOfExec(refusal);
     }
     if (transaction != null) {
       transaction.abort();
     }
-    return error;
+    return refusal;
   }
 
-  /** Whether an error tells a proxy or Redis Cluster client where or when to retry. */
-  private static boolean isRedirectOrRetry(String error) {
-    return error.startsWith(ProxyCommands.LOCKED)
-        || error.startsWith("MOVED ")
-        || error.startsWith("CROSSSLOT ")
-        || error.startsWith("CLUSTERDOWN ");
+  /** Wraps a refusal in EXECABORT, unless it tells the sender where or when to retry. */
+  private static Refusal refusalOfExec(Refusal refusal) {
+    if (refusal.is(ErrorCode.LOCKED) || refusal.retry() == ErrorCode.Retry.BY_CLUSTER_CLIENT) {
+      return refusal;
+    }
+    String cause =
+        refusal instanceof Refusal.NotExecuted(ErrorCode code, String reason)
+                && code == ErrorCode.ERR
+            ? reason
+            : refusal.reply();
+    return Refusal.of(ErrorCode.EXECABORT, "Transaction discarded because of: " + cause);
   }
 
   private static void multi(Execution x) {

@@ -3,6 +3,8 @@ package io.vedette.node.engine.client;
 import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ClientKind;
@@ -21,22 +23,25 @@ import java.util.stream.Stream;
 
 /** The clients of a copy by id. Confined to the shard's thread. */
 public final class Clients {
-  private static final String TOO_MANY = "ERR max number of clients reached";
-  private static final String DENIED =
-      "DENIED Redis is running in protected mode because protected mode is enabled and "
-          + "no password is set for the default user. In this mode connections are only "
-          + "accepted from the loopback interface. If you want to connect from external "
-          + "computers to Redis you may adopt one of the following solutions: 1) Just disable "
-          + "protected mode sending the command 'CONFIG SET protected-mode no' from the "
-          + "loopback interface by connecting to Redis from the same host the server is "
-          + "running, however MAKE SURE Redis is not publicly accessible from internet if you "
-          + "do so. Use CONFIG REWRITE to make this change permanent. 2) Alternatively you can "
-          + "just disable the protected mode by editing the Redis configuration file, and "
-          + "setting the protected mode option to 'no', and then restarting the server. 3) If "
-          + "you started the server manually just for testing, restart it with the "
-          + "'--protected-mode no' option. 4) Setup a an authentication password for the "
-          + "default user. NOTE: You only need to do one of the above things in order for the "
-          + "server to start accepting connections from the outside.";
+  private static final Refusal TOO_MANY =
+      Refusal.of(ErrorCode.ERR, "max number of clients reached");
+  private static final Refusal DENIED =
+      Refusal.of(
+          ErrorCode.DENIED,
+          "Redis is running in protected mode because protected mode is enabled and "
+              + "no password is set for the default user. In this mode connections are only "
+              + "accepted from the loopback interface. If you want to connect from external "
+              + "computers to Redis you may adopt one of the following solutions: 1) Just disable "
+              + "protected mode sending the command 'CONFIG SET protected-mode no' from the "
+              + "loopback interface by connecting to Redis from the same host the server is "
+              + "running, however MAKE SURE Redis is not publicly accessible from internet if you "
+              + "do so. Use CONFIG REWRITE to make this change permanent. 2) Alternatively you can "
+              + "just disable the protected mode by editing the Redis configuration file, and "
+              + "setting the protected mode option to 'no', and then restarting the server. 3) If "
+              + "you started the server manually just for testing, restart it with the "
+              + "'--protected-mode no' option. 4) Setup a an authentication password for the "
+              + "default user. NOTE: You only need to do one of the above things in order for the "
+              + "server to start accepting connections from the outside.");
 
   private final Map<Long, ClientInputQueue> byId = new TreeMap<>();
   private final ClientPolicy policy;
@@ -66,10 +71,10 @@ public final class Clients {
 
   public void onConnected(ClientInputQueue client) {
     stats.recordConnection();
-    String refusal = refusal(client.session());
+    Refusal refusal = refusal(client.session());
     if (refusal != null) {
       stats.recordRejectedConnection();
-      byte[] text = ("-" + refusal + "\r\n").getBytes(StandardCharsets.US_ASCII);
+      byte[] text = ("-" + refusal.reply() + "\r\n").getBytes(StandardCharsets.US_ASCII);
       client.session().socket().send(text, 0, text.length);
       client.session().closeAfterReply(true);
       client.session().socket().close();
@@ -79,7 +84,7 @@ public final class Clients {
     byId.put(client.session().id(), client);
   }
 
-  private String refusal(Session session) {
+  private Refusal refusal(Session session) {
     if (byId.size() >= policy.maxClients) {
       return TOO_MANY;
     }

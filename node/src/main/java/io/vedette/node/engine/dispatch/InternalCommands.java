@@ -16,6 +16,7 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
@@ -105,8 +106,8 @@ public final class InternalCommands {
   }
 
   /** Returns the {@code BUSY} error if a script has exceeded its time limit; otherwise null. */
-  public String busyError() {
-    return scriptScheduler.busyError();
+  public Refusal busyRefusal() {
+    return scriptScheduler.busyRefusal();
   }
 
   /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
@@ -177,7 +178,7 @@ public final class InternalCommands {
   }
 
   /** Returns the error for a queued command that its user may not run; null if there is none. */
-  public String aclRefusal(Session session, CommandBatch batch, int command, CommandSpec spec) {
+  public Refusal aclRefusal(Session session, CommandBatch batch, int command, CommandSpec spec) {
     return preconditions.refusalAtExec(spec, session, batch, command);
   }
 

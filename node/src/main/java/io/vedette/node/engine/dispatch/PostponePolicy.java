@@ -11,8 +11,8 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
 /**
- * Decides whether a command must wait: during a foreground save, a handover or CLIENT PAUSE, while
- * another client's script is paused, or while its keys are locked.
+ * Decides whether a command must wait: during a foreground save, a handover or CLIENT PAUSE, or
+ * while its keys are locked.
  */
 record PostponePolicy(
     CopyState copy,
@@ -22,9 +22,6 @@ record PostponePolicy(
     TransactionHooks.Admission locks) {
 
   boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    if (scriptScheduler.isPaused()) {
-      return scriptScheduler.holds(session, spec);
-    }
     if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;
     }

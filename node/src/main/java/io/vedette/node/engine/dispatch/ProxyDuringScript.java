@@ -3,6 +3,7 @@ package io.vedette.node.engine.dispatch;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.store.command.Session;
@@ -53,13 +54,13 @@ final class ProxyDuringScript {
    *
    * @param unsent the connection's replies that stay buffered until the script ends
    */
-  static void reportBusy(Session connection, ReplyBuffer unsent, String error) {
+  static void reportBusy(Session connection, ReplyBuffer unsent, Refusal busy) {
     connection.proxy().onBusy();
     ReplyBuffer frame = new ReplyBuffer();
     frame.pushFrame(3);
     frame.bulk(ProxyCommands.BUSY_PUSH);
     frame.integer(completeReplies(unsent.toByteArray()));
-    frame.error(error);
+    frame.error(busy);
     connection.socket().send(frame.bytes(), 0, frame.size());
   }
 

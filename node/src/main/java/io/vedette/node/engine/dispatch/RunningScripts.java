@@ -2,6 +2,7 @@ package io.vedette.node.engine.dispatch;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 
 /**
  * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
@@ -15,7 +16,7 @@ public interface RunningScripts {
   boolean isBusy();
 
   /** Returns the error for a command during a script; null if the command may run. */
-  String busyRefusal(CommandSpec spec, CommandBatch batch, int command);
+  Refusal busyRefusal(CommandSpec spec, CommandBatch batch, int command);
 
   /** Returns whether the called script or function is declared as read-only. */
   boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command);

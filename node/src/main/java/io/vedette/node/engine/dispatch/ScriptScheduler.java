@@ -12,6 +12,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
@@ -36,8 +37,7 @@ public final class ScriptScheduler {
   private final ShardClock clock;
   private final ShardRuntime runtime;
   private final Runnable resumeAll;
-  private ShardCore core;
-  private ExecutionContext spare;
+  private CommandSteps steps;
 
   /** Null unless a client's commands are paused. */
   private PausableTask paused;
@@ -62,9 +62,9 @@ public final class ScriptScheduler {
     scripts.onInterval(this::restIfDue);
   }
 
-  void attach(ShardCore owner, ExecutionContext other) {
-    core = owner;
-    spare = other;
+  /** Connects the loop in which scripts run. */
+  void attach(CommandSteps steps) {
+    this.steps = steps;
   }
 
   /** Returns whether a command calls a script or function that is declared as read-only. */
@@ -114,14 +114,13 @@ public final class ScriptScheduler {
   private void stepAside() {
     wrote = invoker.takeWrote();
     shown = invoker.takeExposedOffset();
-    core.leave();
-    spare = core.switchContext(spare);
+    steps.leave();
     boolean before = busy;
     // The client may have started another script, which is not busy yet.
     busy = scripts.isBusy();
     if (busy && !before) {
       if (client.session().proxy() != null) {
-        ProxyDuringScript.reportBusy(client.session(), spare.reply(), busyError());
+        ProxyDuringScript.reportBusy(client.session(), steps.reply(), busyRefusal());
       }
       resumeAll.run();
     }
@@ -130,8 +129,7 @@ public final class ScriptScheduler {
 
   /** Handles {@link ShardMessage.ResumeScript}. */
   public void resume() {
-    spare = core.switchContext(spare);
-    core.enter(client.session());
+    steps.enter(client.session());
     client.session().markActive(clock.wallMs());
     invoker.wrote(wrote);
     invoker.shown(shown);
@@ -158,14 +156,14 @@ public final class ScriptScheduler {
   }
 
   /** Why a command may not run while the script is paused; null if it may. */
-  String refusal(CommandSpec spec, CommandBatch batch, int command) {
+  Refusal refusal(CommandSpec spec, CommandBatch batch, int command) {
     return ProxyDuringScript.isConnectionSetup(pushes.running(), spec)
         ? null
         : scripts.busyRefusal(spec, batch, command);
   }
 
   /** Returns the {@code BUSY} error that other clients get now, or null if no script is busy. */
-  String busyError() {
+  Refusal busyRefusal() {
     return isPaused() && busy
         ? scripts.busyRefusal(CommandTable.standard().find("ping"), PING, 0)
         : null;

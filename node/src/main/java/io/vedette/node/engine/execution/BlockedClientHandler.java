@@ -20,7 +20,8 @@ import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.Execution;
@@ -210,7 +211,7 @@ public final class BlockedClientHandler {
     long shownByOthers = invoker.takeExposedOffset();
     reply.clear();
     reply.protocol(session.protocol());
-    String refusal = preconditions.refusal(client.spec(), session, client.command(), 0);
+    Refusal refusal = preconditions.refusal(client.spec(), session, client.command(), 0);
     boolean changed = false;
     if (refusal != null) {
       stats.rejected(client.spec(), refusal);
@@ -344,13 +345,14 @@ public final class BlockedClientHandler {
   public void onSlotsLeft(SlotGuard guard) {
     for (BlockedClient client : blocked.all()) {
       boolean isProxied = proxied.has(client.session());
-      String moved =
+      Refusal moved =
           isProxied
               ? guard.moved(client.spec(), client.command(), 0)
               : guard.refusal(client.spec(), client.session(), client.command(), 0);
       if (moved != null) {
         blocked.remove(client.session());
-        answerError(client, isProxied ? ProxyCommands.STALE_PROXY + " " + moved : moved);
+        Refusal refusal = isProxied ? Refusal.of(ErrorCode.STALE_PROXY, moved.reply()) : moved;
+        answerError(client, refusal.reply());
       }
     }
   }

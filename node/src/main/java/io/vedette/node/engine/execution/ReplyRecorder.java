@@ -4,9 +4,9 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.store.command.ProxySocket;
 import io.vedette.store.reply.BatchRecord;
 import io.vedette.store.reply.NumberedCommands;
 import io.vedette.store.reply.NumberedCommands.Deferred;
@@ -156,7 +156,9 @@ public final class ReplyRecorder {
   private static boolean isRetried(byte[] bytes, int offset, int length) {
     return length > 0
         && bytes[offset] == '-'
-        && ProxySocket.isRetried(RespArrayBuilder.text(bytes, offset + 1, length - 1));
+        && ErrorCode.startOf(RespArrayBuilder.text(bytes, offset + 1, length - 1))
+            .filter(code -> code.retry() == ErrorCode.Retry.IN_ORDER)
+            .isPresent();
   }
 
   private void endGroup(NumberedCommands commands) {

@@ -7,6 +7,7 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -67,14 +68,14 @@ public final class TransactionExecutor {
         session.actFor(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
-        String refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
+        Refusal refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
         if (speculation.isDoomed()) {
           break;
         }
         if (refusal == null) {
           invoker.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
         } else {
-          stats.failed(outerSpec, refusal);
+          stats.failed(outerSpec, refusal.reply());
           execution.reply().error(refusal);
         }
       }

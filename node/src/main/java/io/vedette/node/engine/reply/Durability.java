@@ -1,5 +1,7 @@
 package io.vedette.node.engine.reply;
 
+import io.vedette.protocol.resp.Refusal;
+
 /**
  * The interface between replication and the shard copy's append-only file: the durable offset,
  * fsync requests and disk errors. Confined to the shard's thread.
@@ -22,7 +24,7 @@ public interface Durability {
         }
 
         @Override
-        public String writeRefusal() {
+        public Refusal writeRefusal() {
           return null;
         }
 
@@ -71,8 +73,8 @@ public interface Durability {
   /** Whether the disk is so far behind, in bytes or time, that writes must wait (backpressure). */
   boolean holdsWrites();
 
-  /** Returns the error with which clients' writes are refused, including its prefix, or null. */
-  String writeRefusal();
+  /** Returns why clients' writes are refused, or null. */
+  Refusal writeRefusal();
 
   /** Returns the number of stream bytes that have not been written yet. */
   long unwrittenBytes();

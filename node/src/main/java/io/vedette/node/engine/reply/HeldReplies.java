@@ -3,6 +3,7 @@ package io.vedette.node.engine.reply;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.reply.HeldReplyQueue.Held;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.OrderedSocket;
@@ -30,9 +31,9 @@ public final class HeldReplies {
   /**
    * The error prefix that makes a proxy ask the same or the next master for the write's outcome.
    */
-  private static final String UNRESOLVED = "UNKNOWN The command was executed, but ";
+  private static final String UNRESOLVED = "The command was executed, but ";
 
-  private static final String FINAL = "UNKNOWN This command was executed, but ";
+  private static final String FINAL = "This command was executed, but ";
 
   private final HeldReplyQueue[] queues =
       Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
@@ -293,13 +294,13 @@ public final class HeldReplies {
       if (held.isPush ? session.kind() == ClientKind.PUBSUB : isNumbered(held)) {
         queue.addOverdue(held);
       } else {
-        refuse(held, UNRESOLVED + reason, true);
+        refuse(held, new Refusal.Unconfirmed(UNRESOLVED + reason), true);
       }
     }
     if (queue.hasOverdue()) {
       boolean hasLease = mayAcknowledge.getAsBoolean();
       for (Held held : queue.takeOverdueReplies(hasLease ? nowMs - longestMs - GRACE_MS : nowMs)) {
-        refuse(held, (hasLease ? FINAL : UNRESOLVED) + reason, !hasLease);
+        refuse(held, new Refusal.Unconfirmed((hasLease ? FINAL : UNRESOLVED) + reason), !hasLease);
       }
     }
     return late;
@@ -313,19 +314,19 @@ public final class HeldReplies {
    * Replaces every reply that awaits confirmation with an error, because no more confirmations will
    * arrive.
    */
-  public void refuseAll(String error) {
+  public void refuseAll(Refusal refusal) {
     List<Held> all =
         Stream.of(queues)
             .filter(queue -> queue.policy != ConfirmPolicy.NO)
             .flatMap(queue -> queue.takeAll().stream())
             .toList();
-    all.forEach(held -> refuse(held, error, true));
+    all.forEach(held -> refuse(held, refusal, true));
   }
 
-  private void refuse(Held held, String error, boolean isResolvable) {
+  private void refuse(Held held, Refusal refusal, boolean isResolvable) {
     Session session = held.client.session();
     if (!held.isPush) {
-      session.replies().refuse(held.reply, error, isResolvable && isNumbered(held));
+      session.replies().refuse(held.reply, refusal.reply(), isResolvable && isNumbered(held));
     } else if (session.kind() == ClientKind.PUBSUB) {
       // The message may describe a write that is lost, so it cannot be sent. Closing the connection
       // is the only way to tell a subscriber that it has missed a message.

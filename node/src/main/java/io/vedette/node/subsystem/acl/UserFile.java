@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.acl;
 
 import io.vedette.auth.acl.Users;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.file.SharedFile;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+
 /**
  * Records the last disk error of the append-only file and when to retry. Does no I/O; times are
  * monotonic nanoseconds.
@@ -60,8 +63,10 @@ final class AofErrorState {
     return retryAtNs;
   }
 
-  /** Returns the error, with its prefix, for clients' writes; null if they are allowed. */
-  String writeRefusal() {
-    return error == null ? null : "MISCONF Errors writing to the AOF file: " + error;
+  /** Returns why clients' writes are refused; null if they are allowed. */
+  Refusal writeRefusal() {
+    return error == null
+        ? null
+        : Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: " + error);
   }
 }

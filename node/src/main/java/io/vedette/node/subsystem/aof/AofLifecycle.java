@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
+import io.vedette.runtime.state.ProtocolState;
 
 /**
  * State machine that creates, rewrites, replaces and closes the append-only file, and tracks its
@@ -16,13 +17,24 @@ import io.vedette.protocol.aof.AofManifest;
  * </pre>
  */
 final class AofLifecycle {
-  private enum State {
+  private enum State implements ProtocolState<State> {
     OFF,
     FRESH,
     ON,
     LOST,
     REPLACED,
-    ENDING
+    ENDING;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (next) {
+        case OFF, LOST -> true;
+        case FRESH -> this == OFF || this == LOST || this == REPLACED;
+        case ON -> this == OFF || this == FRESH;
+        case REPLACED -> this != OFF && this != ENDING;
+        case ENDING -> this == ON;
+      };
+    }
   }
 
   private final AofSettings settings;
@@ -93,7 +105,7 @@ final class AofLifecycle {
     chain.recovered(read, baseBytes, incrementBytes, validBytes);
     chainNumber++;
     writer.open();
-    state = State.ON;
+    transitionTo(State.ON);
     context.forceSelect();
     if (checksummed) {
       writer.requestHistoryAnnotation();
@@ -149,7 +161,7 @@ final class AofLifecycle {
     writer.open();
     prepared = false;
     rewrite.begin(nowNs, !holdsWhileFresh);
-    state = State.FRESH;
+    transitionTo(State.FRESH);
     cutToNextIncrement(rewrite.number());
   }
 
@@ -207,7 +219,7 @@ final class AofLifecycle {
   /** Replaces a file whose contents can no longer be trusted. */
   void fileLost(String reason) {
     listener.warn("Discarding the append only file and creating a new one: " + reason);
-    state = State.LOST;
+    transitionTo(State.LOST);
     errorState.fileLost(reason, context.nowNs());
     abandon();
   }
@@ -233,12 +245,12 @@ final class AofLifecycle {
     rewrite.unschedule();
     if (state == State.ON && errorState.isHealthy()) {
       cancelRewrite();
-      state = State.ENDING;
+      transitionTo(State.ENDING);
       writer.cut(new AofRotationPoint.End(log.offset()));
       return;
     }
     boolean open = state == State.FRESH || state == State.ON;
-    state = State.OFF;
+    transitionTo(State.OFF);
     if (open) {
       abandon();
     }
@@ -251,7 +263,7 @@ final class AofLifecycle {
       return;
     }
     boolean open = writer.isOpen();
-    state = state == State.ENDING ? State.OFF : State.REPLACED;
+    transitionTo(state == State.ENDING ? State.OFF : State.REPLACED);
     if (open) {
       abandon();
     }
@@ -292,7 +304,7 @@ final class AofLifecycle {
     chain.installed(rewritten, rewrite.baseBytes());
     rewrite.succeeded(context.nowNs());
     if (state == State.FRESH) {
-      state = State.ON;
+      transitionTo(State.ON);
       holdsWhileFresh = false;
       errorState.clearErrors();
     } else {
@@ -318,7 +330,7 @@ final class AofLifecycle {
     if (failure != null) {
       listener.warn("The append only file was not closed cleanly: " + failure);
     }
-    state = State.OFF;
+    transitionTo(State.OFF);
     abandon();
     errorState.clearErrors();
   }
@@ -411,5 +423,9 @@ final class AofLifecycle {
 
   AofErrorState errorState() {
     return errorState;
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

@@ -4,6 +4,8 @@ import io.vedette.control.message.DiskHealth;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,8 +19,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class AppendOnlyFile implements Durability {
   private static final long SOON = 0;
-  private static final String HUNG =
-      "MISCONF Errors writing to the AOF file: the disk does not respond";
+  private static final Refusal HUNG =
+      Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
   private final AofSettings settings;
   private final ReplicationLog log;
@@ -303,7 +305,7 @@ public final class AppendOnlyFile implements Durability {
   }
 
   @Override
-  public String writeRefusal() {
+  public Refusal writeRefusal() {
     if (!settings.enabled) {
       return null;
     }

@@ -1,12 +1,12 @@
 package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.DownReports;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;

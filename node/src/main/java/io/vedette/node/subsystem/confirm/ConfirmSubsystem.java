@@ -8,12 +8,16 @@ import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.engine.runtime.TickPacer;
+import io.vedette.node.engine.wait.Quorum;
+import io.vedette.node.engine.wait.ReplicatedStream;
+import io.vedette.node.engine.wait.WaitResult;
+import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.node.subsystem.replication.ReplicaQuorum;
-import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.AccessListener;
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Implements write confirmation: a master replies to a write only after the shard copies or disks
  * required by {@code confirm-writes} have it. A connection or user can override the policy.
  */
-public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, ReplicationListener {
+public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** The Prometheus metric definitions. */
   private static final String METRICS =
       """
@@ -57,17 +61,17 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   private static final long RECONNECT_MS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-  private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
 
-  private static final String DEMOTED =
-      "UNKNOWN The command was executed, but not confirmed before this copy stopped"
-          + " being the master. Its writes may be lost.";
+  private static final Refusal DEMOTED =
+      new Refusal.Unconfirmed(
+          "The command was executed, but not confirmed before this copy stopped being the master."
+              + " Its writes may be lost.");
 
   private final ShardCopyContext copy;
   private final HeldReplies held;
   private final ActiveFallbacks fallbacks = new ActiveFallbacks();
   private final ConfirmPolicyResolver policyResolver = new ConfirmPolicyResolver(fallbacks);
-  private Replication replication;
+  private ReplicatedStream replication;
   private Durability disk;
   private Consumer<Boolean> diskConfirms;
 
@@ -116,16 +120,16 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
    *
    * @param diskConfirms is told whether replies wait for an fsync by default
    */
-  public void connect(Replication replication, Durability disk, Consumer<Boolean> diskConfirms) {
+  public void connect(
+      ReplicatedStream replication, Durability disk, Consumer<Boolean> diskConfirms) {
     this.replication = replication;
     this.disk = disk;
     this.diskConfirms = diskConfirms;
-    replication.addListener(this);
+    replication.waits().register(WaiterId.Owner.CONFIRMATION, this::onWaitEnded);
+    replication.waits().onAcknowledgment(this::releaseConfirmed);
     thresholds =
         Arrays.stream(ConfirmPolicy.values())
-            .map(
-                policy ->
-                    new ConfirmedOffset(policy, copy, replication, disk, () -> answered(policy)))
+            .map(policy -> new ConfirmedOffset(policy, copy.clock(), replication))
             .toArray(ConfirmedOffset[]::new);
     tickedAtMs = copy.ticks().activeMs();
     copy.settings()
@@ -213,20 +217,20 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
     }
     fallbacks.deactivateAll();
     tickedAtMs = copy.ticks().activeMs();
-    askWhereAwaited();
+    awaitHeldReplies();
   }
 
   public void enableProxyNotifications() {
     ProxyPolicyNotifier.register(copy);
   }
 
-  /** Reevaluates the waiting replies, because the voters of {@link ReplicaQuorum} have changed. */
+  /** Reevaluates the waiting replies, because the voters of the {@link Quorum} have changed. */
   public void onVotersChanged() {
     for (ConfirmedOffset each : thresholds) {
-      each.cancelAckRequest();
+      each.cancelWait();
     }
-    heard();
-    askWhereAwaited();
+    releaseConfirmed();
+    awaitHeldReplies();
   }
 
   /**
@@ -289,7 +293,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
       each.trackMissingReplicas(passedMs);
       fallBackIfDue(each);
     }
-    askWhereAwaited();
+    awaitHeldReplies();
     for (ConfirmedOffset each : thresholds) {
       long limitMs = timeoutMs(each.policy);
       if (each.policy != ConfirmPolicy.NO && held.hasTimedOut(each.policy, limitMs)) {
@@ -321,7 +325,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   }
 
   private long inSyncTimeoutMs() {
-    boolean hasEnoughCopies = replication.replicas().attached().size() + 1 >= minInSyncCopies;
+    boolean hasEnoughCopies = replication.quorum().connectedReplicas() + 1 >= minInSyncCopies;
     return timeoutMs + (hasEnoughCopies ? EXCLUSION_MS : RECONNECT_MS);
   }
 
@@ -329,7 +333,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   private void fallBackIfDue(ConfirmedOffset wanted) {
     ConfirmPolicy policy = wanted.policy;
     if (fallbacks.isActive(policy)) {
-      wanted.ask();
+      wanted.awaitWrites();
     } else if (fallbacks.canActivate(policy)
         && policyResolver.isWanted(policy)
         && (wanted.isLacking(timeoutMs(policy)) || held.isLate(policy, timeoutMs(policy)))) {
@@ -342,7 +346,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
           weaker.word(),
           timeoutMs(policy));
       held.move(policy, weaker, _ -> true);
-      wanted.ask();
+      wanted.awaitWrites();
     }
   }
 
@@ -416,31 +420,37 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
 
   @Override
   public void request(ConfirmPolicy policy) {
-    thresholds[policy.ordinal()].ask();
+    thresholds[policy.ordinal()].awaitWrites();
   }
 
-  private void askWhereAwaited() {
+  private void awaitHeldReplies() {
     for (ConfirmedOffset each : thresholds) {
       if (held.isAwaited(each.policy)) {
-        each.ask();
+        each.awaitWrites();
       }
     }
   }
 
-  private void answered(ConfirmPolicy policy) {
+  private void onWaitEnded(WaitResult result) {
+    ConfirmedOffset ended = thresholds[(int) result.request().waiter().number()];
+    ended.onWaitEnded();
+    if (result.outcome() != WaitResult.Outcome.MET) {
+      return;
+    }
+    ConfirmPolicy policy = ended.policy;
     if (fallbacks.isActive(policy)) {
       fallbacks.deactivate(policy);
       LOG.warn("Writes are confirmed by '{}' again.", policy.word());
     }
-    heard();
-    askWhereAwaited();
+    releaseConfirmed();
+    awaitHeldReplies();
   }
 
   /**
    * Releases replies after an acknowledgment or fsync, which may confirm some writes before the
    * pending request completes.
    */
-  private void heard() {
+  private void releaseConfirmed() {
     for (ConfirmedOffset each : thresholds) {
       if (held.isAwaited(each.policy) && each.advance()) {
         held.onConfirmed(each.policy, each.confirmedOffset());
@@ -451,25 +461,29 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
   // ---- refusals
 
   /**
-   * Returns the error, with its prefix, if a write cannot be confirmed; otherwise null.
+   * Returns why a write cannot be confirmed, or null.
    *
    * @param client null for a client with the default policy
    */
-  public String writeRefusal(Session client) {
+  public Refusal writeRefusal(Session client) {
     if (!isWanted) {
       return null;
     }
     ConfirmPolicy policy = policyResolver.writePolicy(client);
     if (policy.wantsDisk() && !disk.isEnabled()) {
-      return "MISCONF confirm-writes is '"
-          + policy.word()
-          + "', but there is no append-only file: set appendonly to yes.";
+      return Refusal.of(
+          ErrorCode.MISCONF,
+          "confirm-writes is '"
+              + policy.word()
+              + "', but there is no append-only file: set appendonly to yes.");
     }
     if (policy.countsCopies() && !replication.quorum().isKnown()) {
-      return "MISCONF confirm-writes is '"
-          + policy.word()
-          + "', but the number of shard copies is unknown. This policy requires a cluster;"
-          + " on a standalone server use 'replica' or 'disk'.";
+      return Refusal.of(
+          ErrorCode.MISCONF,
+          "confirm-writes is '"
+              + policy.word()
+              + "', but the number of shard copies is unknown. This policy requires a cluster;"
+              + " on a standalone server use 'replica' or 'disk'.");
     }
     ConfirmedOffset confirmed = thresholds[policy.ordinal()];
     boolean isLacking =
@@ -477,7 +491,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
             ? confirmed.isLacking(timeoutMs) && confirmed.isLacking(inSyncTimeoutMs())
                 || replication.quorum().size() < minInSyncCopies
             : confirmed.isLacking(timeoutMs);
-    return isLacking ? NO_REPLICAS : null;
+    return isLacking ? Refusals.NO_REPLICAS : null;
   }
 
   /**
@@ -487,10 +501,5 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation, Rep
    */
   public boolean guardsReads(Session client) {
     return guardsReads && isWanted && policyResolver.readPolicy(client) != ConfirmPolicy.NO;
-  }
-
-  @Override
-  public void onAcknowledgement() {
-    heard();
   }
 }

@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.ReplicaReport;
 import io.vedette.node.engine.runtime.ShardClock;
-import io.vedette.node.subsystem.replication.MasterView;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
@@ -61,7 +61,7 @@ public final class ClusteredReplication implements CopyReplication {
 
   @Override
   public long fsyncedOffset() {
-    return Math.max(0, replication.waitAofTracker().durableOffset());
+    return Math.max(0, replication.durableOffset());
   }
 
   @Override

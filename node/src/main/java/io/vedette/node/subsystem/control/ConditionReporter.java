@@ -13,9 +13,9 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Checkpoint;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
-import io.vedette.node.subsystem.replication.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
+import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Retention;
@@ -86,7 +86,7 @@ public final class ConditionReporter implements Subsystem {
     if (before != null && before.epoch() == now.epoch() && before.voters().equals(now.voters())) {
       return;
     }
-    replication.quorum().follow(now.voters());
+    replication.setVoters(now.voters(), copy.clock().monotonicMs());
     voterChange =
         isMaster && now.voters().isChanging()
             ? Checkpoint.ofNextVoters(copy, replication, now.voters())

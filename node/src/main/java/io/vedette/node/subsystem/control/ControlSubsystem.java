@@ -29,8 +29,8 @@ import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.pubsub.ProxySubscribers;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
-import io.vedette.node.subsystem.replication.ReplicationListener;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Topology;
@@ -169,6 +169,7 @@ public final class ControlSubsystem implements Subsystem {
    */
   public void connect(ProxiedBlockedClients waits) {
     ProxyHandlers.register(copy.commands(), control, replication, waits, subscribers, clock);
+    ProxyWaits.register(copy, replication);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
     replication.addListener(

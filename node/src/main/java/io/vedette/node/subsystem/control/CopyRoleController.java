@@ -9,7 +9,12 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
-import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.node.subsystem.control.AssignedRole.Master;
+import io.vedette.node.subsystem.control.AssignedRole.Replica;
+import io.vedette.node.subsystem.control.AssignedRole.Unassigned;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -42,8 +47,6 @@ public final class CopyRoleController {
   /** How long writes to a new master wait for its first lease before they are refused. */
   static final int FIRST_LEASE_MS = 1_000;
 
-  private static final long NEVER = Long.MIN_VALUE;
-
   private final Endpoint control;
   private final String shardName;
   private final String node;
@@ -53,25 +56,15 @@ public final class CopyRoleController {
   private final Lease lease;
   private final HeartbeatResponder responder;
 
-  private CopyRole role = CopyRole.NONE;
-  private long roleEpoch;
-  private long promisedEpoch;
-  private Optional<Endpoint> master = Optional.empty();
-  private TopologyVersion known = TopologyVersion.NONE;
-  private boolean intact;
-  private boolean wasIntactBeforeRelease;
-  private long syncedEpoch;
-  private long predecessor = ReplicationProgress.NO_PREDECESSOR;
+  private final DataCompleteness data = new DataCompleteness();
 
-  /** Whether this replica has caught up with the master of {@link #roleEpoch}. */
-  private boolean caughtUp;
+  private AssignedRole role = AssignedRole.OUTSIDE;
+  private long promisedEpoch;
+  private TopologyVersion known = TopologyVersion.NONE;
 
   private boolean retired;
   private int priority = 100;
   private boolean announced = true;
-
-  /** The deadline for the first lease of this appointment; NEVER if no first lease is awaited. */
-  private long firstLeaseDueMs = NEVER;
 
   private SlotSet slots;
   private Optional<Shard> knownShard = Optional.empty();
@@ -129,7 +122,7 @@ public final class CopyRoleController {
   }
 
   public CopyRole role() {
-    return role;
+    return role.kind();
   }
 
   /** Whether the shard's master is on this node, even if an earlier process was appointed. */
@@ -139,7 +132,7 @@ public final class CopyRoleController {
 
   /** Returns the epoch in which the shard's master was appointed; 0 before any appointment. */
   public long epoch() {
-    return roleEpoch;
+    return role.epoch();
   }
 
   /** Sets {@code replica-priority}. A replica with priority 0 is never promoted. */
@@ -173,16 +166,16 @@ public final class CopyRoleController {
     if (shard == null || shard.epoch() < promisedEpoch) {
       return false;
     }
-    CopyRole before = role;
+    CopyRole before = role();
     promisedEpoch = shard.epoch();
     if (shard.isMaster(node, incarnation)) {
-      beMaster(shard, nowMs);
+      becomeMaster(shard, nowMs);
     } else if (shard.master().equals(node)) {
-      beNothing(shard);
+      becomeUnassigned(shard);
     } else {
-      beReplica(shard, shard.masterCopy());
+      becomeReplica(shard.epoch(), shard.masterCopy().endpoint());
     }
-    return role != before;
+    return role() != before;
   }
 
   /**
@@ -190,18 +183,14 @@ public final class CopyRoleController {
    * so that the copy can follow the same master again if it is added back later.
    */
   private boolean leaveShard(Topology topology, Shard shard) {
-    if (role == CopyRole.NONE && roleEpoch == 0) {
+    if (role.equals(AssignedRole.OUTSIDE)) {
       return false;
     }
     if (topology.version().epoch() >= promisedEpoch) {
       promisedEpoch = shard.epoch();
     }
-    role = CopyRole.NONE;
-    roleEpoch = 0;
-    master = Optional.empty();
-    intact = false;
-    wasIntactBeforeRelease = false;
-    predecessor = ReplicationProgress.NO_PREDECESSOR;
+    transitionTo(AssignedRole.OUTSIDE);
+    data.onDiscarded();
     lease.revoke();
     // A copy that missed a failover may hold writes that the new master does not have.
     replication.discardData(replication.dataEpoch() < shard.epoch());
@@ -216,46 +205,48 @@ public final class CopyRoleController {
         .map(shard -> shard.masterCopy().endpoint());
   }
 
-  private void beMaster(Shard shard, long nowMs) {
-    if (role == CopyRole.MASTER && roleEpoch == shard.epoch()) {
+  private void becomeMaster(Shard shard, long nowMs) {
+    if (role instanceof Master && role.epoch() == shard.epoch()) {
       return;
     }
-    role = CopyRole.MASTER;
-    roleEpoch = shard.epoch();
-    master = Optional.empty();
-    intact = true;
-    syncedEpoch = shard.epoch();
+    transitionTo(new Master(shard.epoch(), nowMs + FIRST_LEASE_MS));
+    data.onSynced(shard.epoch());
     lease.appoint(shard.epoch());
-    firstLeaseDueMs = nowMs + FIRST_LEASE_MS;
     replication.becomeMaster(shard.epoch());
   }
 
-  private void beNothing(Shard shard) {
-    role = CopyRole.NONE;
-    roleEpoch = shard.epoch();
-    master = Optional.empty();
+  private void becomeUnassigned(Shard shard) {
+    transitionTo(new Unassigned(shard.epoch()));
     lease.revoke();
     replication.cutLink();
   }
 
-  private void beReplica(Shard shard, CopyLocation of) {
-    Optional<Endpoint> endpoint = Optional.of(of.endpoint());
-    if (role == CopyRole.REPLICA && roleEpoch == shard.epoch() && master.equals(endpoint)) {
+  private void becomeReplica(long epoch, Endpoint master) {
+    if (role instanceof Replica replica
+        && replica.epoch() == epoch
+        && replica.master().equals(master)) {
       return;
     }
-    role = CopyRole.REPLICA;
-    roleEpoch = shard.epoch();
-    master = endpoint;
-    caughtUp = false;
+    transitionTo(new Replica(epoch, master, false));
     lease.revoke();
-    replication.follow(of.endpoint(), shard.epoch());
+    replication.follow(master, epoch);
+  }
+
+  private void setCaughtUp(boolean isCaughtUp) {
+    if (role instanceof Replica replica) {
+      transitionTo(new Replica(replica.epoch(), replica.master(), isCaughtUp));
+    }
+  }
+
+  private void transitionTo(AssignedRole next) {
+    role = role.transitionTo(next);
   }
 
   /** Permanently stops acknowledging writes, because the process is stopping. */
   public void retire() {
     retired = true;
     lease.revoke();
-    if (role == CopyRole.REPLICA) {
+    if (role instanceof Replica) {
       replication.cutLink();
     }
   }
@@ -266,39 +257,31 @@ public final class CopyRoleController {
 
   /** Returns the incarnation of the last process whose data this copy has in full, if any. */
   OptionalLong dataHolder() {
-    if (intact) {
-      return OptionalLong.of(incarnation);
-    }
-    return predecessor == ReplicationProgress.NO_PREDECESSOR
-        ? OptionalLong.empty()
-        : OptionalLong.of(predecessor);
+    return data.holder(incarnation);
   }
 
   /**
    * Called when this replica has all the data that the master had when the link was established.
    */
   public void onSynced() {
-    intact = true;
-    syncedEpoch = replication.dataEpoch();
-    caughtUp = true;
+    data.onSynced(replication.dataEpoch());
+    setCaughtUp(true);
   }
 
   /** Called when this replica has freed its data for a full resync; it counts as restarted. */
   public void onDataReleased() {
-    wasIntactBeforeRelease = intact;
-    predecessor = ReplicationProgress.NO_PREDECESSOR;
-    intact = false;
-    caughtUp = false;
+    data.onReleased();
+    setCaughtUp(false);
   }
 
   /** Called when this replica has reloaded everything that it had released. */
   public void onDataReloaded() {
-    intact = wasIntactBeforeRelease;
+    data.onReloaded();
   }
 
   /** Whether this copy has been the master, or has synced with one, since it joined the shard. */
   public boolean hasSynced() {
-    return intact;
+    return data.isIntact();
   }
 
   /**
@@ -308,7 +291,9 @@ public final class CopyRoleController {
    * deleted.
    */
   public boolean hasDataOfOwnSlots() {
-    return caughtUp && replication.dataEpoch() <= roleEpoch;
+    return role instanceof Replica replica
+        && replica.isCaughtUp()
+        && replication.dataEpoch() <= replica.epoch();
   }
 
   /**
@@ -319,7 +304,7 @@ public final class CopyRoleController {
    * @param predecessor see {@link ReplicationProgress#predecessor}
    */
   public void onRecovered(long epoch, long predecessor) {
-    this.predecessor = predecessor;
+    data.onRecovered(predecessor);
     promisedEpoch = Math.max(promisedEpoch, epoch);
   }
 
@@ -341,16 +326,16 @@ public final class CopyRoleController {
         runId,
         seq,
         nowMs,
-        role,
+        role(),
         promisedEpoch,
         known,
-        progress(),
-        role == CopyRole.MASTER || replication.isLinkUp(),
-        role == CopyRole.REPLICA ? replication.linkDownMs() : 0,
-        master,
+        data.progressOf(replication),
+        role instanceof Master || replication.isLinkUp(),
+        role instanceof Replica ? replication.linkDownMs() : 0,
+        role instanceof Replica replica ? Optional.of(replica.master()) : Optional.empty(),
         priority,
-        role == CopyRole.MASTER && refusal(nowMs) == null,
-        role == CopyRole.MASTER ? replication.replicas() : List.of(),
+        role instanceof Master && refusal(nowMs) == null,
+        role instanceof Master ? replication.replicas() : List.of(),
         new HealthReport.More(announced, List.of(), Optional.empty()));
   }
 
@@ -358,7 +343,7 @@ public final class CopyRoleController {
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
-      if (role == CopyRole.REPLICA && roleEpoch < promisedEpoch && !fence.handover()) {
+      if (role instanceof Replica && role.epoch() < promisedEpoch && !fence.handover()) {
         replication.cutLink();
       }
     }
@@ -369,8 +354,8 @@ public final class CopyRoleController {
         incarnation,
         promisedEpoch,
         fence.epoch(),
-        role,
-        progress(),
+        role(),
+        data.progressOf(replication),
         priority);
   }
 
@@ -379,13 +364,14 @@ public final class CopyRoleController {
    * wait instead of being refused.
    */
   public boolean awaitsFirstLease(long nowMs) {
-    if (firstLeaseDueMs == NEVER) {
+    if (!(role instanceof Master master && master.awaitsFirstLease())) {
       return false;
     }
-    if (role != CopyRole.MASTER || nowMs >= firstLeaseDueMs || lease.admitsWrites(nowMs)) {
-      firstLeaseDueMs = NEVER;
+    if (nowMs < master.firstLeaseDueMs() && !lease.admitsWrites(nowMs)) {
+      return true;
     }
-    return firstLeaseDueMs != NEVER;
+    transitionTo(master.afterFirstLease());
+    return false;
   }
 
   /**
@@ -393,12 +379,14 @@ public final class CopyRoleController {
    * only if necessary.
    */
   public boolean awaitsFirstLease(ShardClock clock) {
-    return firstLeaseDueMs != NEVER && awaitsFirstLease(clock.leaseMs());
+    return role instanceof Master master
+        && master.awaitsFirstLease()
+        && awaitsFirstLease(clock.leaseMs());
   }
 
   /** Whether this copy is a master with a valid lease, so that it may acknowledge writes. */
   public boolean mayAcknowledge(long nowMs) {
-    return role == CopyRole.MASTER && !retired && renewedLease(nowMs).isHeld(nowMs);
+    return role instanceof Master && !retired && renewedLease(nowMs).isHeld(nowMs);
   }
 
   long leaseRemainingMs(long nowMs) {
@@ -418,53 +406,50 @@ public final class CopyRoleController {
 
   /** Whether this is a fenced master. Either another copy or this one will be appointed next. */
   public boolean isHandingOver() {
-    return role == CopyRole.MASTER && promisedEpoch > roleEpoch;
-  }
-
-  private ReplicationProgress progress() {
-    return new ReplicationProgress(
-        replication.replicationId(),
-        replication.dataEpoch(),
-        replication.appliedOffset(),
-        replication.fsyncedOffset(),
-        intact,
-        intact ? syncedEpoch : 0,
-        predecessor);
+    return role instanceof Master && promisedEpoch > role.epoch();
   }
 
   /** Like {@link #refusal}, but also refuses a new write while the lease is about to expire. */
-  public String admissionRefusal(long nowMs) {
-    String refusal = refusal(nowMs);
+  public Refusal admissionRefusal(long nowMs) {
+    Refusal refusal = refusal(nowMs);
     return refusal != null || lease.admitsWrites(nowMs)
         ? refusal
-        : "READONLY The lease of this master is about to expire: no majority of sentinels has"
-            + " renewed it.";
+        : Refusal.of(
+            ErrorCode.READONLY,
+            "The lease of this master is about to expire: no majority of sentinels has"
+                + " renewed it.");
   }
 
   /**
-   * Returns the error, including its prefix, with which a write must be refused now; null if the
-   * write may be acknowledged.
+   * Returns why a write must be refused now; null if it may be acknowledged.
    *
    * @param nowMs the copy's monotonic clock
    */
-  public String refusal(long nowMs) {
+  public Refusal refusal(long nowMs) {
     return switch (role) {
-      case NONE -> "MASTERDOWN This copy of " + shardName + " has not been given a role yet.";
-      case REPLICA -> "READONLY You can't write against a read only replica.";
-      case MASTER -> {
+      case Unassigned _ ->
+          Refusal.of(
+              ErrorCode.MASTERDOWN,
+              "This copy of " + shardName + " has not been given a role yet.");
+      case Replica _ -> Refusals.READ_ONLY_REPLICA;
+      case Master _ -> {
         if (retired) {
-          yield "READONLY This master is shutting down.";
+          yield Refusal.of(ErrorCode.READONLY, "This master is shutting down.");
         }
         if (isHandingOver()) {
-          yield "READONLY This master is handing over to another copy of " + shardName + ".";
+          yield Refusal.of(
+              ErrorCode.READONLY,
+              "This master is handing over to another copy of " + shardName + ".");
         }
         if (renewedLease(nowMs).isHeld(nowMs)) {
           yield null;
         }
-        yield "READONLY The lease of this master has expired: no majority of sentinels confirmed it"
-            + " for "
-            + lease.expiredForMs(nowMs)
-            + " ms.";
+        yield Refusal.of(
+            ErrorCode.READONLY,
+            "The lease of this master has expired: no majority of sentinels confirmed it"
+                + " for "
+                + lease.expiredForMs(nowMs)
+                + " ms.");
       }
     };
   }

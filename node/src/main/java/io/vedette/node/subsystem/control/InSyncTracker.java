@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.InSyncReport;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import java.util.List;
@@ -59,7 +59,7 @@ final class InSyncTracker {
       needsAckRequest |= detector.needsAckRequest();
     }
     if (needsAckRequest && !replication.isReplica()) {
-      replication.requestAcks();
+      replication.replicas().requestAcks();
     }
   }
 

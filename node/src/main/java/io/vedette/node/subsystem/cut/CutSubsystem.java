@@ -2,10 +2,11 @@ package io.vedette.node.subsystem.cut;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.runtime.SubsystemMessage;
-import io.vedette.node.subsystem.replication.CutSnapshot;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.master.CutSnapshot;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.resp.ReplyBuffer;

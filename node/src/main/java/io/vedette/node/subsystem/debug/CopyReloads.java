@@ -10,6 +10,8 @@ import io.vedette.node.subsystem.recovery.CopyRecovery;
 import io.vedette.node.subsystem.recovery.DataFiles;
 import io.vedette.node.subsystem.recovery.LoadRequest;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.keyspace.LoadMergePolicy;
 import java.nio.file.Path;
@@ -50,15 +52,18 @@ final class CopyReloads implements DebugCommands.Reloads {
   }
 
   @Override
-  public String refusal(boolean appendOnly) {
+  public Refusal refusal(boolean appendOnly) {
     if (stream.isReplica()) {
-      return "ERR cannot reload a replica; run the command on its master";
+      return Refusal.of(ErrorCode.ERR, "cannot reload a replica; run the command on its master");
     }
     if (appendOnly && !disk.isEnabled()) {
-      return "ERR there is no append only file to load because appendonly is no";
+      return Refusal.of(
+          ErrorCode.ERR, "there is no append only file to load because appendonly is no");
     }
     if (!memory.reserve(0).fitsBeside(copy.keyspace().memoryBytes())) {
-      return "ERR not enough memory to load the files beside the current data; restart instead";
+      return Refusal.of(
+          ErrorCode.ERR,
+          "not enough memory to load the files beside the current data; restart instead");
     }
     return null;
   }

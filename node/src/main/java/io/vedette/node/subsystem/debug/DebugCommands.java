@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.debug;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.runtime.glob.Glob;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -28,8 +30,8 @@ public final class DebugCommands {
 
   /** Reads the data set back in from its files; all other clients' commands wait. */
   public interface Reloads {
-    /** Returns the error, with its prefix, if a reload is impossible now; otherwise null. */
-    String refusal(boolean appendOnly);
+    /** Returns why a reload is impossible now, or null. */
+    Refusal refusal(boolean appendOnly);
 
     /**
      * Reloads the snapshot.
@@ -181,10 +183,11 @@ public final class DebugCommands {
   }
 
   private ServerContext waiting(Execution x, boolean appendOnly) {
-    String refusal =
+    Refusal refusal =
         x.mayBlock()
             ? reloads.refusal(appendOnly)
-            : "ERR this DEBUG subcommand is not allowed inside a transaction";
+            : Refusal.of(
+                ErrorCode.ERR, "this DEBUG subcommand is not allowed inside a transaction");
     if (refusal != null) {
       throw new CommandError(refusal);
     }

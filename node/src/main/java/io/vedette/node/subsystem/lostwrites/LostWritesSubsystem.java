@@ -10,9 +10,9 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AofSubsystem;
-import io.vedette.node.subsystem.replication.MasterView;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.aof.LostWritesHeader;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.Directive;
@@ -93,7 +93,8 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));
     if (!replication.isReplica()) {
-      replicatedOffset = Math.max(replicatedOffset, replication.replicas().highestOffset());
+      replicatedOffset =
+          Math.max(replicatedOffset, replication.replicas().offsets().highestOffset());
     } else if (replication.master().map(MasterView::isUp).orElse(false)) {
       replicatedOffset = offset;
       isFollowing = true;

@@ -13,7 +13,7 @@ import io.vedette.node.subsystem.aof.AofDirectives;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.node.subsystem.snapshot.SnapshotSaver;
 import java.io.IOException;

@@ -6,7 +6,8 @@ import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
@@ -18,15 +19,18 @@ import io.vedette.store.transaction.LockTable;
  * an epoch, because offsets are comparable, and the shard's slots are constant, only within one.
  */
 final class ReplicaReadGate implements ProxySocket.ReadGate {
-  static final String OTHER_EPOCH =
-      ProxyCommands.STALE_PROXY + " this copy is not a synced replica of that shard and epoch";
+  static final Refusal OTHER_EPOCH =
+      Refusal.of(
+          ErrorCode.STALE_PROXY, "this copy is not a synced replica of that shard and epoch");
 
-  private static final String BEHIND =
-      ProxyCommands.BEHIND + " this replica has not reached the required offset";
-  private static final String LOCKED =
-      ProxyCommands.BEHIND + " this replica lacks the outcome of a cross-shard transaction";
-  private static final String EXPIRED =
-      ProxyCommands.BEHIND + " only the master can decide whether the key has expired";
+  private static final Refusal BEHIND =
+      Refusal.of(ErrorCode.REPLICA_BEHIND, "this replica has not reached the required offset");
+  private static final Refusal LOCKED =
+      Refusal.of(
+          ErrorCode.REPLICA_BEHIND, "this replica lacks the outcome of a cross-shard transaction");
+  private static final Refusal EXPIRED =
+      Refusal.of(
+          ErrorCode.REPLICA_BEHIND, "only the master can decide whether the key has expired");
 
   private final CopyRoleController control;
   private final WriteStream stream;
@@ -65,7 +69,7 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
   }
 
   @Override
-  public String refusal(CommandSpec spec, CommandBatch batch, int command) {
+  public Refusal refusal(CommandSpec spec, CommandBatch batch, int command) {
     if (!isInEpoch()) {
       return OTHER_EPOCH;
     }
@@ -75,7 +79,7 @@ final class ReplicaReadGate implements ProxySocket.ReadGate {
     return stream.offset() < requiredOffset ? BEHIND : keyRefusal(spec, batch, command);
   }
 
-  private String keyRefusal(CommandSpec spec, CommandBatch batch, int command) {
+  private Refusal keyRefusal(CommandSpec spec, CommandBatch batch, int command) {
     LockTable locks = keyspace.locks();
     Database database = keyspace.database(session.db());
     if (locks.isEmpty() && !database.hasExpiries()) {

@@ -8,7 +8,6 @@ import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubCommands;
-import io.vedette.node.subsystem.script.LibraryCommands;
 import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandTable;

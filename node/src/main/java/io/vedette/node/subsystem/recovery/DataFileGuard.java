@@ -6,6 +6,7 @@ import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.MigratingKeys;
 import io.vedette.store.snapshot.ShardOrigin;
@@ -40,12 +41,21 @@ import org.slf4j.LoggerFactory;
  * record, and for an append-only file, the table alone applies.
  */
 public final class DataFileGuard {
-  private enum State {
+  private enum State implements ProtocolState<State> {
     /** No file is loaded, or the loaded file matches. */
     CLEAR,
     /** A file is loaded, but no topology is recent enough to check it against. */
     PENDING,
-    REFUSED
+    REFUSED;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (next) {
+        case PENDING -> true;
+        case CLEAR -> this == PENDING;
+        case REFUSED -> this == CLEAR;
+      };
+    }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -86,7 +96,7 @@ public final class DataFileGuard {
     identity = KnownSnapshots.identify(file);
     knownIdentities = identity.isPresent() ? KnownSnapshots.read(file) : List.of();
     hasEpoch = data.epoch() > 0;
-    state = State.PENDING;
+    transitionTo(State.PENDING);
     return admit(topology);
   }
 
@@ -114,11 +124,11 @@ public final class DataFileGuard {
   }
 
   private void check(Shard shard) {
-    state = State.CLEAR;
+    transitionTo(State.CLEAR);
     if (!isKnown() || topology.handovers() == 0) {
       checkSlots(shard);
     } else if (fileOrigin.filter(origin -> isAheadOfTopology(origin, shard)).isPresent()) {
-      state = State.PENDING;
+      transitionTo(State.PENDING);
     }
     if (state == State.CLEAR && identity.isPresent()) {
       try {
@@ -169,7 +179,7 @@ public final class DataFileGuard {
       return;
     }
     if (isAheadOfTopology(origin, shard)) {
-      state = State.PENDING;
+      transitionTo(State.PENDING);
       return;
     }
     refuse(
@@ -193,7 +203,7 @@ public final class DataFileGuard {
   }
 
   private void refuse(String mismatch, Shard shard) {
-    state = State.REFUSED;
+    transitionTo(State.REFUSED);
     fail.accept(
         "can't load "
             + file
@@ -213,5 +223,9 @@ public final class DataFileGuard {
       return "slots " + ranges[0] + " and " + (ranges.length - 1) + " more ranges";
     }
     return slots.isEmpty() ? "no slots" : "slots " + slots;
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

@@ -1,9 +1,10 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.Waits;
+import io.vedette.node.subsystem.replication.master.ShardPersistence;
 import io.vedette.protocol.topology.Voters;
-import java.util.function.Predicate;
 
 /**
  * Persists everything that a master has written so far, on the master and on enough replicas for a
@@ -18,8 +19,10 @@ public final class Checkpoint {
   private static final long SLOW_MS = 30_000;
 
   private final ShardCopyContext copy;
-  private final Predicate<Predicate<ReplicaProgress>> isMajority;
+
+  private final Waits waits;
   private final ShardPersistence persistence;
+  private final boolean countsNextVoters;
   private final boolean savesSnapshots;
   private final boolean needsOwnDisk;
   private final long offset;
@@ -29,12 +32,7 @@ public final class Checkpoint {
 
   /** Creates a checkpoint at the master's last write. */
   public Checkpoint(ShardCopyContext copy, Replication replication) {
-    this(
-        copy,
-        replication,
-        test -> replication.quorum().isMet(ConfirmPolicy.MAJORITY, test),
-        true,
-        true);
+    this(copy, replication, false, true, true);
   }
 
   /**
@@ -45,22 +43,18 @@ public final class Checkpoint {
    */
   public static Checkpoint ofNextVoters(
       ShardCopyContext copy, Replication replication, Voters voters) {
-    return new Checkpoint(
-        copy,
-        replication,
-        replication.quorum()::isNextMajority,
-        !voters.keepsMembers(),
-        !voters.isReadmitting());
+    return new Checkpoint(copy, replication, true, !voters.keepsMembers(), !voters.isReadmitting());
   }
 
   private Checkpoint(
       ShardCopyContext copy,
       Replication replication,
-      Predicate<Predicate<ReplicaProgress>> isMajority,
+      boolean countsNextVoters,
       boolean savesSnapshots,
       boolean needsOwnDisk) {
     this.copy = copy;
-    this.isMajority = isMajority;
+    this.waits = replication.waits();
+    this.countsNextVoters = countsNextVoters;
     this.savesSnapshots = savesSnapshots;
     this.needsOwnDisk = needsOwnDisk;
     this.persistence = replication.persistence();
@@ -87,10 +81,7 @@ public final class Checkpoint {
     long nowMs = copy.clock().monotonicMs();
     if (nowMs >= requestAtMs && !isComplete()) {
       requestAtMs = nowMs + REPEAT_MS;
-      if (needsSnapshot()) {
-        persistence.requestSnapshot(offset);
-      }
-      persistence.requestFsync(offset);
+      waits.request(condition(), offset);
     }
   }
 
@@ -103,10 +94,12 @@ public final class Checkpoint {
    * if they have an append-only file, otherwise in memory.
    */
   public boolean isCompleteUpTo(long laterOffset) {
-    long snapshotOffset = needsSnapshot() ? offset : -1;
-    return (!needsOwnDisk || persistence.isPersisted(laterOffset, snapshotOffset))
-        && isMajority.test(
-            replica -> ShardPersistence.hasPersisted(replica, laterOffset, snapshotOffset));
+    return waits.isMet(condition(), laterOffset);
+  }
+
+  private OffsetCondition condition() {
+    return new OffsetCondition.Persisted(
+        needsSnapshot() ? offset : -1, countsNextVoters, needsOwnDisk);
   }
 
   /** Returns why the checkpoint is delayed, for the migration's status; empty if it is not. */

@@ -4,18 +4,39 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ReloadableFiles;
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
-import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.engine.runtime.TickPacer;
+import io.vedette.node.engine.wait.ReplicatedStream;
+import io.vedette.node.engine.wait.Waits;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.common.LocalPersistence;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.node.subsystem.replication.master.ConnectedReplicas;
+import io.vedette.node.subsystem.replication.master.ManualFailover;
+import io.vedette.node.subsystem.replication.master.OffsetWaits;
+import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
+import io.vedette.node.subsystem.replication.master.ReplicaRequests;
+import io.vedette.node.subsystem.replication.master.ShardPersistence;
+import io.vedette.node.subsystem.replication.master.ShardProgress;
+import io.vedette.node.subsystem.replication.replica.ReleasedData;
+import io.vedette.node.subsystem.replication.replica.ReplicaRole;
+import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,7 +44,7 @@ import java.util.random.RandomGenerator;
  * the entry point for the shard's actor and for commands.
  *
  * <pre>
- * MASTER  --follow(endpoint)-->   REPLICA   (waiting clients get -UNBLOCKED)
+ * MASTER  --follow(endpoint)-->   REPLICA   (all waits end)
  * REPLICA --follow(another)-->    REPLICA   (keeps history and offset: partial resync if possible)
  * REPLICA --becomeMaster-->       MASTER    (a new history that branches off the old one)
  * REPLICA --cutLink-->            REPLICA   (without a link until told to follow)
@@ -33,38 +54,30 @@ import java.util.random.RandomGenerator;
  * #afterBatch} after each message of any kind, and {@link #tick} every 100 ms unless idle. Times
  * are monotonic milliseconds. Confined to the shard's thread.
  */
-public final class Replication implements WriteStream {
+public final class Replication implements ReplicatedStream, ManualFailover.RoleChanges {
   private static final byte[] PING = CommandText.of("PING");
-  private final String runId;
-  private final ReplicationSettings settings;
+  private final ReplicationState state;
+  private final ReplicationLog log;
+  private final ReplicationHistory history;
   private final Keyspace keyspace;
   private final ReplicationPort port;
   private final RandomGenerator random;
-  private final ReplicationLog log;
-  private final ReplicationHistory history;
+  private final ReplicationGuards guards;
+
+  // The master's side.
   private final ConnectedReplicas replicas;
   private final ReplicaQuorum quorum;
-  private final ReplicationGuards guards;
-  private final DataReplacement replacement;
-  private final ReleasedData released;
-  private final ReplicaRole replicaRole;
-  final WaitTracker waits = WaitTracker.untilAcknowledged(this);
-  private final ReplicaRequests requests = new ReplicaRequests(this);
-  private final ManualFailover failover = new ManualFailover(this);
-  private final WaitAofTracker waitAofTracker = new WaitAofTracker(this);
-  private final ShardPersistence persistence = new ShardPersistence(this);
-  private ReplicationListener[] listeners = {};
+  private final ReplicaRequests requests;
+  private final ShardPersistence persistence;
+  private final OffsetWaits waits;
+  private final ManualFailover failover;
 
-  private long epoch;
+  // The replica's side.
+  private final ReplicaRole replicaRole;
+  private final ReleasedData released;
 
   /** The log offset at which this copy became the master in this epoch. */
   private long epochBeganAt;
-
-  /**
-   * Whether the history was restored from an earlier process. If so, this copy must start a new
-   * history before it writes as a master.
-   */
-  private boolean restored;
 
   private Optional<MasterView> expected = Optional.empty();
   private long tickedAtMs;
@@ -83,40 +96,32 @@ public final class Replication implements WriteStream {
       ReplicatedCommandExecutor executor,
       ReplicationPort port,
       RandomGenerator random) {
-    this.runId = runId;
-    this.settings = settings;
+    this.state = new ReplicationState(runId, settings, random);
+    this.log = state.log();
+    this.history = state.history();
     this.keyspace = keyspace;
     this.port = port;
     this.random = random;
-    this.log = ReplicationLog.withoutBacklog(settings.backlogBytes);
-    this.history = new ReplicationHistory(ReplicationHistory.newId(random));
+    LocalPersistence local = new LocalPersistence(state);
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
-    replicas.onSlotSnapshot(() -> requests.announceToImporter(keyspace));
-    this.quorum = new ReplicaQuorum(replicas);
-    this.guards = new ReplicationGuards(this);
-    this.replacement = new DataReplacement(this, keyspace, random);
-    this.released = replacement.released();
+    this.guards = new ReplicationGuards(state, replicas.offsets());
+    this.quorum = new ReplicaQuorum(state, replicas);
+    this.requests = new ReplicaRequests(state, replicas, port, this::masterEpoch);
+    this.persistence = new ShardPersistence(state, replicas, local);
+    ShardProgress progress = new ShardProgress(state, replicas.offsets(), quorum, persistence);
+    this.waits = new OffsetWaits(state, replicas, progress, port);
+    this.failover = new ManualFailover(state, replicas, port, this);
     this.replicaRole =
-        new ReplicaRole(this, keyspace, replacement, new StreamApplier(log, executor));
+        new ReplicaRole(state, port, replicas, failover, local, keyspace, executor, random);
+    this.released = replicaRole.released();
+    replicas.onSlotSnapshot(() -> persistence.announceToImporter(keyspace));
   }
 
-  /**
-   * Handles a message, whether it comes from the mailbox or from a direct call within the shard.
-   */
   public void on(ReplicationMessage message, long nowMs) {
     switch (message) {
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
       case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
-      case ReplicationMessage.AwaitReplicas wait -> waits.awaitReplicas(wait, nowMs);
-      case ReplicationMessage.AwaitFsync wait -> waitAofTracker.await(wait, nowMs);
-      case ReplicationMessage.Fsynced f when isReplica() ->
-          replicaRole.onFsynced(f.offset(), nowMs);
-      case ReplicationMessage.Fsynced _ -> waitAofTracker.waits().resolve(nowMs);
-      case ReplicationMessage.WaitTimedOut _ -> {
-        waits.expire(nowMs);
-        waitAofTracker.waits().expire(nowMs);
-      }
-      case ReplicationMessage.RoleChanged change -> onRoleChanged(change.master());
+      case ReplicationMessage.WaitTimedOut _ -> waits.onTimer(nowMs);
       case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
       case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
       case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
@@ -165,8 +170,7 @@ public final class Replication implements WriteStream {
 
   /** Sends new log bytes to the replicas, and requests acknowledgments if a client waits. */
   public void afterBatch() {
-    waits.askIfDue();
-    waitAofTracker.waits().askIfDue();
+    waits.afterBatch();
     replicas.notifyLinks();
   }
 
@@ -176,12 +180,11 @@ public final class Replication implements WriteStream {
     replicas.tick(replicaRole.streamDatabase(), !isReplica(), nowMs);
     guards.countGoodReplicas(nowMs);
     waits.tick(nowMs);
-    waitAofTracker.waits().tick(nowMs);
     failover.tick(nowMs);
     released.tick();
     if (isReplica()) {
       replicaRole.tick(nowMs);
-    } else if (nowMs - lastPingMs >= settings.pingPeriodMs) {
+    } else if (nowMs - lastPingMs >= settings().pingPeriodMs) {
       lastPingMs = nowMs;
       if (replicas.isFollowed()) {
         log.appendControl(PING);
@@ -190,8 +193,40 @@ public final class Replication implements WriteStream {
     }
   }
 
-  public WaitAofTracker waitAofTracker() {
-    return waitAofTracker;
+  /** Returns until when {@link #tick} has no work. */
+  long idleUntilMs() {
+    if (released.isReloadPending() || !waits.isIdle()) {
+      return TickPacer.BUSY;
+    }
+    // A master's ping may be late by a tenth of its period.
+    long ownMs =
+        isReplica() ? replicaRole.idleUntilMs() : tickedAtMs + settings().pingPeriodMs / 10;
+    return Math.min(ownMs, replicas.idleUntilMs());
+  }
+
+  @Override
+  public Waits waits() {
+    return waits;
+  }
+
+  /** Applies the voters of a new topology, which may complete waits. */
+  public void setVoters(Voters voters, long nowMs) {
+    quorum.follow(voters);
+    waits.recheck(nowMs);
+  }
+
+  /** Connects the append-only file. */
+  public void setDisk(Durability disk) {
+    state.setDisk(disk);
+  }
+
+  public boolean hasAof() {
+    return state.disk().isEnabled();
+  }
+
+  /** Returns the offset up to which this copy has fsynced; -1 if that is unknown. */
+  public long durableOffset() {
+    return state.durableOffset();
   }
 
   public ShardPersistence persistence() {
@@ -199,12 +234,7 @@ public final class Replication implements WriteStream {
   }
 
   public void addListener(ReplicationListener listener) {
-    listeners = Arrays.copyOf(listeners, listeners.length + 1);
-    listeners[listeners.length - 1] = listener;
-  }
-
-  ReplicationListener[] listeners() {
-    return listeners;
+    state.addListener(listener);
   }
 
   public ReplicationGuards guards() {
@@ -217,15 +247,14 @@ public final class Replication implements WriteStream {
 
   @Override
   public void forceSelect() {
-    if (!isReplica() && !restored) {
+    if (!isReplica() && !state.awaitsRole()) {
       log.forgetDatabase();
     }
   }
 
   /** Sets the memory that limits a full resync, and the files that restore released data. */
   public void limitFullResyncs(SnapshotMemory memory, ReloadableFiles files) {
-    released.connect(memory, files);
-    replicaRole.setMemory(memory);
+    replicaRole.limitFullResyncs(memory, files);
   }
 
   /**
@@ -235,6 +264,7 @@ public final class Replication implements WriteStream {
    *
    * @param inEpoch the epoch of the decision; 0 for an operator's command
    */
+  @Override
   public void becomeMaster(long inEpoch) {
     if (released.isReleased()) {
       replicaRole.disconnect();
@@ -242,25 +272,25 @@ public final class Replication implements WriteStream {
         return;
       }
     }
-    boolean unchanged = !isReplica() && inEpoch == epoch && !restored;
-    epoch = inEpoch;
+    boolean unchanged = !isReplica() && inEpoch == epoch() && !state.awaitsRole();
+    state.setEpoch(inEpoch);
     history.epoch(Math.max(history.epoch(), inEpoch));
-    replicaRole.setHasHistory(true);
+    state.setHasHistory(true);
     released.markPresent();
     if (unchanged) {
       return;
     }
     epochBeganAt = log.offset();
     openStream();
-    waitAofTracker.disk().historyChanged();
+    state.disk().historyChanged();
     replicas.closeAll();
   }
 
   private void openStream() {
-    if (isReplica() || restored) {
-      restored = false;
+    if (isReplica() || state.awaitsRole()) {
+      state.setAwaitsRole(false);
       if (isReplica()) {
-        on(new ReplicationMessage.RoleChanged(Optional.empty()), tickedAtMs);
+        onRoleChanged(Optional.empty());
         replicaRole.stopFollowing();
       }
       keyspace.expiryPolicy(ExpiryPolicy.DELETE);
@@ -278,40 +308,43 @@ public final class Replication implements WriteStream {
    * @param inEpoch the epoch of the decision; 0 for an operator's command. A master with an older
    *     epoch is refused.
    */
+  @Override
   public void follow(Endpoint endpoint, long inEpoch, long nowMs) {
-    if (replicaRole.alreadyFollows(endpoint) && inEpoch == epoch) {
+    if (replicaRole.alreadyFollows(endpoint) && inEpoch == epoch()) {
       return;
     }
-    epoch = inEpoch;
-    restored = false;
+    state.setEpoch(inEpoch);
+    state.setAwaitsRole(false);
     if (!isReplica()) {
       log.endTransaction();
       keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     }
     port.logInfo("Replicating from master " + endpoint);
-    on(new ReplicationMessage.RoleChanged(Optional.of(endpoint)), nowMs);
+    onRoleChanged(Optional.of(endpoint));
     replicaRole.startFollowing(endpoint, nowMs);
   }
 
+  /**
+   * Runs before the role changes, so that no acknowledgment for the old role counts in the new one.
+   */
   private void onRoleChanged(Optional<Endpoint> master) {
     if (!isReplica()) {
-      waits.demoted();
-      waitAofTracker.waits().demoted();
+      waits.onDemoted();
     }
     replicas.closeAll();
-    for (ReplicationListener listener : listeners) {
+    for (ReplicationListener listener : state.listeners()) {
       listener.onMasterChange(master);
     }
   }
 
   /** Whether data was restored and the copy has not been given a role yet. */
   boolean awaitsRole() {
-    return restored;
+    return state.awaitsRole();
   }
 
   /** Serves the restored data, if any, as a master. Used when no sentinels assign the role. */
   public void resumeAsMaster() {
-    if (restored) {
+    if (state.awaitsRole()) {
       becomeMaster(0);
     }
   }
@@ -321,21 +354,8 @@ public final class Replication implements WriteStream {
    * role.
    */
   public void restore(RecoveredState.History from, long dataEpoch) {
-    restored = true;
-    adoptHistory(from, dataEpoch);
-  }
-
-  void adoptHistory(RecoveredState.History from, long dataEpoch) {
-    replicas.closeAll();
-    keyspace.expiryPolicy(ExpiryPolicy.HIDE);
-
-    history.epoch(dataEpoch);
-    if (from.isKnown()) {
-      history.restore(from.id(), from.secondId(), from.secondOffset());
-      log.restart(from.offsetBytes());
-      log.setSelectedDatabase(from.database());
-      replicaRole.onRestored();
-    }
+    state.setAwaitsRole(true);
+    replicaRole.adoptHistory(from, dataEpoch);
   }
 
   /**
@@ -345,9 +365,9 @@ public final class Replication implements WriteStream {
    * @param mayBeUnique whether the shard's other copies may lack some of the data
    */
   public void discardData(boolean mayBeUnique) {
-    replacement.discard(mayBeUnique);
-    epoch = 0;
-    restored = false;
+    replicaRole.discardData(mayBeUnique);
+    state.setEpoch(0);
+    state.setAwaitsRole(false);
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
@@ -377,7 +397,7 @@ public final class Replication implements WriteStream {
 
   @Override
   public boolean isReplica() {
-    return replicaRole.master() != null;
+    return state.isReplica();
   }
 
   public ReplicaRequests requests() {
@@ -389,41 +409,36 @@ public final class Replication implements WriteStream {
       return;
     }
     guards.countGoodReplicas(nowMs);
-    waits.answered(ack.offset(), nowMs);
-    waitAofTracker.waits().answered(ack.offset(), nowMs);
-    for (ReplicationListener listener : listeners) {
-      listener.onAcknowledgement();
+    waits.onAck(ack.offset(), nowMs);
+  }
+
+  /** Returns the epoch information that is sent to replicas. */
+  private MasterEpoch masterEpoch() {
+    return isReplica()
+        ? replicaRole.masterEpoch(epoch())
+        : new MasterEpoch(epoch(), epochBeganAt, offset());
+  }
+
+  /** Handles {@code PSYNC id offset FAILOVER}, which promotes this replica. */
+  Optional<Refusal> takeOver(String id) {
+    if (!isReplica()) {
+      return Optional.of(Refusal.of(ErrorCode.ERR, "PSYNC FAILOVER can't be sent to a master."));
     }
-  }
-
-  long tickedAtMs() {
-    return tickedAtMs;
-  }
-
-  /** Asks the replicas to acknowledge their offsets. */
-  public void requestAcks() {
-    waits.ask();
-    replicas.notifyLinks();
+    if (!id.equals(history.id())) {
+      return Optional.of(Refusal.of(ErrorCode.ERR, "PSYNC FAILOVER replid must match my replid."));
+    }
+    becomeMaster(epoch());
+    return Optional.empty();
   }
 
   public ManualFailover failover() {
     return failover;
   }
 
-  ReplicationPort port() {
-    return port;
-  }
-
   /** Called when a connection is closed. */
   public void disconnected(long sessionId) {
     replicas.disconnected(sessionId);
-    stopWaiting(waiting -> waiting.sessionId() == sessionId);
-  }
-
-  /** Removes the matching WAIT and WAITAOF requests without answering them. */
-  public void stopWaiting(Predicate<WaitRequest> whom) {
-    waits.forget(whom);
-    waitAofTracker.waits().forget(whom);
+    waits.cancel(waiter -> waiter.sessionId() == sessionId);
   }
 
   @Override
@@ -433,16 +448,20 @@ public final class Replication implements WriteStream {
 
   @Override
   public void onDurabilityChanged(long nowMs) {
-    on(new ReplicationMessage.Fsynced(waitAofTracker.durableOffset()), nowMs);
+    if (isReplica()) {
+      replicaRole.onFsynced(durableOffset(), nowMs);
+    } else {
+      waits.recheck(nowMs);
+    }
   }
 
   @Override
   public void onAofDisabled() {
-    waitAofTracker.switchedOff();
+    waits.onAofDisabled();
   }
 
   public ReplicationSettings settings() {
-    return settings;
+    return state.settings();
   }
 
   @Override
@@ -459,13 +478,14 @@ public final class Replication implements WriteStream {
     return replicas;
   }
 
+  @Override
   public ReplicaQuorum quorum() {
     return quorum;
   }
 
   /** Returns the state of the master that this copy follows; empty if this copy is the master. */
   public Optional<MasterView> master() {
-    return Optional.ofNullable(replicaRole.master());
+    return Optional.ofNullable(state.master());
   }
 
   /** Returns whether this replica is making progress on its link, however slowly. */
@@ -489,17 +509,13 @@ public final class Replication implements WriteStream {
     return new SnapshotIdentity(history.id(), log.offset(), database, history.epoch());
   }
 
-  /** Returns the epoch of the current role; 0 if no sentinel assigned the role. */
+  @Override
   public long epoch() {
-    return epoch;
+    return state.epoch();
   }
 
   /** Returns the run ID, 40 hexadecimal digits that identify this process. */
   public String runId() {
-    return runId;
-  }
-
-  long epochBeganAt() {
-    return epochBeganAt;
+    return state.runId();
   }
 }

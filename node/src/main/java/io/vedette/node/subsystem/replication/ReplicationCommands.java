@@ -3,23 +3,21 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.ConnectionOwner;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.subsystem.replication.common.ReplicaLinkMessage;
+import io.vedette.node.subsystem.replication.master.ManualFailover;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.WaitArguments;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ClientKind;
-import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/** The commands of replication: REPLICAOF, PSYNC, REPLCONF, WAIT, WAITAOF, ROLE, FAILOVER. */
+/** The commands of replication: REPLICAOF, PSYNC, REPLCONF, ROLE, FAILOVER. */
 public final class ReplicationCommands {
   private final Replication replication;
   private final boolean managed;
@@ -44,8 +42,6 @@ public final class ReplicationCommands {
     commands.register("psync", all::psync);
     commands.register("sync", all::sync);
     commands.register("replconf", all::replconf);
-    commands.register("wait", all::await);
-    commands.register("waitaof", all::awaitDurable);
     commands.register("role", x -> ReplicationInfo.role(replication, x.reply()));
     commands.register("failover", all::failover);
   }
@@ -99,7 +95,7 @@ public final class ReplicationCommands {
       if (!x.is(3, "FAILOVER")) {
         throw CommandError.SYNTAX;
       }
-      fail(replication.requests().takeOver(id));
+      fail(replication.takeOver(id));
     }
     Session session = x.session();
     fail(
@@ -179,105 +175,6 @@ public final class ReplicationCommands {
         });
   }
 
-  private void await(Execution x) {
-    long nowMs = copy.clock().monotonicMs();
-    long[] number = waitArguments(x, nowMs);
-    long replicas = number[0];
-    if (replication.isReplica()) {
-      throw new CommandError(
-          "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if"
-              + " a replica is configured to be writable (which is not the default) writes to"
-              + " replicas are just local and are not propagated.");
-    }
-    Session session = x.session();
-    if (replicas > 0) {
-      replication.quorum().markAwaited();
-    }
-    long offset = session.lastWriteOffset();
-    int acknowledged = replication.replicas().acknowledged(offset);
-    if (acknowledged >= replicas || !x.mayBlock()) {
-      x.reply().integer(acknowledged);
-      return;
-    }
-    x.server().block(session);
-    int count = (int) Math.min(replicas, Integer.MAX_VALUE);
-    WaitingClient waiting = new WaitingClient(session, x.server(), false);
-    session.unblocker(
-        interruption(
-            session,
-            () -> waiting.resolved(0, replication.replicas().acknowledged(offset)),
-            waiting::failed));
-    replication.on(new ReplicationMessage.AwaitReplicas(waiting, offset, count, number[1]), nowMs);
-  }
-
-  private void awaitDurable(Execution x) {
-    long nowMs = copy.clock().monotonicMs();
-    long[] number = waitArguments(x, nowMs);
-    int local = (int) number[0];
-    if (replication.isReplica()) {
-      throw new CommandError(
-          "ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
-              + " replicas are just local and are not propagated.");
-    }
-    WaitAofTracker waits = replication.waitAofTracker();
-    if (local > 0 && !waits.hasFile()) {
-      throw new CommandError(WaitAofTracker.NO_FILE);
-    }
-    Session session = x.session();
-    long offset = session.lastWriteOffset();
-    int wanted = (int) Math.min(number[1], Integer.MAX_VALUE);
-    boolean done = waits.locally(offset) >= local && waits.onReplicas(offset) >= wanted;
-    if (done || !x.mayBlock()) {
-      x.reply().array(2);
-      x.reply().integer(waits.locally(offset));
-      x.reply().integer(waits.onReplicas(offset));
-      return;
-    }
-    x.server().block(session);
-    WaitingClient waiting = new WaitingClient(session, x.server(), true);
-    session.unblocker(
-        interruption(
-            session,
-            () -> waiting.resolved(waits.locally(offset), waits.onReplicas(offset)),
-            waiting::failed));
-    replication.on(
-        new ReplicationMessage.AwaitFsync(waiting, offset, local, wanted, number[2]), nowMs);
-  }
-
-  /** Returns an unblocker that removes the client from the waiters and then answers it. */
-  private ClientUnblocker interruption(Session session, Runnable timeOut, Consumer<String> fail) {
-    return new ClientUnblocker() {
-      @Override
-      public void timeOut() {
-        replication.stopWaiting(who -> who.sessionId() == session.id());
-        timeOut.run();
-      }
-
-      @Override
-      public void fail(String error) {
-        replication.stopWaiting(who -> who.sessionId() == session.id());
-        fail.accept(error);
-      }
-    };
-  }
-
-  private static long[] waitArguments(Execution x, long nowMs) {
-    long[] number = new long[x.argumentCount() - 1];
-    for (int i = 0; i < number.length; i++) {
-      boolean isNumber = true;
-      try {
-        number[i] = x.integer(i + 1);
-      } catch (CommandError _) {
-        isNumber = false;
-      }
-      String error = WaitArguments.error(i, number.length, isNumber, number[i], nowMs);
-      if (error != null) {
-        throw new CommandError(error);
-      }
-    }
-    return number;
-  }
-
   private void failover(Execution x) {
     refuseIfManaged(x);
     Optional<Endpoint> target = Optional.empty();
@@ -316,37 +213,14 @@ public final class ReplicationCommands {
     x.reply().ok();
   }
 
-  private static void fail(Optional<String> error) {
-    if (error.isPresent()) {
-      throw new CommandError(error.get());
+  private static void fail(Optional<Refusal> refusal) {
+    if (refusal.isPresent()) {
+      throw new CommandError(refusal.get());
     }
   }
 
   private static String host(Session session) {
     String address = session.remoteAddress();
     return address.substring(0, Math.max(0, address.lastIndexOf(':')));
-  }
-
-  /** A client blocked in WAIT or, if {@code both} is set, in WAITAOF. */
-  private record WaitingClient(Session session, ServerContext server, boolean both)
-      implements WaitRequest {
-    @Override
-    public void resolved(int local, int replicas) {
-      answer(both ? "*2\r\n:" + local + "\r\n:" + replicas : ":" + replicas);
-    }
-
-    @Override
-    public void failed(String error) {
-      answer("-" + error);
-    }
-
-    private void answer(String lines) {
-      server.unblock(session, (lines + "\r\n").getBytes(StandardCharsets.US_ASCII));
-    }
-
-    @Override
-    public long sessionId() {
-      return session.id();
-    }
   }
 }

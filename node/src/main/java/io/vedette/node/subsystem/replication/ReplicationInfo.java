@@ -3,6 +3,9 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +40,7 @@ public final class ReplicationInfo {
     var replicas = replication.replicas().attached();
     out.count("connected_slaves", replicas.size());
     if (replication.settings().minReplicasToWrite > 0) {
-      out.count("min_slaves_good_slaves", replication.replicas().goodReplicaCount(nowMs));
+      out.count("min_slaves_good_slaves", replication.replicas().offsets().goodReplicaCount(nowMs));
     }
     int index = 0;
     for (ReplicaProgress replica : replicas) {

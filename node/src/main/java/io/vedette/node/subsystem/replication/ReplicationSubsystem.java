@@ -9,12 +9,16 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.dispatch.ScriptScheduler;
 import io.vedette.node.engine.execution.CommandObserver;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
-import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
@@ -91,7 +95,10 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
     copy.commands()
         .registerLazily(
             CommandCategory.ADMIN,
-            all -> ReplicationCommands.register(all, replication, managed, copy));
+            all -> {
+              ReplicationCommands.register(all, replication, managed, copy);
+              WaitCommands.register(all, replication, copy);
+            });
   }
 
   public Replication replication() {
@@ -164,7 +171,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             saves.abort("a full resync needs the memory");
           }
         });
-    replication.waitAofTracker().disk(aof.appendOnly());
+    replication.setDisk(aof.appendOnly());
     if (descriptor.isMember()) {
       replication.persistence().attach(saves);
     }
@@ -183,18 +190,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   @Override
   public long idleUntilMs() {
-    long tickedMs = replication.tickedAtMs();
-    if (replication.isReloadPending()
-        || !replication.waits.isIdle(tickedMs)
-        || !replication.waitAofTracker().waits().isIdle(tickedMs)) {
-      return TickPacer.BUSY;
-    }
-    // A master's ping may be late by a tenth of its period.
-    long ownMs =
-        replication.isReplica()
-            ? replication.replicaRole().idleUntilMs()
-            : tickedMs + own.pingPeriodMs / 10;
-    return Math.min(ownMs, replication.replicas().idleUntilMs());
+    return replication.idleUntilMs();
   }
 
   @Override

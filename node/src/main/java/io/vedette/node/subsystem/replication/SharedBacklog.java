@@ -5,6 +5,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.log.BacklogBudget;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -123,6 +124,9 @@ public final class SharedBacklog implements Subsystem {
     int replicas = replicaCount.getAsInt();
     return replicas == 0
         ? log.offset()
-        : replication.replicas().offsetHeldBy(replicas, false, ReplicaProgress::isShardCopy);
+        : replication
+            .replicas()
+            .offsets()
+            .offsetHeldBy(replicas, false, ReplicaProgress::isShardCopy);
   }
 }

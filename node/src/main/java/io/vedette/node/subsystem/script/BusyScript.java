@@ -4,6 +4,8 @@ import io.vedette.node.subsystem.transaction.TransactionScripts;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -12,8 +14,8 @@ import java.nio.charset.StandardCharsets;
 
 /** Implements SCRIPT KILL, FUNCTION KILL and FUNCTION STATS for a running script. */
 final class BusyScript {
-  private static final String BUSY_SCRIPT = busyRunning("SCRIPT");
-  private static final String BUSY_FUNCTION = busyRunning("FUNCTION");
+  private static final Refusal BUSY_SCRIPT = busyRunning("SCRIPT");
+  private static final Refusal BUSY_FUNCTION = busyRunning("FUNCTION");
   private static final String NO_SAVE = "NOSAVE";
 
   private final ScriptRun run;
@@ -32,10 +34,12 @@ final class BusyScript {
     this.functions = functions;
   }
 
-  private static String busyRunning(String command) {
-    return "BUSY Redis is busy running a script. You can only call "
-        + command
-        + " KILL or SHUTDOWN NOSAVE.";
+  private static Refusal busyRunning(String command) {
+    return Refusal.of(
+        ErrorCode.BUSY,
+        "Redis is busy running a script. You can only call "
+            + command
+            + " KILL or SHUTDOWN NOSAVE.");
   }
 
   void register(Commands commands) {
@@ -60,7 +64,7 @@ final class BusyScript {
   }
 
   /** Returns the BUSY error for other clients. */
-  static String busy(ScriptRun run) {
+  static Refusal busy(ScriptRun run) {
     return run.isEval() ? BUSY_SCRIPT : BUSY_FUNCTION;
   }
 

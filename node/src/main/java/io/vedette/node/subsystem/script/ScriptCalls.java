@@ -6,7 +6,6 @@ import io.vedette.auth.login.AccessGuard;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.client.NullSocket;
 import io.vedette.node.subsystem.transaction.KeyPatterns;
@@ -17,7 +16,10 @@ import io.vedette.node.subsystem.transaction.TransactionCommand;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ClientKind;
@@ -30,7 +32,7 @@ import java.nio.charset.StandardCharsets;
 /** Implements {@code redis.call} and {@code redis.pcall}. */
 final class ScriptCalls {
   private static final int KEEP_BYTES = 64 * 1024;
-  private static final String FOREIGN_KEY = "ERR " + ProxyCommands.FOREIGN_KEY;
+  private static final Refusal FOREIGN_KEY = Refusal.of(ErrorCode.ERR, ProxyCommands.FOREIGN_KEY);
   private static final LuaString ERR = LuaString.of("err");
 
   private final Commands commands;
@@ -110,13 +112,13 @@ final class ScriptCalls {
           raises);
     }
     CommandSpec spec = commands.resolveNamed(words, 0);
-    String refusal = refusal(spec);
+    Refusal refusal = refusal(spec);
     if (refusal != null) {
       port.rejected(spec, refusal);
       logReply(CallLog.REFUSED);
-      LuaTable error = error(refusal);
+      LuaTable error = error(refusal.reply());
       error.set((Object) ReplyToLua.COUNTED, true);
-      foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
+      foreign = refusal == FOREIGN_KEY ? error : foreign;
       return raised(error, raises);
     }
     if (spec.isForAllKeys() && run.host == null) {
@@ -128,7 +130,7 @@ final class ScriptCalls {
               : KeyPatterns.ANY_SLOT);
     }
     if (speculation.isDoomed()) {
-      throw new ScriptKilled(FOREIGN_KEY);
+      throw new ScriptKilled(FOREIGN_KEY.reply());
     }
 
     if (spec.isWrite()) {
@@ -153,7 +155,7 @@ final class ScriptCalls {
         run.caller().nowMs(),
         (run.replicationFlags & ScriptRun.REPL_REPLICA) != 0);
     if (speculation.isDoomed()) {
-      throw new ScriptKilled(FOREIGN_KEY);
+      throw new ScriptKilled(FOREIGN_KEY.reply());
     }
     if (reply.isOverfull()) {
       reply.clear();
@@ -251,29 +253,29 @@ final class ScriptCalls {
     return spec.isContainer() && words.argumentCount(0) > 1;
   }
 
-  private String refusal(CommandSpec spec) {
+  private Refusal refusal(CommandSpec spec) {
     if (spec == null || isContainerOnly(spec)) {
-      return "ERR Unknown Redis command called from script";
+      return Refusal.of(ErrorCode.ERR, "Unknown Redis command called from script");
     }
     if (!spec.accepts(words.argumentCount(0)) || commands.handler(spec) == null) {
-      return "ERR Wrong number of args calling Redis command from script";
+      return Refusal.of(ErrorCode.ERR, "Wrong number of args calling Redis command from script");
     }
     if (spec.has(CommandFlag.NOSCRIPT) && !commands.allInScripts()) {
-      return "ERR This Redis command is not allowed from script";
+      return Refusal.of(ErrorCode.ERR, "This Redis command is not allowed from script");
     }
     if (!spec.has(CommandFlag.STALE)
         && copy.isReplica()
         && copy.readRefusal(session.client()) != null) {
-      return "ERR Can not execute the command on a stale replica";
+      return Refusal.of(ErrorCode.ERR, "Can not execute the command on a stale replica");
     }
     AclDenial denial = access.denial(session.client(), spec, words, 0);
     if (denial != null) {
       access.logDenial(session.client(), denial, DenialLog.Context.SCRIPT);
       String user = session.client().account().user().name();
-      return "ERR ACL failure in script: " + denial.toClient(user).substring("NOPERM ".length());
+      return Refusal.of(ErrorCode.ERR, "ACL failure in script: " + denial.clientReason(user));
     }
     if (run.isReadOnly() && spec.mayReplicate()) {
-      return "ERR Write commands are not allowed from read-only scripts.";
+      return Refusal.of(ErrorCode.ERR, "Write commands are not allowed from read-only scripts.");
     }
     if (run.host == null && !speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
       return FOREIGN_KEY;
@@ -282,23 +284,23 @@ final class ScriptCalls {
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }
-    String refusal = refusalByCopy(spec);
+    Refusal refusal = refusalByCopy(spec);
     if (refusal != null) {
       run.refusal = refusal;
     }
     return refusal;
   }
 
-  private String refusalByCopy(CommandSpec spec) {
+  private Refusal refusalByCopy(CommandSpec spec) {
     if (copy.lacksMemory() && spec.has(CommandFlag.DENYOOM) && !run.mayExceedMemory()) {
-      return CommandPreconditions.OOM;
+      return Refusals.OUT_OF_MEMORY;
     }
     if (run.host != null) {
       // The transaction checks the shards that it has written when it commits.
       return null;
     }
     if (spec.isWrite()) {
-      String refusal = ScriptRun.writeRefusal(copy, run.caller());
+      Refusal refusal = ScriptRun.writeRefusal(copy, run.caller());
       return refusal == null ? copy.diskRefusal() : refusal;
     }
     return spec.has(CommandFlag.PUBLISHES) ? copy.publishRefusal() : null;

@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -97,7 +98,7 @@ public final class ScriptEngine implements RunningScripts {
   }
 
   @Override
-  public String busyRefusal(CommandSpec spec, CommandBatch batch, int command) {
+  public Refusal busyRefusal(CommandSpec spec, CommandBatch batch, int command) {
     boolean may =
         BusyScript.mayRun(spec) && !(spec.name().equals(SHUTDOWN) && saves(batch, command));
     return may ? null : BusyScript.busy(run);

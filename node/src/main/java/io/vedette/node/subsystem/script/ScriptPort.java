@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.script;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -46,7 +47,7 @@ public interface ScriptPort {
   void onScriptsFlushed();
 
   /** Counts a command rejected before execution; {@code spec} is null for an unknown one. */
-  void rejected(CommandSpec spec, String error);
+  void rejected(CommandSpec spec, Refusal refusal);
 
   /**
    * Counts a script that returned an error.

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.script;
 import io.vedette.lua.LuaEnvironment;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.subsystem.transaction.ScriptHost;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
@@ -37,7 +38,7 @@ final class ScriptRun {
   boolean hasPublished;
 
   /** The last error with which the shard copy refused a command of the script, or null. */
-  String refusal;
+  Refusal refusal;
 
   /** Whether the next TIME command must read the clock again. */
   boolean timeMoved;
@@ -130,7 +131,7 @@ final class ScriptRun {
    * Returns the error with which the copy refuses a write of this caller's script, or null. A
    * proxy's script and a transaction have already been admitted as a whole.
    */
-  static String writeRefusal(CopyState copy, Execution caller) {
+  static Refusal writeRefusal(CopyState copy, Execution caller) {
     Session client = caller.session();
     return caller.mayBlock() && client.proxy() == null
         ? copy.writeRefusal(client)

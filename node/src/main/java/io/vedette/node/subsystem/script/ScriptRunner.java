@@ -5,12 +5,13 @@ import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.subsystem.transaction.ScriptHost;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.node.subsystem.transaction.TransactionScripts;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ClientKind;
@@ -127,28 +128,28 @@ final class ScriptRunner {
   }
 
   /** Why a script or function may not run now; null if it may. */
-  private String refusal(Execution x, Callee callee, boolean readOnly) {
+  private Refusal refusal(Execution x, Callee callee, boolean readOnly) {
     Session client = x.session();
     Set<ScriptFlag> flags = callee.flags();
     boolean writes = flags != null && !flags.contains(ScriptFlag.NO_WRITES);
     if (writes) {
-      String refusal = copy.diskRefusal();
+      Refusal refusal = copy.diskRefusal();
       refusal = refusal == null ? ScriptRun.writeRefusal(copy, x) : refusal;
       if (copy.lacksMemory() && !flags.contains(ScriptFlag.ALLOW_OOM)) {
-        refusal = CommandPreconditions.OOM;
+        refusal = Refusals.OUT_OF_MEMORY;
       }
       if (refusal != null) {
         return refusal;
       }
     }
     if (copy.isReplica() && (flags == null || !flags.contains(ScriptFlag.ALLOW_STALE))) {
-      String stale = copy.readRefusal(client);
+      Refusal stale = copy.readRefusal(client);
       if (stale != null) {
         return stale;
       }
     }
     return writes && readOnly
-        ? "ERR Can not execute a script with write flag using *_ro command."
+        ? Refusal.of(ErrorCode.ERR, "Can not execute a script with write flag using *_ro command.")
         : null;
   }
 
@@ -159,7 +160,7 @@ final class ScriptRunner {
    */
   void call(
       Execution x, Callee callee, boolean readOnly, LuaEnvironment world, Object[] arguments) {
-    String refusal = x.session().kind() == ClientKind.MASTER ? null : refusal(x, callee, readOnly);
+    Refusal refusal = x.session().kind() == ClientKind.MASTER ? null : refusal(x, callee, readOnly);
     ProxySocket proxy = x.mayBlock() ? x.session().proxy() : null;
     if (refusal != null) {
       if (proxy != null) {
@@ -213,14 +214,18 @@ final class ScriptRunner {
     if (run.refusal != null
         && !run.hasWritten
         && !run.hasPublished
-        && error.startsWith(run.refusal)) {
-      proxy.onRefused(error);
-    } else if (ProxySocket.isRetried(error)
-        || error.startsWith(ProxyCommands.STALE_PROXY)
-        || error.startsWith("EXECABORT")) {
+        && error.startsWith(run.refusal.reply())) {
+      proxy.onRefused(run.refusal);
+    } else if (ErrorCode.startOf(error).filter(ScriptRunner::makesProxyResend).isPresent()) {
       out.truncate(start);
       out.line('-', RespArrayBuilder.bytes("ERR " + error));
     }
+  }
+
+  private static boolean makesProxyResend(ErrorCode code) {
+    return code.retry() == ErrorCode.Retry.IN_ORDER
+        || code == ErrorCode.STALE_PROXY
+        || code == ErrorCode.EXECABORT;
   }
 
   private void fail(Execution x, LuaError error) {

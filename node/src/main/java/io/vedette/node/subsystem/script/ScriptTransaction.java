@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.transaction.KeyAccessGuard;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -128,8 +129,8 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
-  public void rejected(CommandSpec spec, String error) {
-    stats.rejected(spec, error);
+  public void rejected(CommandSpec spec, Refusal refusal) {
+    stats.rejected(spec, refusal);
   }
 
   @Override

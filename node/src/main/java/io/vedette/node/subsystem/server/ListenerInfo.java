@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.server;
 
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.TlsDirectives;
 import java.util.List;

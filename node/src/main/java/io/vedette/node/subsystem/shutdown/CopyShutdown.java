@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,12 +28,23 @@ public final class CopyShutdown {
   /** If the final fsync takes longer than this, the disk is considered failed. */
   private static final long MAX_SYNC_MS = 10_000;
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     SERVING,
     REPLICAS,
     SYNCING,
     SAVING,
-    READY
+    READY;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (next) {
+        case SERVING -> true;
+        case REPLICAS -> this == SERVING;
+        case SYNCING -> this == REPLICAS;
+        case SAVING -> this == SYNCING;
+        case READY -> this != READY;
+      };
+    }
   }
 
   private final Replication replication;
@@ -97,18 +109,18 @@ public final class CopyShutdown {
       return;
     }
     offset = replication.offset();
-    state = State.REPLICAS;
+    transitionTo(State.REPLICAS);
     long waitMs = wanted.now() ? 0 : timeoutMs.getAsLong();
     deadlineMs = clock.monotonicMs() + waitMs;
     if (waitMs > 0 && !replicasHaveAll()) {
       log.accept("Waiting for replicas before shutting down.");
-      replication.requestAcks();
+      replication.replicas().requestAcks();
     }
     proceed();
   }
 
   private boolean replicasHaveAll() {
-    return replication.isReplica() || replication.replicas().allHave(offset);
+    return replication.isReplica() || replication.replicas().offsets().allHave(offset);
   }
 
   /** Advances to the next step if possible. Call it after every message. */
@@ -133,7 +145,7 @@ public final class CopyShutdown {
   }
 
   private void sync() {
-    state = State.SYNCING;
+    transitionTo(State.SYNCING);
     offset = replication.offset();
     deadlineMs = clock.monotonicMs() + MAX_SYNC_MS;
     saves.abort("the server is shutting down");
@@ -159,7 +171,7 @@ public final class CopyShutdown {
   }
 
   private void save() {
-    state = State.SAVING;
+    transitionTo(State.SAVING);
     boolean hasPoints = !saves.saving().points().isNone();
     if (!request.save() && (!hasPoints || request.noSave())) {
       ready();
@@ -189,12 +201,12 @@ public final class CopyShutdown {
   }
 
   private void ready() {
-    state = State.READY;
+    transitionTo(State.READY);
     done.accept(Optional.empty());
   }
 
   private void fail(String reason) {
-    state = State.SERVING;
+    transitionTo(State.SERVING);
     done.accept(Optional.of(reason));
   }
 
@@ -204,7 +216,7 @@ public final class CopyShutdown {
       saves.abort("the shutdown was canceled");
     }
     attempt++;
-    state = State.SERVING;
+    transitionTo(State.SERVING);
   }
 
   public boolean holdsWrites() {
@@ -213,5 +225,9 @@ public final class CopyShutdown {
 
   public boolean holdsCommands() {
     return state != State.SERVING && state != State.REPLICAS;
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

@@ -11,6 +11,8 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Session;
@@ -25,11 +27,12 @@ final class ClusterRedirection {
   private static final int NO_KEY = -1;
   private static final int SEVERAL = -2;
 
-  private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
-  private static final String DOWN = "CLUSTERDOWN The cluster is down";
-  private static final String UNBOUND = "CLUSTERDOWN Hash slot not served";
-  private static final String NOT_SYNCED =
-      "LOADING This replica has not synchronized with its master yet";
+  private static final Refusal CROSS_SLOT =
+      Refusal.of(ErrorCode.CROSSSLOT, "Keys in request don't hash to the same slot");
+  private static final Refusal DOWN = Refusal.of(ErrorCode.CLUSTERDOWN, "The cluster is down");
+  private static final Refusal UNBOUND = Refusal.of(ErrorCode.CLUSTERDOWN, "Hash slot not served");
+  private static final Refusal NOT_SYNCED =
+      Refusal.of(ErrorCode.LOADING, "This replica has not synchronized with its master yet");
 
   private final CopyRoleController control;
   private final CopyState state;
@@ -49,27 +52,27 @@ final class ClusterRedirection {
     this.directory = directory;
   }
 
-  /** Returns the error, with its prefix; null if this copy serves the command. */
-  String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  /** Returns why the command is refused; null if this copy serves it. */
+  Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     Transaction transaction = session.transaction();
     if (transaction != null && spec.name().equals(Transaction.EXEC)) {
       return refusalOf(transaction, session);
     }
     int slot = slotOf(spec, batch, command, NO_KEY);
-    String refusal =
+    Refusal refusal =
         slot == NO_KEY ? keylessRefusal(spec) : refusal(slot, spec, session, spec.isWrite());
     return refusal == null ? wrongDatabase(spec, batch, command) : refusal;
   }
 
   /** Reads such as SCAN and DBSIZE have no slot to redirect to, but must not see an empty copy. */
-  private String keylessRefusal(CommandSpec spec) {
+  private Refusal keylessRefusal(CommandSpec spec) {
     boolean isEmptyReplica = control.role() == CopyRole.REPLICA && !control.hasSynced();
     return isEmptyReplica && (spec.has(CommandFlag.READONLY) || spec.runsScript())
         ? NOT_SYNCED
         : null;
   }
 
-  private String refusalOf(Transaction transaction, Session session) {
+  private Refusal refusalOf(Transaction transaction, Session session) {
     int slot = NO_KEY;
     CommandSpec last = null;
     CommandBatch queued = transaction.commands();
@@ -80,7 +83,7 @@ final class ClusterRedirection {
     return slot == NO_KEY ? null : refusal(slot, last, session, transaction.writes());
   }
 
-  private String refusal(int slot, CommandSpec spec, Session session, boolean writes) {
+  private Refusal refusal(int slot, CommandSpec spec, Session session, boolean writes) {
     if (slot == SEVERAL) {
       return CROSS_SLOT;
     }
@@ -115,15 +118,15 @@ final class ClusterRedirection {
         : session.readsReplicas() && !writes && control.hasDataOfOwnSlots();
   }
 
-  private String moved(int slot, Shard owner, Session session) {
+  private Refusal moved(int slot, Shard owner, Session session) {
     ClientEndpoint master =
         directory.endpoint(moving.topology(), owner, owner.masterCopy(), session);
     return moved(slot, master.host(), master.port());
   }
 
   /** Formats a redirection. As in Redis, an IPv6 address has no brackets. */
-  static String moved(int slot, String host, int port) {
-    return "MOVED " + slot + " " + host + ":" + port;
+  static Refusal moved(int slot, String host, int port) {
+    return Refusal.of(ErrorCode.MOVED, slot + " " + host + ":" + port);
   }
 
   /** Returns the common slot of all keys so far, {@link #NO_KEY} or {@link #SEVERAL}. */
@@ -161,18 +164,20 @@ final class ClusterRedirection {
   }
 
   /** Redis Cluster clients may use only database 0. */
-  private static String wrongDatabase(CommandSpec spec, CommandBatch batch, int command) {
+  private static Refusal wrongDatabase(CommandSpec spec, CommandBatch batch, int command) {
     return switch (spec.name()) {
       case "select" ->
-          isOther(batch, command, 1) ? "ERR SELECT is not allowed in cluster mode" : null;
-      case "move" -> "ERR MOVE is not allowed in cluster mode";
-      case "swapdb" -> "ERR SWAPDB is not allowed in cluster mode";
+          isOther(batch, command, 1)
+              ? Refusal.of(ErrorCode.ERR, "SELECT is not allowed in cluster mode")
+              : null;
+      case "move" -> Refusal.of(ErrorCode.ERR, "MOVE is not allowed in cluster mode");
+      case "swapdb" -> Refusal.of(ErrorCode.ERR, "SWAPDB is not allowed in cluster mode");
       case "copy" -> {
         boolean isElsewhere = false;
         for (int i = 3; i < batch.argumentCount(command) - 1; i++) {
           isElsewhere |= isDb(batch, command, i) && isOther(batch, command, i + 1);
         }
-        yield isElsewhere ? "ERR DB index is out of range" : null;
+        yield isElsewhere ? Refusal.of(ErrorCode.ERR, "DB index is out of range") : null;
       }
       default -> null;
     };

@@ -269,7 +269,7 @@ final class HiddenKeys {
         deletion = new Checkpoint(copy, replication);
       }
     }
-    return replication.replicas().allHave(cleanOffset)
+    return replication.replicas().offsets().allHave(cleanOffset)
         && (deletion == null || deletion.isComplete());
   }
 

@@ -4,7 +4,7 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.node.subsystem.replication.master.SourcePersistence;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 

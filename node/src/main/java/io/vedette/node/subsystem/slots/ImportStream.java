@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.node.engine.propagation.SlotStreamFilter;
-import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.node.subsystem.replication.master.SourcePersistence;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.KeySpec;

@@ -2,13 +2,14 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
-import io.vedette.node.subsystem.replication.LinkEvent;
-import io.vedette.node.subsystem.replication.MasterView;
-import io.vedette.node.subsystem.replication.PsyncDecision;
-import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.PsyncDecision;
+import io.vedette.node.subsystem.replication.master.SourcePersistence;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotMove;
+import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.command.Commands;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
@@ -42,11 +43,21 @@ import java.util.function.LongSupplier;
  * outcome. All side effects go through its constructor arguments. Confined to the shard's thread.
  */
 final class SlotImport {
-  private enum Stage {
+  private enum Stage implements ProtocolState<Stage> {
     CLEANING,
     LOADING,
     TAKING,
-    FOLLOWING
+    FOLLOWING;
+
+    @Override
+    public boolean canTransitionTo(Stage next) {
+      return switch (next) {
+        case CLEANING -> true;
+        case LOADING -> this == CLEANING;
+        case TAKING -> this != CLEANING;
+        case FOLLOWING -> this == TAKING;
+      };
+    }
   }
 
   /** The link to the source master and the other services that the import needs. */
@@ -209,7 +220,7 @@ final class SlotImport {
     if (!keys.tryPutBack(move.slots(), databases, staged)) {
       return false;
     }
-    stage = Stage.TAKING;
+    transitionTo(Stage.TAKING);
     takingDatabase = 0;
     cursor = 0;
     return true;
@@ -246,7 +257,7 @@ final class SlotImport {
     }
     if (stage == Stage.CLEANING) {
       if (cleaner.isReadyForImport()) {
-        stage = Stage.LOADING;
+        transitionTo(Stage.LOADING);
         connect();
       }
     } else if (nowMs >= retryAtMs) {
@@ -289,7 +300,7 @@ final class SlotImport {
     reachedOffset = -1;
     taken = 0;
     expected = 0;
-    stage = Stage.CLEANING;
+    transitionTo(Stage.CLEANING);
     cleaner.begin(move.slots());
   }
 
@@ -384,7 +395,7 @@ final class SlotImport {
     hasReportedCopy = false;
     takingDatabase = 0;
     cursor = 0;
-    stage = Stage.TAKING;
+    transitionTo(Stage.TAKING);
     aliveAtMs = nowMs;
     if (!surroundings.ownsSlots()) {
       keys.takeLibraries(staged);
@@ -428,7 +439,7 @@ final class SlotImport {
       surroundings.requestSlice();
       return;
     }
-    stage = Stage.FOLLOWING;
+    transitionTo(Stage.FOLLOWING);
     if (!hasReportedCopy) {
       hasReportedCopy = true;
       surroundings.logInfo(
@@ -509,5 +520,9 @@ final class SlotImport {
         expected,
         reachedOffset,
         paused || isTooLarge ? "not enough memory for more keys; check maxmemory" : diskTrouble);
+  }
+
+  private void transitionTo(Stage next) {
+    stage = stage.transitionTo(next);
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -74,12 +75,12 @@ final class SlotOwnership implements SlotGuard {
   }
 
   @Override
-  public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+  public Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     if (redirection != null) {
       return redirection.refusal(spec, session, batch, command);
     }
     Transaction transaction = session.transaction();
-    String refusal = moved(spec, batch, command);
+    Refusal refusal = moved(spec, batch, command);
     if (transaction != null && spec.name().equals(Transaction.EXEC)) {
       // Slots may have moved since the transaction's commands were queued.
       CommandBatch queued = transaction.commands();
@@ -91,7 +92,7 @@ final class SlotOwnership implements SlotGuard {
   }
 
   @Override
-  public String moved(CommandSpec spec, CommandBatch batch, int command) {
+  public Refusal moved(CommandSpec spec, CommandBatch batch, int command) {
     // Channels hash to slots too, but any shard accepts Pub/Sub commands.
     if (spec.keySpecs().isEmpty() || spec.has(CommandFlag.PUBSUB)) {
       return null;

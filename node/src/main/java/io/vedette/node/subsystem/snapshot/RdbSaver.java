@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.snapshot;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.ArrayDeque;
@@ -18,12 +20,14 @@ public final class RdbSaver implements SnapshotSaver {
       "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in"
           + " order to schedule a BGSAVE whenever possible.";
   private static final String IN_PROGRESS = "ERR Background save already in progress";
-  private static final String MISCONF =
-      "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to"
-          + " disk. Commands that may modify the data set are disabled, because this instance is"
-          + " configured to report errors during writes if RDB snapshotting fails"
-          + " (stop-writes-on-bgsave-error option). Please check the Redis logs for details about"
-          + " the RDB error.";
+  private static final Refusal MISCONF =
+      Refusal.of(
+          ErrorCode.MISCONF,
+          "Redis is configured to save RDB snapshots, but it's currently unable to persist to"
+              + " disk. Commands that may modify the data set are disabled, because this instance is"
+              + " configured to report errors during writes if RDB snapshotting fails"
+              + " (stop-writes-on-bgsave-error option). Please check the Redis logs for details about"
+              + " the RDB error.");
 
   /**
    * What the saver needs from the copy.
@@ -237,7 +241,7 @@ public final class RdbSaver implements SnapshotSaver {
   }
 
   /** Why writes are refused, {@code MISCONF ...}, or null. */
-  public String writeRefusal() {
+  public Refusal writeRefusal() {
     return !saving.lastWasOk() && settings.stopWritesOnError && !saving.points().isNone()
         ? MISCONF
         : null;

@@ -4,6 +4,7 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.runtime.TickPacer;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.topology.Endpoint;

@@ -125,7 +125,9 @@ final class CommitDelivery {
   void onInquire(String participant, String id) {
     CommitRecord record = records.get(id);
     boolean isCommitted = record != null && operationsOf(record).containsKey(participant);
-    if (!isCommitted && context.commands.mayWrite() && context.durability.hasMajority()) {
+    if (!isCommitted
+        && context.commands.mayWrite()
+        && context.durability.refusal(context.shard()) == null) {
       context.logBarrier();
       context.durability.awaitMajority(() -> context.send(participant, new Abort(id)));
     }

@@ -6,7 +6,9 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
@@ -120,7 +122,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     if (speculation.isOn() || caller.proxy() == null || !caller.proxy().retriesLockedKeys()) {
       return LOCKED;
     }
-    String refusal = UndeclaredKeysError.error(ProxyCommands.LOCKED, List.of(key));
+    Refusal refusal = UndeclaredKeysError.of(ErrorCode.LOCKED, List.of(key));
     caller.proxy().onRefused(refusal);
     return new CommandError(refusal);
   }

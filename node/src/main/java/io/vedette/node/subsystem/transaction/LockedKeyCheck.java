@@ -7,7 +7,9 @@ import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.store.command.Session;
@@ -90,15 +92,15 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
   }
 
   @Override
-  public String refusal(Session session, CommandSpec spec, CommandBatch batch, int command) {
+  public Refusal refusal(Session session, CommandSpec spec, CommandBatch batch, int command) {
     LockScope scope = isShared(session, spec) ? lockedScope(session, spec, batch, command) : null;
     if (scope == null) {
       return null;
     }
     List<byte[]> keys = scope.keys().stream().map(RespArrayBuilder::bytes).toList();
     return scope.isWholeShard()
-        ? ProxyCommands.LOCKED
-        : UndeclaredKeysError.error(ProxyCommands.LOCKED, keys);
+        ? Refusal.of(ErrorCode.LOCKED, "")
+        : UndeclaredKeysError.of(ErrorCode.LOCKED, keys);
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.mux.Dialer;
 import io.vedette.transport.mux.OutboundHandler;

@@ -11,6 +11,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.transaction.LockScope;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayDeque;
@@ -49,7 +50,7 @@ final class RemoteBranch extends Branch {
   private int votedSequence = -1;
   private long commandBytes;
   private long reservedBytes = MemoryReservation.FREE_BYTES;
-  private String writeRefusal;
+  private Refusal writeRefusal;
   private boolean lacksMemory;
 
   RemoteBranch(TransactionContext context, Attempt attempt, String shard, LongSupplier timeMs) {
@@ -151,7 +152,7 @@ final class RemoteBranch extends Branch {
     context.queue.advanceClock(response.clock());
     isBlocked = false;
     lacksMemory = response.lacksMemory();
-    writeRefusal = response.writeRefusal().isEmpty() ? writeRefusal : response.writeRefusal();
+    writeRefusal = response.writeRefusal().orElse(writeRefusal);
     Iterator<ActionResult> results = response.results().iterator();
     inFlight.remove().forEach(handler -> handler.accept(results.next()));
   }
@@ -166,7 +167,7 @@ final class RemoteBranch extends Branch {
   }
 
   /** Returns why the participant does not accept writes; null if it does. */
-  String writeRefusal() {
+  Refusal writeRefusal() {
     return writeRefusal;
   }
 

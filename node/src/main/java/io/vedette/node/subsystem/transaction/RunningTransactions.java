@@ -12,6 +12,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -74,7 +75,7 @@ final class RunningTransactions {
     long waitId = x.integer(WAIT_ID);
     TransactionRequest request = decode(x);
     // Refuse in the command's reply, because the proxy might miss a push frame during a handover.
-    String refusal = context.refusal(false, false, null);
+    Refusal refusal = context.refusal(false, false, null);
     if (refusal != null) {
       throw new CommandError(refusal);
     }

@@ -6,7 +6,8 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.BufferedEffects;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
@@ -155,7 +156,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
       return null;
     }
     // The proxy reads an empty list as one key with an empty name.
-    String refusal = UndeclaredKeysError.error(ProxyCommands.ELSEWHERE, keys);
+    Refusal refusal = UndeclaredKeysError.of(ErrorCode.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.
     client.proxy().onRefused(refusal);
     return new CommandError(refusal);

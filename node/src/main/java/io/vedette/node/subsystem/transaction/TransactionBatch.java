@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.store.reply.NumberedCommands.Deferred;
@@ -88,8 +89,8 @@ final class TransactionBatch {
       out.nullArray();
     } else {
       out.error(
-          failure instanceof Failure.Rejected(String error)
-              ? error
+          failure instanceof Failure.Rejected(Refusal refusal)
+              ? refusal
               : TransactionErrors.retry("a key is locked"));
     }
     send(Collections.nCopies(members.size(), out.toByteArray()).toArray(byte[][]::new));

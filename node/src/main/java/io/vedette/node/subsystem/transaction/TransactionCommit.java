@@ -1,11 +1,12 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.CommitAnnotations;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class TransactionCommit {
     if (call.number() != null && call.number().source().isFenced()) {
       throw new TransactionAbort(Failure.retry("the proxy has reconnected"));
     }
-    String refusal = context.refusal(isWrite, !branches.participants().isEmpty(), call.policy());
+    Refusal refusal = context.refusal(isWrite, !branches.participants().isEmpty(), call.policy());
     if (refusal != null) {
       throw new TransactionAbort(refusal);
     }
@@ -63,7 +64,7 @@ final class TransactionCommit {
   /** Whether all participants are prepared. Aborts the attempt if a shard refuses its writes. */
   boolean hasAllVotes() {
     if (execution.lacksOwnMemory()) {
-      throw new TransactionAbort(CommandPreconditions.OOM);
+      throw new TransactionAbort(Refusals.OUT_OF_MEMORY);
     }
     boolean hasAll = true;
     for (RemoteBranch branch : branches.participants()) {
@@ -71,7 +72,7 @@ final class TransactionCommit {
         throw new TransactionAbort(branch.writeRefusal());
       }
       if (branch.needsMemory() && branch.lacksMemory()) {
-        throw new TransactionAbort(CommandPreconditions.OOM);
+        throw new TransactionAbort(Refusals.OUT_OF_MEMORY);
       }
       hasAll &= branch.hasVoted();
     }

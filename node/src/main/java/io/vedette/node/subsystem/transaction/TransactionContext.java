@@ -1,20 +1,21 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.EvictionHook;
 import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.propagation.WriteStream;
-import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
-import io.vedette.node.subsystem.cut.CutHolds;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
-import io.vedette.node.subsystem.replication.ConnectedReplicas;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.master.ConnectedReplicas;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.node.subsystem.transaction.workspace.PrivateExecutor;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
@@ -48,7 +49,7 @@ final class TransactionContext {
   final TransactionScripts scripts;
   final InternalCommands commands;
   final CutHolds cuts;
-  final DurabilityWaits durability;
+  final DurableSteps durability;
   final WatchTokens watches = new WatchTokens();
   final PeerLinks peers;
   final EvictionHook memory;
@@ -89,7 +90,6 @@ final class TransactionContext {
       ShardCopyContext copy,
       String shard,
       Replication replication,
-      Durability disk,
       KeyIsolation isolation,
       InternalCommands commands,
       CutHolds cuts,
@@ -113,7 +113,7 @@ final class TransactionContext {
     this.messages = isolation.messages();
     this.commands = commands;
     this.cuts = cuts;
-    this.durability = new DurabilityWaits(copy, replication, disk);
+    this.durability = new DurableSteps(copy, replication);
     copy.settings()
         .subscribe(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }
@@ -226,7 +226,7 @@ final class TransactionContext {
    *
    * @param isCrossShard whether other shards participate
    */
-  String refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
+  Refusal refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
     if (isDraining) {
       return TransactionErrors.retry(shard + " is handing over");
     }
@@ -237,15 +237,14 @@ final class TransactionContext {
       return null;
     }
     client.confirmedBy(policy);
-    String refusal = copy.state().diskRefusal();
+    Refusal refusal = copy.state().diskRefusal();
     refusal = refusal == null ? copy.state().writeRefusal(client) : refusal;
     if (refusal != null) {
-      return refusal.startsWith("READONLY")
+      return refusal.is(ErrorCode.READONLY)
           ? TransactionErrors.retry(shard + " has no master")
           : refusal;
     }
-    String unsafe = isCrossShard ? durability.whyNoMajority() : null;
-    return unsafe == null ? null : TransactionErrors.retry(shard + " " + unsafe);
+    return isCrossShard ? durability.refusal(shard) : null;
   }
 
   // ---- locks

@@ -23,6 +23,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.Wounded;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.Comparator;
 
 /**
@@ -63,7 +64,7 @@ final class TransactionCoordinator {
   /** SCRIPT KILL spares a younger script, which is probably only waiting for another shard. */
   private static final long MIN_KILLED_AGE_MS = 100;
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     NEW,
     LOCKING,
     EXECUTING,
@@ -73,7 +74,8 @@ final class TransactionCoordinator {
     COLLECTING,
     DONE;
 
-    boolean mayBecome(State next) {
+    @Override
+    public boolean canTransitionTo(State next) {
       return switch (this) {
         case NEW -> next == LOCKING || next == DONE;
         case LOCKING -> next == EXECUTING || next == NEW || next == DONE;
@@ -147,11 +149,7 @@ final class TransactionCoordinator {
 
   /** The only method that changes the state. */
   private void transitionTo(State next) {
-    if (!state.mayBecome(next)) {
-      throw new IllegalStateException(
-          "illegal transition of a transaction: " + state + " -> " + next);
-    }
-    state = next;
+    state = state.transitionTo(next);
     progressAtMs = context.nowMs();
     if (next.compareTo(State.PREPARING) > 0) {
       lockingEnded.run();

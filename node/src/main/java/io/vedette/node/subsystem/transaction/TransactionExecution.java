@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Execution;
@@ -156,12 +157,12 @@ final class TransactionExecution implements ScriptHost {
   private PendingReply run(TransactionCommand step) {
     CommandSpec spec = step.spec();
     session.select(step.call().database());
-    String refusal =
+    Refusal refusal =
         steps.actor() == null
             ? null
             : context.commands.aclRefusal(session, step.call().toBatch(), 0, spec);
     if (refusal != null || steps.killedScripts().contains(step)) {
-      return PendingReply.ofError(refusal != null ? refusal : KILLED);
+      return PendingReply.ofError(refusal != null ? refusal.reply() : KILLED);
     }
     if (TransactionSteps.isOnAllShards(spec)) {
       sendToOtherShards(step);

@@ -22,6 +22,7 @@ import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.node.subsystem.transaction.workspace.Workspace;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
 import io.vedette.store.transaction.Operation;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
@@ -215,7 +217,8 @@ final class TransactionParticipant {
     Lock lock = context.locks.get(id);
     boolean lacksMemory = lock.scope().isExclusive() && runner.evictAndCheckFull(0);
     List<ActionResult> results = performActions(transaction.workspace, request);
-    String writeRefusal = request.prepares() ? context.refusal(true, true, request.policy()) : null;
+    Refusal writeRefusal =
+        request.prepares() ? context.refusal(true, true, request.policy()) : null;
     context.send(
         coordinator,
         new Response(
@@ -223,7 +226,7 @@ final class TransactionParticipant {
             request.sequence(),
             context.queue.clock(),
             lacksMemory,
-            writeRefusal == null ? "" : writeRefusal,
+            Optional.ofNullable(writeRefusal),
             results));
     if (request.prepares() && writeRefusal == null && context.locks.get(id) != null) {
       lock.markPrepared();
@@ -237,7 +240,7 @@ final class TransactionParticipant {
   private void check(Request request) {
     LockRequest lock = request.lock();
     // A handover waits for the transactions that have their locks, so only new locks are refused.
-    String refusal =
+    Refusal refusal =
         lock == null && context.commands.mayRead()
             ? null
             : context.refusal(false, true, request.policy());

@@ -3,18 +3,17 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.admission.EvictionHook;
 import io.vedette.node.engine.dispatch.InternalCommands;
-import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.node.subsystem.cut.CutHolds;
-import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
+import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Demoted;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Drain;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Unreachable;
@@ -26,6 +25,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
@@ -100,7 +100,6 @@ public final class TransactionSubsystem implements Subsystem {
       ShardCopyContext copy,
       String shard,
       Replication replication,
-      Durability disk,
       WriteConfirmation confirmation,
       EvictionHook evictor,
       KeyIsolation isolation,
@@ -123,7 +122,6 @@ public final class TransactionSubsystem implements Subsystem {
             copy,
             shard,
             replication,
-            disk,
             isolation,
             commands,
             cuts,
@@ -207,7 +205,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private void deliver(String shard, PeerMessage message) {
-    String busy = context.commands.busyError();
+    Refusal busy = context.commands.busyRefusal();
     if (busy != null && message instanceof Request) {
       // Refuse at once. A queued task would wait for the busy script, and the coordinator would
       // hold its locks in the meantime.
@@ -301,7 +299,7 @@ public final class TransactionSubsystem implements Subsystem {
     reservations.tick();
     if (!context.stream.isReplica()) {
       context.locks.tick();
-      context.durability.tick();
+      context.durability.repeatRequests();
       coordinator.tick();
       participant.tick();
       recover();
@@ -338,7 +336,7 @@ public final class TransactionSubsystem implements Subsystem {
       coordinator.broadcast(new Drain());
       participant.refuseWaiting();
     }
-    context.durability.tick();
+    context.durability.repeatRequests();
     schedule();
     boolean isDurable = !context.durability.hasRecords() && !participant.hasDecisions();
     boolean isIdle =
@@ -406,7 +404,6 @@ public final class TransactionSubsystem implements Subsystem {
     while (!isCutShort && !isSuspended() && step()) {
       isCutShort = copy.clock().monotonicNs() - untilNs >= 0;
     }
-    context.durability.ask();
     context.peers.flush();
     results.flush();
     if (isCutShort) {
@@ -428,7 +425,7 @@ public final class TransactionSubsystem implements Subsystem {
     } else if (context.queue.hasWork()) {
       context.queue.grant();
     } else {
-      return context.durability.release();
+      return context.durability.runReady();
     }
     return true;
   }

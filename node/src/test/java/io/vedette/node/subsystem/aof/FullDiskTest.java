@@ -34,7 +34,7 @@ class FullDiskTest {
     write();
     run(200);
     for (int i = 0; i < 50; i++) {
-      assertThat(aof.writeRefusal()).startsWith("MISCONF").contains("No space left");
+      assertThat(aof.writeRefusal().reply()).startsWith("MISCONF").contains("No space left");
       assertThat(aof.holdsClients()).isFalse();
       run(100);
     }

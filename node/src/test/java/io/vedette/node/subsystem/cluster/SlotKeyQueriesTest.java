@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
-import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
 import io.vedette.store.keyspace.SlotKeys;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.stats.InfoSection;
-import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -154,7 +154,7 @@ class ConfirmSubsystemTest {
       rig.nowMs += TICK_MS;
       rig.tick();
     }
-    assertThat(rig.confirm.writeRefusal(null)).startsWith("NOREPLICAS");
+    assertThat(rig.confirm.writeRefusal(null).reply()).startsWith("NOREPLICAS");
     after(TICK_MS);
     assertThat(rig.confirm.writeRefusal(null)).isNull();
   }
@@ -339,7 +339,7 @@ class ConfirmSubsystemTest {
     first.leave();
     second.leave();
     after(1_100);
-    assertThat(part.writeRefusal(other.client.session())).startsWith("NOREPLICAS");
+    assertThat(part.writeRefusal(other.client.session()).reply()).startsWith("NOREPLICAS");
     assertThat(part.writeRefusal(client.client.session())).isNull();
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

@@ -44,7 +44,7 @@ class CopyRoleControllerTest {
   @Test
   void servesNobodyBeforeItHasARole() {
     assertThat(copy.role()).isEqualTo(CopyRole.NONE);
-    assertThat(copy.refusal(0)).startsWith("MASTERDOWN");
+    assertThat(copy.refusal(0).reply()).startsWith("MASTERDOWN");
   }
 
   @Test
@@ -70,14 +70,14 @@ class CopyRoleControllerTest {
   void aMasterAcknowledgesOnlyUnderTheLeaseOfAMajority() {
     assertThat(copy.onTopology(appointing("node-1", 5), 0)).isTrue();
     assertThat(told).containsExactly("master 5");
-    assertThat(copy.refusal(0)).startsWith("READONLY The lease");
+    assertThat(copy.refusal(0).reply()).startsWith("READONLY The lease");
     check(1, 5, 0, 10);
     assertThat(copy.mayAcknowledge(10)).isFalse();
     HealthReport second = check(2, 5, 0, 10);
     assertThat(second.leaseHeld()).isTrue();
     assertThat(copy.refusal(10)).isNull();
     assertThat(copy.mayAcknowledge(LEASE_MS)).isFalse();
-    assertThat(copy.refusal(LEASE_MS + 50)).contains("for 100 ms");
+    assertThat(copy.refusal(LEASE_MS + 50).reply()).contains("for 100 ms");
   }
 
   /** A write that is executed as the lease expires would end with an unknown outcome. */
@@ -87,7 +87,7 @@ class CopyRoleControllerTest {
     check(1, 5, 0, 10);
     check(2, 5, 0, 10);
     assertThat(copy.admissionRefusal(849)).isNull();
-    assertThat(copy.admissionRefusal(850)).startsWith("READONLY The lease");
+    assertThat(copy.admissionRefusal(850).reply()).startsWith("READONLY The lease");
     assertThat(copy.refusal(949)).isNull();
     assertThat(copy.mayAcknowledge(949)).isTrue();
     check(1, 5, 800, 900);
@@ -130,7 +130,7 @@ class CopyRoleControllerTest {
     Topology topology = topology("node-1", INCARNATION - 1, 5);
     copy.onTopology(topology, 0);
     assertThat(copy.role()).isEqualTo(CopyRole.NONE);
-    assertThat(copy.refusal(0)).startsWith("MASTERDOWN");
+    assertThat(copy.refusal(0).reply()).startsWith("MASTERDOWN");
     check(1, 5, 0, 1);
     check(2, 5, 0, 1);
     assertThat(copy.mayAcknowledge(1)).isFalse();
@@ -140,7 +140,7 @@ class CopyRoleControllerTest {
   void aReplicaFollowsAndIsIntactOnceSynced() {
     copy.onTopology(appointing("node-2", 5), 0);
     assertThat(told).containsExactly("follow h2:6002 5");
-    assertThat(copy.refusal(0)).startsWith("READONLY You can't write");
+    assertThat(copy.refusal(0).reply()).startsWith("READONLY You can't write");
     assertThat(check(1, 5, -1, 1).progress().intact()).isFalse();
     dataEpoch = 5;
     copy.onSynced();
@@ -183,7 +183,7 @@ class CopyRoleControllerTest {
     assertThat(master.isHandingOver()).isFalse();
     master.onFence(fence(7, true));
     assertThat(master.isHandingOver()).as("proxies shall not send it more").isTrue();
-    assertThat(master.refusal(1)).startsWith("READONLY").contains("handing over");
+    assertThat(master.refusal(1).reply()).startsWith("READONLY").contains("handing over");
     assertThat(master.mayAcknowledge(1)).as("what it wrote before still counts").isTrue();
     master.onTopology(appointing("node-1", 7), 2);
     assertThat(master.epoch()).isEqualTo(7);
@@ -210,7 +210,7 @@ class CopyRoleControllerTest {
         new Topology(new TopologyVersion(7, 1), List.of(shard.withoutCopy("node-1")));
     assertThat(copy.onTopology(without, 0)).isTrue();
     assertThat(told).endsWith("cut", "forget");
-    assertThat(copy.refusal(0)).startsWith("MASTERDOWN");
+    assertThat(copy.refusal(0).reply()).startsWith("MASTERDOWN");
     copy.onTopology(new Topology(new TopologyVersion(8, 1), List.of(shard)), 0);
     assertThat(told).endsWith("follow " + copy(2).endpoint() + " 5");
     assertThat(check(1, 5, 0, 0).progress().intact()).as("it has no data yet").isFalse();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.client.OutputLimits;
 import org.junit.jupiter.api.Test;
@@ -104,8 +105,8 @@ class PubSubTest {
   @Test
   void aMasterThatMayNotWriteDoesNotPublish() {
     subscriber.send("SUBSCRIBE a");
-    rig.state.writeRefusal = "READONLY sealed";
-    rig.state.publishRefusal = "READONLY sealed";
+    rig.state.writeRefusal = Refusal.parse("READONLY sealed");
+    rig.state.publishRefusal = Refusal.parse("READONLY sealed");
     assertThat(publisher.send("PUBLISH a x")).isEqualTo("-READONLY sealed");
     assertThat(publisher.sendRaw("MULTI\r\nPUBLISH a x\r\nEXEC\r\n"))
         .startsWith("+OK -READONLY sealed -EXECABORT");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.keyspace.Keyspace;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.snapshot.KnownSnapshots;
-import io.vedette.node.subsystem.standalone.ServerDirectives;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;

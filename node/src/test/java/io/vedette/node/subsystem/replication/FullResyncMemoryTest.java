@@ -11,6 +11,12 @@ import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.recovery.LoadingState;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.MasterTarget;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.node.subsystem.replication.common.SnapshotSize;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
@@ -292,7 +298,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
               if (result == long.class) {
                 return Durability.NOTHING;
               }
-              return result.isInterface() ? idle(result) : null;
+              return result.isInterface() && !result.isSealed() ? idle(result) : null;
             }));
   }
 }

@@ -2,6 +2,11 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.wait.AwaitOffset;
+import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.WaitResult;
+import io.vedette.node.engine.wait.WaiterId;
+import io.vedette.node.engine.wait.Waits;
 import io.vedette.store.type.Types;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
@@ -29,6 +34,7 @@ class ReplicationSimTest {
     final ReplicationSimulation world;
     final List<SimCopy> copies = new ArrayList<>();
     final List<String> acknowledged = new ArrayList<>();
+    private final List<String> awaitedKeys = new ArrayList<>();
     SimCopy master;
     long epoch = 1;
     int keys;
@@ -79,30 +85,20 @@ class ReplicationSimTest {
     }
 
     private void writeAndWait() {
-      String key = write();
-      SimCopy asked = master;
-      WaitRequest waiting =
-          new WaitRequest() {
-            @Override
-            public void resolved(int local, int replicas) {
-              if (replicas >= 1) {
-                acknowledged.add(key);
-              }
-            }
-
-            @Override
-            public void failed(String error) {
-              assertThat(error).startsWith("UNBLOCKED");
-            }
-
-            @Override
-            public long sessionId() {
-              return -1;
-            }
-          };
-      asked.replication.on(
-          new ReplicationMessage.AwaitReplicas(waiting, asked.replication.offset(), 1, 500),
+      awaitedKeys.add(write());
+      Waits waits = master.replication.waits();
+      waits.register(WaiterId.Owner.CLIENT, this::onWaitEnded);
+      WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.CLIENT, awaitedKeys.size() - 1);
+      long offset = master.replication.offset();
+      waits.await(
+          AwaitOffset.withTimeout(waiter, offset, new OffsetCondition.Applied(1), 500, world.nowMs),
           world.nowMs);
+    }
+
+    private void onWaitEnded(WaitResult result) {
+      if (result.outcome() == WaitResult.Outcome.MET) {
+        acknowledged.add(awaitedKeys.get((int) result.request().waiter().number()));
+      }
     }
 
     /** Like the sentinels, promotes the most up-to-date copy other than the old master. */

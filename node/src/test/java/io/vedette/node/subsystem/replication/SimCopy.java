@@ -3,6 +3,19 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.MasterTarget;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.ReplicaLinkMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.node.subsystem.replication.common.SnapshotSize;
+import io.vedette.node.subsystem.replication.common.SpillEvent;
+import io.vedette.node.subsystem.replication.master.ReplicaLinkCore;
+import io.vedette.node.subsystem.replication.master.ReplicaRequests;
+import io.vedette.node.subsystem.replication.replica.MasterHandshake;
+import io.vedette.node.subsystem.replication.replica.MasterInput;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
@@ -176,7 +189,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
           requests
               .psync(
                   id, "127.0.0.1", socket, words.get(1), Long.parseLong(words.get(2)), world.nowMs)
-              .ifPresent(error -> socket.line("-" + error));
+              .ifPresent(refusal -> socket.line("-" + refusal.reply()));
       default -> throw new IllegalStateException("a replica said " + words);
     }
   }

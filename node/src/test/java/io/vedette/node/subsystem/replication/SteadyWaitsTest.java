@@ -2,6 +2,11 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.wait.AwaitOffset;
+import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.WaitResult;
+import io.vedette.node.engine.wait.WaiterId;
+import io.vedette.node.engine.wait.Waits;
 import org.junit.jupiter.api.Test;
 
 /** Tests that replicas acknowledge without being asked while clients keep waiting for them. */
@@ -11,28 +16,17 @@ class SteadyWaitsTest {
   private final SimCopy replica = world.addCopy(2);
   private int confirmed;
 
-  private final WaitRequest waiting =
-      new WaitRequest() {
-        @Override
-        public void resolved(int local, int replicas) {
-          confirmed += replicas;
-        }
-
-        @Override
-        public void failed(String error) {
-          throw new AssertionError(error);
-        }
-
-        @Override
-        public long sessionId() {
-          return 0;
-        }
-      };
-
   private void writeAndWait() {
     master.write(0, "key", "value");
+    Waits waits = master.replication.waits();
+    waits.register(
+        WaiterId.Owner.CLIENT,
+        result -> confirmed += result.outcome() == WaitResult.Outcome.MET ? 1 : 0);
+    WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.CLIENT, 0);
     long offset = master.replication.writtenOffset();
-    master.replication.on(new ReplicationMessage.AwaitReplicas(waiting, offset, 1, 0), world.nowMs);
+    waits.await(
+        AwaitOffset.withTimeout(waiter, offset, new OffsetCondition.Applied(1), 0, world.nowMs),
+        world.nowMs);
     master.replication.afterBatch();
   }
 

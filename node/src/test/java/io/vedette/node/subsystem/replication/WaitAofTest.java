@@ -6,10 +6,15 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.reply.Durability;
-import io.vedette.node.subsystem.replication.ReplicationMessage.ReplicaAck;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
+import io.vedette.node.subsystem.replication.replica.ReplicaRole;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.Endpoint;
@@ -28,7 +33,7 @@ class WaitAofTest {
 
   @BeforeEach
   void register() {
-    rig.replication.waitAofTracker().disk(disk);
+    rig.replication.setDisk(disk);
   }
 
   @Test
@@ -165,7 +170,7 @@ class WaitAofTest {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     disk.enabled = false;
-    rig.replication.waitAofTracker().switchedOff();
+    rig.replication.onAofDisabled();
     assertThat(client.take()).isEqualTo(NO_FILE);
     assertThat(client.send("WAITAOF 1 0 0")).isEqualTo(NO_FILE);
     assertThat(client.send("WAITAOF 0 0 0")).isEqualTo("*2 :0 :0");
@@ -240,7 +245,7 @@ class WaitAofTest {
     }
 
     @Override
-    public String writeRefusal() {
+    public Refusal writeRefusal() {
       return null;
     }
 

@@ -6,6 +6,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
@@ -138,7 +139,7 @@ class ScriptEngineTest {
   @Test
   void aReadOnlyCopyLetsScriptsReadAndNotWrite() {
     client.send("SET k v");
-    rig.state.writeRefusal = "READONLY You can't write against a read only replica.";
+    rig.state.writeRefusal = Refusal.parse("READONLY You can't write against a read only replica.");
     assertThat(eval("return redis.call('get', 'k')")).isEqualTo("$1 v");
     assertThat(eval("return redis.call('set', 'k', 1)"))
         .startsWith("-READONLY You can't write against a read only replica. script: ");

@@ -7,6 +7,7 @@ import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.subsystem.debug.DebugCommands;
 import io.vedette.node.subsystem.shutdown.ProcessCommands;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
@@ -162,8 +163,8 @@ class ServerCommandsTest {
 
   private static final class NoFiles implements DebugCommands.Reloads {
     @Override
-    public String refusal(boolean appendOnly) {
-      return appendOnly ? "ERR no file" : null;
+    public Refusal refusal(boolean appendOnly) {
+      return appendOnly ? Refusal.parse("ERR no file") : null;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.slots;
 
-import static io.vedette.node.subsystem.replication.SourcePersistence.MEMORY_ONLY;
-import static io.vedette.node.subsystem.replication.SourcePersistence.ON_DISK;
-import static io.vedette.node.subsystem.replication.SourcePersistence.UNKNOWN;
+import static io.vedette.node.subsystem.replication.master.SourcePersistence.MEMORY_ONLY;
+import static io.vedette.node.subsystem.replication.master.SourcePersistence.ON_DISK;
+import static io.vedette.node.subsystem.replication.master.SourcePersistence.UNKNOWN;
 import static io.vedette.node.subsystem.slots.MigratingKeysRig.out;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +48,7 @@ class ImportDurabilityTest {
                   case "requestSync" -> fsyncRequestedOffset = (long) arguments[0];
                   default -> method.invoke(Durability.NONE, arguments);
                 });
-    rig.shard.replication.waitAofTracker().disk((Durability) disk);
+    rig.shard.replication.setDisk((Durability) disk);
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.SlotMoveProgress.Stage;
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ class MigratingKeysReplicationTest {
     assertThat(client.send("DBSIZE")).isEqualTo(":500");
     assertThat(rig.hidden.progress().getFirst().stage()).isEqualTo(Stage.DELETING);
     assertThat(rig.hidden.progress().getFirst().keys()).isEqualTo(500);
-    rig.shard.state.publishRefusal = "READONLY";
+    rig.shard.state.publishRefusal = Refusal.parse("READONLY");
     rig.passMs(100);
     assertThat(rig.shard.keyspace.size()).isEqualTo(1000);
     rig.shard.state.publishRefusal = null;

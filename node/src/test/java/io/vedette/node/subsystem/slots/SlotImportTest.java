@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.SlotMoveProgress.Stage;
 import io.vedette.node.engine.ShardRig.Connection;
-import io.vedette.node.subsystem.replication.LinkEvent;
-import io.vedette.node.subsystem.replication.SnapshotSize;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.SnapshotSize;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
@@ -231,7 +232,7 @@ class AllKeysScriptsTest {
   void aShardThatRefusesWritesCanBeListedButNotFlushed() {
     rig.call(client, "MSET a 1 b 1");
     ShardRig shard = rig.shards.get(2);
-    shard.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
+    shard.state.writeRefusal = Refusal.parse("NOREPLICAS Not enough good replicas to write.");
 
     assertThat(rig.call(client, eval("return redis.call('flushdb')"))).startsWith("-NOREPLICAS");
     assertThat(rig.call(client, eval("return #redis.call('keys','*')"))).isEqualTo(":2");

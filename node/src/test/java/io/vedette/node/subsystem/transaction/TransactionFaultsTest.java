@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.event.EventSelection;
@@ -46,7 +47,7 @@ class TransactionFaultsTest {
   void aCommitIsAppliedWhileTheParticipantRefusesWrites() {
     rig.call(client, "MSET a 100 b 100");
     prepareOnShardB("MULTI", "INCRBY a 7", "DECRBY b 7", "EXEC");
-    shardB.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
+    shardB.state.writeRefusal = Refusal.parse("NOREPLICAS Not enough good replicas to write.");
 
     assertThat(finish(client)).endsWith("*2|:107|:93");
     assertThat(rig.call(client, "MGET a b")).isEqualTo("*2|$3|107|$2|93");
@@ -54,7 +55,7 @@ class TransactionFaultsTest {
 
   @Test
   void aRefusedPrepareChangesNothing() {
-    shardB.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
+    shardB.state.writeRefusal = Refusal.parse("NOREPLICAS Not enough good replicas to write.");
 
     assertThat(rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC")).contains("-NOREPLICAS");
     assertThat(rig.call(client, "EXISTS a b")).isEqualTo(":0");
@@ -70,7 +71,7 @@ class TransactionFaultsTest {
   })
   void scriptsThatOnlyReadRunWhileAShardRefusesWrites(int shard, String refusal) {
     rig.call(client, "MSET a 1 b 2", "PFADD {a}h x", "PFADD {b}h y");
-    rig.shards.get(shard).state.writeRefusal = refusal;
+    rig.shards.get(shard).state.writeRefusal = Refusal.parse(refusal);
     String read = "return(redis.call('get','a')+redis.call('get','b'))";
     String write = "redis.call('get','b')redis.call('incr','a')redis.call('incr','b')";
 

@@ -2,6 +2,8 @@ package io.vedette.store.command;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ErrorReply;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import java.util.Locale;
 
 /** Thrown by a command handler to send an error reply to the client. */
@@ -24,8 +26,12 @@ public final class CommandError extends ErrorReply {
     super(codeAndText);
   }
 
+  public CommandError(Refusal refusal) {
+    super(refusal.reply());
+  }
+
   public static CommandError wrongArity(String lowerCaseName) {
-    return new CommandError("ERR wrong number of arguments for '" + lowerCaseName + "' command");
+    return new CommandError(Refusals.wrongArity(lowerCaseName));
   }
 
   /** Returns the error for invalid subcommand arguments that pass the arity check. */

@@ -2,7 +2,9 @@ package io.vedette.store.command;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.reply.NumberedCommands;
 import java.util.Locale;
 
@@ -16,7 +18,7 @@ public final class ProxySocket {
   /** Checks the commands of a connection on which a proxy reads from a replica. */
   public interface ReadGate {
     /** Returns the error that refuses the command, or null if it may run. */
-    String refusal(CommandSpec spec, CommandBatch batch, int command);
+    Refusal refusal(CommandSpec spec, CommandBatch batch, int command);
   }
 
   private static final String HANDSHAKE =
@@ -133,18 +135,9 @@ public final class ProxySocket {
     return broken;
   }
 
-  /** Whether a proxy resends a command that was refused with this error. */
-  public static boolean isRetried(String error) {
-    return error.startsWith("READONLY")
-        || error.startsWith("LOADING")
-        || error.startsWith("MASTERDOWN")
-        || error.startsWith(ProxyCommands.ELSEWHERE)
-        || error.startsWith(ProxyCommands.LOCKED);
-  }
-
-  /** Records that a command was refused with this error, which starts with its prefix. */
-  public void onRefused(String error) {
-    broken |= isRetried(error);
+  /** Records a refusal. If the proxy resends the command, later commands must not overtake it. */
+  public void onRefused(Refusal refusal) {
+    broken |= refusal.retry() == ErrorCode.Retry.IN_ORDER;
   }
 
   /** Refuses the commands behind a busy script, which the proxy may already have rejected. */
@@ -177,7 +170,7 @@ public final class ProxySocket {
   }
 
   /** Returns the error for commands that are refused until the next handshake. */
-  public String stale() {
-    return ProxyCommands.STALE_PROXY + " An earlier command of this connection was refused.";
+  public Refusal stale() {
+    return Refusal.of(ErrorCode.STALE_PROXY, "An earlier command of this connection was refused.");
   }
 }

@@ -2,6 +2,8 @@ package io.vedette.store.command;
 
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.Set;
 
 /** Defines which commands a client in subscriber mode may send, and the replies that it gets. */
@@ -22,7 +24,7 @@ public final class SubscriberRules {
   private SubscriberRules() {}
 
   /** The error that refuses a command because its client is a subscriber; null if it may run. */
-  public static String refusal(CommandSpec spec, Session session) {
+  public static Refusal refusal(CommandSpec spec, Session session) {
     if (session.kind() != ClientKind.PUBSUB
         || session.protocol() != 2
         || isAllowedToSubscribers(spec)) {
@@ -37,11 +39,13 @@ public final class SubscriberRules {
   }
 
   /** Returns the error for a command that a RESP2 subscriber may not send. */
-  public static String notAllowed(CommandSpec spec) {
-    return "ERR Can't execute '"
-        + spec.name()
-        + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this"
-        + " context";
+  public static Refusal notAllowed(CommandSpec spec) {
+    return Refusal.of(
+        ErrorCode.ERR,
+        "Can't execute '"
+            + spec.name()
+            + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this"
+            + " context");
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.vedette.auth.acl;
 
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 
 /**
  * The reason why an ACL check rejected a command.
@@ -42,12 +44,17 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
     };
   }
 
-  /** Returns the error for the client, which omits key and channel names. */
-  public String toClient(String user) {
+  /** Returns the refusal that the client gets. */
+  public Refusal toRefusal(String user) {
+    return Refusal.of(ErrorCode.NOPERM, clientReason(user));
+  }
+
+  /** Returns the reason that the client may see, which names no key or channel. */
+  public String clientReason(String user) {
     return switch (reason) {
-      case COMMAND -> "NOPERM " + noCommand(user);
-      case KEY -> "NOPERM No permissions to access a key";
-      case CHANNEL -> "NOPERM No permissions to access a channel";
+      case COMMAND -> noCommand(user);
+      case KEY -> "No permissions to access a key";
+      case CHANNEL -> "No permissions to access a channel";
     };
   }
 

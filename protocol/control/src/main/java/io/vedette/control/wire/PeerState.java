@@ -1,5 +1,7 @@
 package io.vedette.control.wire;
 
+import io.vedette.runtime.state.ProtocolState;
+
 /**
  * The state machine of the control connection to one peer. It decides when to connect, when to ping
  * and when to time out. Does no I/O; times are milliseconds on one monotonic clock.
@@ -55,11 +57,21 @@ final class PeerState {
    */
   static final long NEVER = Long.MIN_VALUE / 2;
 
-  enum Phase {
+  enum Phase implements ProtocolState<Phase> {
     DISCONNECTED,
     CONNECTING,
     HANDSHAKING,
-    OPEN
+    OPEN;
+
+    @Override
+    public boolean canTransitionTo(Phase next) {
+      return switch (next) {
+        case DISCONNECTED -> true;
+        case CONNECTING -> this == DISCONNECTED;
+        case HANDSHAKING -> this == CONNECTING || this == HANDSHAKING;
+        case OPEN -> this == HANDSHAKING;
+      };
+    }
   }
 
   /** What the caller of {@link #tick} has to do. */
@@ -225,7 +237,7 @@ final class PeerState {
   }
 
   private void enter(Phase next, long nowMs) {
-    phase = next;
+    phase = phase.transitionTo(next);
     phaseSinceMs = nowMs;
   }
 }

@@ -21,7 +21,7 @@ final class StallDetector {
   static final int ENDLESS_MS = 600_000;
 
   /** Whether the thread is responsive, busy or blocked. */
-  enum State {
+  enum Verdict {
     WELL,
     AT_WORK,
     STILL
@@ -41,15 +41,15 @@ final class StallDetector {
    * @param hasTurned whether the thread has run the last probe task
    * @param isActive whether it has used CPU time since the last sample, or is in a timed wait
    */
-  State check(long nowMs, boolean hasTurned, boolean isActive) {
+  Verdict check(long nowMs, boolean hasTurned, boolean isActive) {
     long passedMs = Math.min(nowMs - lookedMs, 2L * LOOK_MS);
     lookedMs = nowMs;
     lateMs = hasTurned ? 0 : lateMs + passedMs;
     stillMs = hasTurned || isActive ? 0 : stillMs + passedMs;
     if (lateMs < LATE_MS) {
-      return State.WELL;
+      return Verdict.WELL;
     }
-    return stillMs < LATE_MS ? State.AT_WORK : State.STILL;
+    return stillMs < LATE_MS ? Verdict.AT_WORK : Verdict.STILL;
   }
 
   /** Returns how long the thread has been unresponsive. */

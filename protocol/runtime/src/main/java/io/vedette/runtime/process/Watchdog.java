@@ -1,7 +1,7 @@
 package io.vedette.runtime.process;
 
 import io.vedette.runtime.config.Directive;
-import io.vedette.runtime.process.StallDetector.State;
+import io.vedette.runtime.process.StallDetector.Verdict;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -112,10 +112,10 @@ public final class Watchdog {
 
   private void check(List<Watched> threads, boolean ends) {
     threads.forEach(Watched::check);
-    isStill = threads.stream().anyMatch(thread -> thread.state == State.STILL);
+    isStill = threads.stream().anyMatch(thread -> thread.lastVerdict == Verdict.STILL);
     trouble =
         threads.stream()
-            .filter(thread -> thread.state != State.WELL)
+            .filter(thread -> thread.lastVerdict != Verdict.WELL)
             .map(Watched::text)
             .collect(Collectors.joining(", "));
     for (Watched thread : threads) {
@@ -150,7 +150,7 @@ public final class Watchdog {
   private final class Watched {
     private final Executor executor;
     private final StallDetector watch = new StallDetector(nowMs());
-    private State state = State.WELL;
+    private Verdict lastVerdict = Verdict.WELL;
 
     /** The thread's CPU time at the last sample that found it unresponsive. */
     private long cpuNs = UNKNOWN;
@@ -167,15 +167,15 @@ public final class Watchdog {
 
     void check() {
       boolean turned = hasTurned;
-      State before = state;
-      state = watch.check(nowMs(), turned, turned || isActive());
+      Verdict before = lastVerdict;
+      lastVerdict = watch.check(nowMs(), turned, turned || isActive());
       if (turned) {
         askAgain();
       }
-      if (before == State.WELL && state != State.WELL) {
+      if (before == Verdict.WELL && lastVerdict != Verdict.WELL) {
         String text = text();
         teller.execute(() -> LOG.warn("{}{}", text, stack()));
-      } else if (before != State.WELL && state == State.WELL) {
+      } else if (before != Verdict.WELL && lastVerdict == Verdict.WELL) {
         teller.execute(() -> LOG.warn("Watchdog: {} is responding again", name()));
       }
     }
@@ -215,7 +215,7 @@ public final class Watchdog {
 
     String text() {
       return name()
-          + (state == State.STILL ? " has been stuck" : " has been busy with one task")
+          + (lastVerdict == Verdict.STILL ? " has been stuck" : " has been busy with one task")
           + " for "
           + TimeUnit.MILLISECONDS.toSeconds(watch.lateMs())
           + " s";

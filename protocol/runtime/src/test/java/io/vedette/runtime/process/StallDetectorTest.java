@@ -1,11 +1,11 @@
 package io.vedette.runtime.process;
 
-import static io.vedette.runtime.process.StallDetector.State.AT_WORK;
-import static io.vedette.runtime.process.StallDetector.State.STILL;
-import static io.vedette.runtime.process.StallDetector.State.WELL;
+import static io.vedette.runtime.process.StallDetector.Verdict.AT_WORK;
+import static io.vedette.runtime.process.StallDetector.Verdict.STILL;
+import static io.vedette.runtime.process.StallDetector.Verdict.WELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.runtime.process.StallDetector.State;
+import io.vedette.runtime.process.StallDetector.Verdict;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
@@ -14,8 +14,8 @@ class StallDetectorTest {
   private long nowMs = 7;
   private final StallDetector watch = new StallDetector(nowMs);
 
-  private State look(int seconds, boolean hasTurned, boolean isActive) {
-    State state = WELL;
+  private Verdict look(int seconds, boolean hasTurned, boolean isActive) {
+    Verdict state = WELL;
     for (int i = 0; i < seconds; i++) {
       nowMs += 1_000;
       state = watch.check(nowMs, hasTurned, isActive);

@@ -31,7 +31,7 @@ public final class StreamReader implements RdbDecoder {
   private static final int DEFAULT_IDMP_MAX_SIZE = 100;
 
   /** The next part of the stream to read. */
-  private enum Step {
+  private enum Section {
     START,
     NODE,
     IDS,
@@ -49,7 +49,7 @@ public final class StreamReader implements RdbDecoder {
   private final int type;
   private final StreamVisitor visitor;
   private final Slice scratch = new Slice();
-  private Step step = Step.START;
+  private Section section = Section.START;
   private Id lastNode;
   private long entries;
   private long nodesLeft;
@@ -81,11 +81,11 @@ public final class StreamReader implements RdbDecoder {
 
   @Override
   public Object decode(RdbInput in) throws RdbException, RdbInput.Underflow {
-    while (step != Step.END) {
-      switch (step) {
+    while (section != Section.END) {
+      switch (section) {
         case START -> {
           nodesLeft = in.length();
-          step = Step.NODE;
+          section = Section.NODE;
         }
         case NODE -> node(in);
         case IDS -> ids(in);
@@ -106,7 +106,7 @@ public final class StreamReader implements RdbDecoder {
 
   private void node(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (nodesLeft == 0) {
-      step = Step.IDS;
+      section = Section.IDS;
       return;
     }
     in.string(scratch);
@@ -145,12 +145,12 @@ public final class StreamReader implements RdbDecoder {
     long added = told ? in.unsigned64() : length;
     groupsLeft = in.length();
     visitor.ids(last, first, maxDeleted, added);
-    step = Step.GROUP;
+    section = Section.GROUP;
   }
 
   private void group(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (groupsLeft == 0) {
-      step = type >= LISTPACKS_4 ? Step.PRODUCERS : Step.END;
+      section = type >= LISTPACKS_4 ? Section.PRODUCERS : Section.END;
       return;
     }
     in.string(scratch);
@@ -158,7 +158,7 @@ public final class StreamReader implements RdbDecoder {
     OptionalLong read = type == LISTPACKS ? OptionalLong.empty() : OptionalLong.of(in.unsigned64());
     pendingLeft = in.length();
     visitor.group(scratch, delivered, read);
-    step = Step.PENDING;
+    section = Section.PENDING;
   }
 
   private static Id idOfBytes(RdbInput in) throws RdbInput.Underflow {
@@ -169,7 +169,7 @@ public final class StreamReader implements RdbDecoder {
   private void pending(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (pendingLeft == 0) {
       consumersLeft = in.length();
-      step = Step.CONSUMER;
+      section = Section.CONSUMER;
       return;
     }
     Id id = idOfBytes(in);
@@ -181,7 +181,7 @@ public final class StreamReader implements RdbDecoder {
   private void consumer(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (consumersLeft == 0) {
       givenBackLeft = type >= LISTPACKS_5 ? in.length() : 0;
-      step = Step.GIVEN_BACK;
+      section = Section.GIVEN_BACK;
       return;
     }
     in.string(scratch);
@@ -191,12 +191,12 @@ public final class StreamReader implements RdbDecoder {
     consumerPendingLeft = in.length();
     visitor.consumer(scratch, seenTimeMs, activeTimeMs);
     consumersLeft--;
-    step = Step.CONSUMER_PENDING;
+    section = Section.CONSUMER_PENDING;
   }
 
   private void consumerPending(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (consumerPendingLeft == 0) {
-      step = Step.CONSUMER;
+      section = Section.CONSUMER;
       return;
     }
     visitor.pendingForConsumer(idOfBytes(in));
@@ -207,7 +207,7 @@ public final class StreamReader implements RdbDecoder {
     if (givenBackLeft == 0) {
       visitor.endGroup();
       groupsLeft--;
-      step = Step.GROUP;
+      section = Section.GROUP;
       return;
     }
     visitor.givenBack(idOfBytes(in));
@@ -224,7 +224,7 @@ public final class StreamReader implements RdbDecoder {
         || maxSize != DEFAULT_IDMP_MAX_SIZE) {
       in.markSkipped(PRODUCER_STATE);
     }
-    step = Step.PRODUCER;
+    section = Section.PRODUCER;
   }
 
   private void producer(RdbInput in) throws RdbException, RdbInput.Underflow {
@@ -232,18 +232,18 @@ public final class StreamReader implements RdbDecoder {
       // Skips the counters of added ids and of duplicates.
       in.unsigned64();
       in.unsigned64();
-      step = Step.END;
+      section = Section.END;
       return;
     }
     in.string(scratch);
     producedLeft = in.length();
     producersLeft--;
-    step = Step.PRODUCED;
+    section = Section.PRODUCED;
   }
 
   private void produced(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (producedLeft == 0) {
-      step = Step.PRODUCER;
+      section = Section.PRODUCER;
       return;
     }
     in.string(scratch);

@@ -2,6 +2,7 @@ package io.vedette.backup.cut;
 
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public final class CutAttempt {
   /** What the next round of commands does. */
-  public enum State {
+  public enum State implements ProtocolState<State> {
     /** Finds an unavailable shard before any client has to wait for it. */
     PROBING,
     /** Keeps coordinators from committing more transactions. Other writes continue. */
@@ -36,7 +37,20 @@ public final class CutAttempt {
     /** All masters are paused: this is the instant of the cut, and snapshots start now. */
     RESUMING,
     DONE,
-    FAILED
+    FAILED;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return next == FAILED
+          || switch (this) {
+            case PROBING -> next == BLOCKING;
+            case BLOCKING -> next == DRAINING;
+            case DRAINING -> next == DRAINING || next == PAUSING;
+            case PAUSING -> next == RESUMING;
+            case RESUMING -> next == DONE;
+            case DONE, FAILED -> false;
+          };
+    }
   }
 
   /** The error prefix of a master whose time limit has passed. */
@@ -108,9 +122,9 @@ public final class CutAttempt {
     if (state == State.PROBING) {
       onProbed(reports);
     } else if (reports.size() < shards.size()) {
-      state = State.FAILED;
+      transitionTo(State.FAILED);
     } else {
-      state =
+      transitionTo(
           switch (state) {
             case BLOCKING -> State.DRAINING;
             case DRAINING -> {
@@ -120,7 +134,7 @@ public final class CutAttempt {
             case PAUSING -> onPaused(reports, nowMs);
             case RESUMING -> State.DONE;
             case PROBING, DONE, FAILED -> throw new IllegalStateException(state.name());
-          };
+          });
     }
   }
 
@@ -128,7 +142,7 @@ public final class CutAttempt {
     reports.values().removeIf(report -> slotsOf(report).isEmpty());
     shards.retainAll(reports.keySet());
     positions = positionsIn(reports);
-    state = State.BLOCKING;
+    transitionTo(State.BLOCKING);
     if (!ownAllSlots(reports)) {
       fail(failure.isEmpty() ? "slots are moving" : failure);
     }
@@ -199,7 +213,7 @@ public final class CutAttempt {
   /** Ends the attempt without a cut. */
   public void fail(String reason) {
     failure = reason;
-    state = State.FAILED;
+    transitionTo(State.FAILED);
   }
 
   /** Returns why the attempt has failed. */
@@ -225,5 +239,9 @@ public final class CutAttempt {
   /** Returns the cut. It is known from RESUMING on, but valid only in DONE. */
   public Cut cut() {
     return new Cut(timeMs, positions);
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

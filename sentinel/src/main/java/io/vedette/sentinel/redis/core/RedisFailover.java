@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.runtime.state.ProtocolState;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -9,7 +10,7 @@ import java.util.function.Predicate;
  */
 final class RedisFailover {
   /** The failover state, with the name that SENTINEL MASTER reports. */
-  enum Step {
+  enum Step implements ProtocolState<Step> {
     NONE("none"),
     ELECTION("wait_start"),
     CHOICE("select_slave"),
@@ -20,6 +21,11 @@ final class RedisFailover {
 
     Step(String text) {
       this.text = text;
+    }
+
+    @Override
+    public boolean canTransitionTo(Step next) {
+      return next == NONE || next.ordinal() == ordinal() + 1;
     }
   }
 
@@ -143,7 +149,7 @@ final class RedisFailover {
   void onSuperseded() {
     lostElections = 0;
     notBeforeMs = 0;
-    step = Step.NONE;
+    enter(Step.NONE);
     chosen = null;
   }
 
@@ -164,7 +170,7 @@ final class RedisFailover {
   }
 
   private void enter(Step next) {
-    step = next;
+    step = step.transitionTo(next);
     stepMs = context.nowMs;
   }
 
@@ -194,9 +200,9 @@ final class RedisFailover {
     if (step == Step.REWIRING && master.objectivelyDownSinceMs >= 0) {
       // The new master is down too, so do not wait for the reconfiguration to time out.
       reconfiguration.cancel();
-      step = Step.NONE;
+      enter(Step.NONE);
     } else if (step == Step.REWIRING && reconfiguration.isDone(stepMs)) {
-      step = Step.NONE;
+      enter(Step.NONE);
     }
   }
 
@@ -318,7 +324,7 @@ final class RedisFailover {
 
   private void abort(String event) {
     context.warn(master, event, master.describe());
-    step = Step.NONE;
+    enter(Step.NONE);
     chosen = null;
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.node.subsystem.memory.MemoryShareAccess;
-import io.vedette.node.subsystem.replication.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.workload.SimClients;

@@ -3,7 +3,7 @@ package io.vedette.tests.simulation.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
-import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.testkit.Seeds;

@@ -24,7 +24,7 @@ import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
-import io.vedette.node.subsystem.replication.MasterConnector;
+import io.vedette.node.subsystem.replication.replica.MasterConnector;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.service.Supervision;
 import io.vedette.store.keyspace.Keyspace;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.blocking;
 
+import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -81,10 +82,19 @@ final class MultiShardPop {
     ANSWERED
   }
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     LOOKING,
     TAKING,
-    DONE
+    DONE;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case LOOKING -> next == TAKING || next == DONE;
+        case TAKING -> next == LOOKING || next == DONE;
+        case DONE -> false;
+      };
+    }
   }
 
   /** The search for an element on one shard. */
@@ -281,7 +291,7 @@ final class MultiShardPop {
    *     keys are tried
    */
   private void take(Look from, int next) {
-    state = State.TAKING;
+    transitionTo(State.TAKING);
     looks.remove(from);
     endLooks();
     if (Arrays.stream(from.keys).allMatch(key -> world.shardOf(key) == from.shard)) {
@@ -304,7 +314,7 @@ final class MultiShardPop {
     if (end != null && (waits || end != End.TIMEOUT)) {
       finish(end);
     } else {
-      state = State.LOOKING;
+      transitionTo(State.LOOKING);
       lookAtAll();
     }
   }
@@ -333,11 +343,15 @@ final class MultiShardPop {
 
   private void finish(End how) {
     if (state != State.DONE) {
-      state = State.DONE;
+      transitionTo(State.DONE);
       disarm.run();
       hurry();
       endLooks();
       world.end(how);
     }
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
@@ -22,7 +23,7 @@ final class DeferredCommands {
   private static final String MALFORMED =
       "ERR EXEC was executed, but the replies from the shards do not match the queued commands";
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     /** Between MULTI and EXEC. */
     QUEUEING,
     /** The shards are executing the transaction's other commands. */
@@ -34,7 +35,19 @@ final class DeferredCommands {
     /** A command has started and replies later. */
     AWAITING_COMMAND,
     /** EXEC is answered. */
-    DONE
+    DONE;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case QUEUEING -> next == AWAITING_BLOCK || next == READY;
+        case AWAITING_BLOCK -> next == READY || next == DONE;
+        case READY -> next == STARTING || next == DONE;
+        case STARTING -> next == AWAITING_COMMAND || next == READY;
+        case AWAITING_COMMAND -> next == READY;
+        case DONE -> false;
+      };
+    }
   }
 
   /**
@@ -114,20 +127,20 @@ final class DeferredCommands {
   }
 
   private void begin(State first) {
-    state = first;
+    transitionTo(first);
     place = session.begin(Kind.READ, 0);
     session.pauseUntilAnswered();
   }
 
   private void onBlockReply(int blockCommands, byte[] answer, int from, int to) {
     if (answer[from] != '*' || ReplyBytes.isNullArray(answer, from)) {
-      state = State.DONE;
+      transitionTo(State.DONE);
       core.answer(place, answer, from, to);
       return;
     }
     blockReply = Arrays.copyOfRange(answer, from, to);
     if (!findElements(blockCommands)) {
-      state = State.DONE;
+      transitionTo(State.DONE);
       core.fail(place, MALFORMED);
       return;
     }
@@ -160,7 +173,7 @@ final class DeferredCommands {
    * reply may arrive while an upstream connection closes or the topology changes.
    */
   private void continueLater() {
-    state = State.READY;
+    transitionTo(State.READY);
     session.input.continueLater(this::runSteps);
   }
 
@@ -172,15 +185,15 @@ final class DeferredCommands {
         step.action().run();
         continue;
       }
-      state = State.STARTING;
+      transitionTo(State.STARTING);
       session.runCaptured(step.action(), (_, answer, from, to) -> onCommandReply(answer, from, to));
       if (state == State.STARTING) {
-        state = State.AWAITING_COMMAND;
+        transitionTo(State.AWAITING_COMMAND);
         return;
       }
     }
     copyElementsBefore(offsets.length - 1);
-    state = State.DONE;
+    transitionTo(State.DONE);
     if (overflowed) {
       core.fail(
           place, "ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
@@ -192,7 +205,7 @@ final class DeferredCommands {
   private void onCommandReply(byte[] answer, int from, int to) {
     append(answer, from, to);
     switch (state) {
-      case STARTING -> state = State.READY;
+      case STARTING -> transitionTo(State.READY);
       case AWAITING_COMMAND -> continueLater();
       case QUEUEING, AWAITING_BLOCK, READY, DONE ->
           throw new IllegalStateException("unexpected reply of a deferred command in " + state);
@@ -213,5 +226,9 @@ final class DeferredCommands {
     if (!overflowed) {
       reply.raw(source, from, to - from);
     }
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

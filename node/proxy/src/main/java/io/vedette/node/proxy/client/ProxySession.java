@@ -89,21 +89,11 @@ public final class ProxySession implements SessionReads.Client {
     this.transaction = new ProxyTransaction(core, this);
   }
 
-  /**
-   * Changes the state, and discards buffered replies if the new state delivers none. It runs no
-   * callbacks.
-   *
-   * @throws IllegalStateException if {@link SessionState} does not allow the transition
-   */
   private void transitionTo(SessionState next) {
-    if (!state.canTransitionTo(next)) {
-      throw new IllegalStateException(
-          "illegal transition of client " + info.id() + ": " + state + " -> " + next);
-    }
     if (state.deliversReplies() && !next.deliversReplies()) {
       replies.close();
     }
-    state = next;
+    state = state.transitionTo(next);
   }
 
   SessionState state() {

@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.runtime.state.ProtocolState;
+
 /**
  * The lifecycle of a {@link ProxySession}. A session can outlive its connection, because the proxy
  * executes the commands that a client sent before it disconnected.
@@ -15,7 +17,7 @@ package io.vedette.node.proxy.client;
  *                             left, or a command is blocked after the end of the input
  * </pre>
  */
-enum SessionState {
+enum SessionState implements ProtocolState<SessionState> {
   /** Commands start and replies are delivered. */
   OPEN,
 
@@ -31,8 +33,8 @@ enum SessionState {
   /** Blocked commands, subscriptions, and watched and tracked keys have been released. */
   CLOSED;
 
-  /** Returns whether the table in the class comment allows the transition. */
-  boolean canTransitionTo(SessionState next) {
+  @Override
+  public boolean canTransitionTo(SessionState next) {
     return next == CLOSED
         || switch (this) {
           case OPEN -> next == CLOSING || next == DISCONNECTED;

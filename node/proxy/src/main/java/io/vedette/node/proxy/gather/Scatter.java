@@ -16,6 +16,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.CommandError;
@@ -349,9 +350,9 @@ public final class Scatter {
       int length = batch.length(command, i + 1);
       boolean isNumber = Decimal.isLong(batch.bytes(), offset, length);
       number[i] = isNumber ? Decimal.parse(batch.bytes(), offset, length) : 0;
-      String error = WaitArguments.error(i, number.length, isNumber, number[i], core.nowMs());
-      if (error != null) {
-        session.error(error);
+      Refusal refusal = WaitArguments.refusal(i, number.length, isNumber, number[i], core.nowMs());
+      if (refusal != null) {
+        session.error(refusal.reply());
         return;
       }
     }

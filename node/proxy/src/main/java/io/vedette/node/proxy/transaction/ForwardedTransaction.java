@@ -19,6 +19,7 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.protocol.resp.UndeclaredKeys;
+import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,12 +48,22 @@ final class ForwardedTransaction {
   private static final long MAX_PAUSE_MS = 50;
   private static final long NEVER = Long.MAX_VALUE;
 
-  private enum State {
+  private enum State implements ProtocolState<State> {
     WAITING,
     BINDING_WATCHES,
     SUBMITTED,
     BACKING_OFF,
-    DONE
+    DONE;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case WAITING -> next == BINDING_WATCHES || next == SUBMITTED;
+        case BINDING_WATCHES, BACKING_OFF -> next == SUBMITTED;
+        case SUBMITTED -> next == SUBMITTED || next == BACKING_OFF || next == DONE;
+        case DONE -> false;
+      };
+    }
   }
 
   private final ProxyCore core;
@@ -173,7 +184,7 @@ final class ForwardedTransaction {
       submit(shardOfFirstKey());
       return;
     }
-    state = State.BINDING_WATCHES;
+    transitionTo(State.BINDING_WATCHES);
     watchConnections = upstreams.size();
     unboundWatches = watchConnections;
     byte[] request = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.WATCHED, watchToken);
@@ -193,7 +204,7 @@ final class ForwardedTransaction {
   }
 
   private void submit(ShardState shard) {
-    state = State.SUBMITTED;
+    transitionTo(State.SUBMITTED);
     coordinator = shard;
     PendingCommand part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
@@ -248,7 +259,7 @@ final class ForwardedTransaction {
   private void retry(String error) {
     failingSinceMs = Math.min(failingSinceMs, core.nowMs());
     if (core.nowMs() - failingSinceMs < core.bufferLimit().timeoutMs()) {
-      state = State.BACKING_OFF;
+      transitionTo(State.BACKING_OFF);
       pause();
     } else {
       core.fail(place, error);
@@ -289,9 +300,13 @@ final class ForwardedTransaction {
   }
 
   private void finish() {
-    state = State.DONE;
+    transitionTo(State.DONE);
     if (behind != null) {
       behind.run();
     }
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

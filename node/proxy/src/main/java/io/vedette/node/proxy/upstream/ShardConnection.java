@@ -75,11 +75,7 @@ public abstract class ShardConnection implements SocketOwner {
    * @throws IllegalStateException if {@link UpstreamState} does not allow the transition
    */
   protected final void transitionTo(UpstreamState next) {
-    if (!state.canTransitionTo(next)) {
-      throw new IllegalStateException(
-          "illegal transition of the connection to " + shard.name() + ": " + state + " -> " + next);
-    }
-    state = next;
+    state = state.transitionTo(next);
     stateSinceMs = core.nowMs();
   }
 

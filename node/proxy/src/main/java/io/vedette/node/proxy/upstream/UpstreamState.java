@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.runtime.state.ProtocolState;
+
 /**
  * The lifecycle of a {@link ShardConnection}. Commands are sent only in {@link #READY}; in every
  * other state they are parked.
@@ -28,7 +30,7 @@ package io.vedette.node.proxy.upstream;
  * <p>There is no final state. Closing is idempotent, and a closed connection reconnects if it gets
  * another command, unless its shard has been removed.
  */
-public enum UpstreamState {
+public enum UpstreamState implements ProtocolState<UpstreamState> {
   /** There is no socket. */
   DISCONNECTED,
 
@@ -56,8 +58,8 @@ public enum UpstreamState {
   /** The master was replaced or the shard removed. Commands in flight may still be answered. */
   DRAINING;
 
-  /** Returns whether the table in the class comment allows the transition. */
-  boolean canTransitionTo(UpstreamState next) {
+  @Override
+  public boolean canTransitionTo(UpstreamState next) {
     return next == DISCONNECTED
         || switch (this) {
           case DISCONNECTED, CONNECT_RETRY -> next == CONNECTING;

@@ -15,7 +15,8 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Voted;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.CommitAnnotations;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.LockScope;
@@ -118,14 +119,14 @@ final class LegacyCoordinator {
   }
 
   private void onResponse(Response response) {
-    if (!response.writeRefusal().isEmpty()) {
-      throw new TransactionAbort(response.writeRefusal());
+    if (response.writeRefusal().isPresent()) {
+      throw new TransactionAbort(response.writeRefusal().get());
     }
     List<KeyValue> values = new ArrayList<>();
     for (ActionResult result : response.results()) {
       Fetched fetched = (Fetched) result;
       if (fetched.isStub() && !prepare.ship().get(fetched.value().key())) {
-        throw new TransactionAbort(ProxyCommands.REDIRECT + " " + peers.self());
+        throw new TransactionAbort(Refusal.of(ErrorCode.REDIRECT, peers.self()));
       }
       values.add(fetched.value());
     }

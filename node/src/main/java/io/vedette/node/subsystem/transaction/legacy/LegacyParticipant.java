@@ -42,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -165,7 +166,9 @@ final class LegacyParticipant {
       queued.remove();
       peers
           .link()
-          .deliver(shard, new Response(id, request.sequence(), 0, lacksMemory, "", results));
+          .deliver(
+              shard,
+              new Response(id, request.sequence(), 0, lacksMemory, Optional.empty(), results));
       results = new ArrayList<>();
       if (lock.scope().isExclusive()) {
         peers.link().deliver(shard, new Voted(id, request.sequence()));

@@ -4,6 +4,8 @@ import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.workspace.ValueStubs;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keyspace.Database;
@@ -56,9 +58,11 @@ record Prepared(
               && !keyspace.migration().hides(entry)) {
             if (listed.size() >= MAX_LISTED_KEYS) {
               throw new TransactionAbort(
-                  "ERR KEYS or SCAN in this script matches more than "
-                      + MAX_LISTED_KEYS
-                      + " keys on other shards, so the script was not executed. Finish the upgrade first.");
+                  Refusal.of(
+                      ErrorCode.ERR,
+                      "KEYS or SCAN in this script matches more than "
+                          + MAX_LISTED_KEYS
+                          + " keys on other shards, so the script was not executed. Finish the upgrade first."));
             }
             listed.add(ValueStubs.of(new DatabaseKey(database.index(), key, 0, key.length), entry));
           }

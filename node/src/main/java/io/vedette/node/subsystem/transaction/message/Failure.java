@@ -1,10 +1,12 @@
 package io.vedette.node.subsystem.transaction.message;
 
+import io.vedette.protocol.resp.Refusal;
+
 /** Why an attempt of a transaction ends without effect. */
 public sealed interface Failure {
 
   /** The proxy gets this error. */
-  record Rejected(String error) implements Failure {}
+  record Rejected(Refusal refusal) implements Failure {}
 
   /** A watched key has changed, so the client gets a null reply. */
   record WatchBroken() implements Failure {}
@@ -19,7 +21,7 @@ public sealed interface Failure {
 
   default String encode() {
     return switch (this) {
-      case Rejected(String error) -> error;
+      case Rejected(Refusal refusal) -> refusal.reply();
       case WatchBroken() -> "WATCHBROKEN";
       case Restart() -> "CONFLICT";
     };
@@ -29,7 +31,7 @@ public sealed interface Failure {
     return switch (text) {
       case "WATCHBROKEN" -> new WatchBroken();
       case "CONFLICT" -> new Restart();
-      default -> new Rejected(text);
+      default -> new Rejected(Refusal.parse(text));
     };
   }
 }

@@ -1,11 +1,13 @@
 package io.vedette.node.subsystem.transaction.message;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.transaction.LockScope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -69,7 +71,7 @@ public sealed interface PeerMessage {
       int sequence,
       long clock,
       boolean lacksMemory,
-      String writeRefusal,
+      Optional<Refusal> writeRefusal,
       List<ActionResult> results)
       implements PeerMessage {}
 
@@ -139,7 +141,8 @@ public sealed interface PeerMessage {
         m.actions.forEach(action -> action.addTo(out));
       }
       case Response m -> {
-        out.add("response").add(m.sequence).add(m.clock).add(m.lacksMemory).add(m.writeRefusal);
+        out.add("response").add(m.sequence).add(m.clock).add(m.lacksMemory);
+        out.add(m.writeRefusal.map(Refusal::reply).orElse(""));
         m.results.forEach(result -> result.addTo(out));
       }
       case Voted m -> out.add("voted").add(m.sequence);
@@ -179,7 +182,7 @@ public sealed interface PeerMessage {
               in.integer(),
               in.number(),
               in.flag(),
-              in.text(),
+              Optional.of(in.text()).filter(text -> !text.isEmpty()).map(Refusal::parse),
               rest(in, () -> ActionResult.read(in)));
       case "voted" -> new Voted(id, in.integer());
       case "blocked" -> new Blocked(id);

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.transaction.message;
 
+import io.vedette.protocol.resp.Refusal;
+
 /** Ends an attempt of a transaction. */
 public final class TransactionAbort extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -12,8 +14,8 @@ public final class TransactionAbort extends RuntimeException {
   }
 
   /** Ends the transaction with an error for the proxy. */
-  public TransactionAbort(String error) {
-    this(new Failure.Rejected(error));
+  public TransactionAbort(Refusal refusal) {
+    this(new Failure.Rejected(refusal));
   }
 
   public Failure failure() {

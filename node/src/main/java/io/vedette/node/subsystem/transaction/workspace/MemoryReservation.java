@@ -3,6 +3,8 @@ package io.vedette.node.subsystem.transaction.workspace;
 import io.vedette.node.engine.admission.EvictionHook;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 
 /**
  * The heap that one shard has set aside for the values of one cross-shard transaction. A commit
@@ -21,9 +23,11 @@ public final class MemoryReservation {
   /** The number of in-memory copies of a decoded value: one in a buffer and one in the keyspace. */
   private static final int DECODED_COPIES = 2;
 
-  private static final String REFUSAL =
-      "OOM not enough free memory to move these values between shards: nothing was executed."
-          + " Give the keys the same {hash tag}, or raise maxmemory.";
+  private static final Refusal REFUSAL =
+      Refusal.of(
+          ErrorCode.OOM,
+          "not enough free memory to move these values between shards: nothing was executed."
+              + " Give the keys the same {hash tag}, or raise maxmemory.");
 
   private final EvictionHook memory;
 

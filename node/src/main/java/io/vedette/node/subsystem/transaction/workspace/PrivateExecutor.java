@@ -2,7 +2,6 @@ package io.vedette.node.subsystem.transaction.workspace;
 
 import io.vedette.auth.acl.Account;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.admission.CommandPreconditions;
 import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
 import io.vedette.node.subsystem.transaction.message.Action;
@@ -23,6 +22,9 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.CommandHandler;
@@ -190,7 +192,7 @@ public final class PrivateExecutor {
 
   private void requireDatabase(int index) {
     if (index < 0 || index >= committed.databases()) {
-      throw new TransactionAbort("ERR DB index is out of range");
+      throw new TransactionAbort(Refusal.of(ErrorCode.ERR, "DB index is out of range"));
     }
   }
 
@@ -313,7 +315,7 @@ public final class PrivateExecutor {
       return new KeyValue(
           key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
     } catch (OutOfMemoryError _) {
-      throw new TransactionAbort(CommandPreconditions.OOM);
+      throw new TransactionAbort(Refusals.OUT_OF_MEMORY);
     }
   }
 

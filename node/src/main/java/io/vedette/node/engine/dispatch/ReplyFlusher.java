@@ -1,0 +1,104 @@
+package io.vedette.node.engine.dispatch;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.admission.CopyState;
+import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.execution.CommandInvoker;
+import io.vedette.node.engine.execution.CommandPipeline;
+import io.vedette.node.engine.execution.ReplyRecorder;
+import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.engine.reply.HeldReplies;
+import io.vedette.node.engine.reply.PushMessages;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Session;
+
+/**
+ * Decides when a client's buffered replies leave, and whether they must first wait for the disk or
+ * the replicas. Confined to the shard's thread.
+ */
+final class ReplyFlusher {
+  /**
+   * Buffered replies are flushed at this size, or at eight times this size including large values.
+   */
+  private static final int FLUSH_BYTES = 64 * 1024;
+
+  private final ReplyBuffer reply;
+  private final CopyState copy;
+  private final HeldReplies held;
+  private final PushMessages pushes;
+  private final CommandInvoker invoker;
+  private final ReplyRecorder replyRecorder;
+  private final WriteStream stream;
+
+  /** The reply bytes produced since {@link #begin}. */
+  private long sentBytes;
+
+  ReplyFlusher(
+      ShardCopyContext of, CommandPipeline pipeline, WriteStream stream, ReplyBuffer reply) {
+    this.reply = reply;
+    this.copy = of.state();
+    this.held = of.held();
+    this.pushes = of.pushes();
+    this.invoker = pipeline.invoker();
+    this.replyRecorder = pipeline.replyRecorder();
+    this.stream = stream;
+  }
+
+  /** Prepares for the replies to a client's pending input. */
+  void begin(Session session) {
+    reply.protocol(session.protocol());
+    sentBytes = 0;
+  }
+
+  /**
+   * Flushes the replies if many are buffered. Returns whether the client must read its replies
+   * before more commands run (backpressure).
+   */
+  boolean applyBackpressure(ClientInputQueue client) {
+    if (reply.size() >= FLUSH_BYTES || reply.totalBytes() >= 8 * FLUSH_BYTES) {
+      flush(client);
+    }
+    return reply.isEmpty() && !client.session().socket().hasOutputCapacity();
+  }
+
+  /**
+   * Whether the buffered replies may need another confirmation policy than those after a command.
+   */
+  boolean mustFlushBefore(CommandSpec spec) {
+    return spec != null && spec.changesClient() && held.isConfirming() && !reply.isEmpty();
+  }
+
+  void flush(ClientInputQueue client) {
+    replyRecorder.endBatch();
+    boolean wrote = invoker.takeWrote();
+    long written = stream.writtenOffset();
+    long exposed = invoker.takeExposedOffset();
+    if (reply.isEmpty()) {
+      return;
+    }
+    Session session = client.session();
+    ConfirmPolicy awaited = held.requiredPolicy(session, wrote, exposed, written);
+    boolean unconfirmed = awaited != ConfirmPolicy.NO;
+    sentBytes += reply.size();
+    if (pushes.isOverLimit(session, sentBytes)) {
+      // As in Redis, which sends nothing until all commands from one read have been executed.
+      session.closeAfterReply(true);
+      session.socket().abort();
+    } else if (reply.isOverfull() || (wrote || unconfirmed) && !copy.mayAcknowledge()) {
+      // Either there is no memory even for an error, or the process was paused between execution
+      // and reply, and these writes must not be acknowledged.
+      session.closeAfterReply(true);
+    } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isDurable(written)) {
+      // A write that was rolled back adds nothing to the log, so no fsync would release it.
+      boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
+      held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), undurable, awaited);
+    } else if (reply.hasLargeValues()) {
+      session.socket().send(reply);
+    } else {
+      session.socket().send(reply.bytes(), 0, reply.size());
+    }
+    reply.clear();
+  }
+}

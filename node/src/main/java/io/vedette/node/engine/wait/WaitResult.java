@@ -1,0 +1,14 @@
+package io.vedette.node.engine.wait;
+
+/** Reports the end of a wait. A canceled wait has no result. */
+public record WaitResult(AwaitOffset request, Outcome outcome) {
+  /** Why a wait has ended. */
+  public enum Outcome {
+    MET,
+    TIMED_OUT,
+    /** The copy is no longer the master. */
+    DEMOTED,
+    /** WAITAOF required a local fsync, and the append-only file was disabled. */
+    AOF_DISABLED
+  }
+}

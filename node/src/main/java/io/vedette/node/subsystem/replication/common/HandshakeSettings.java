@@ -1,0 +1,45 @@
+package io.vedette.node.subsystem.replication.common;
+
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.topology.SlotSet;
+
+/**
+ * The values that a replica sends to its master in the handshake.
+ *
+ * @param user for AUTH, {@code masteruser}; empty for the default user
+ * @param password for AUTH, {@code masterauth}; empty for none
+ * @param listeningPort the replica's own port
+ * @param announcedHost the address it wants to be known by; empty for the connection's
+ * @param runId the replica's own run id
+ * @param node the name of its node; empty outside a cluster
+ * @param knownEpoch the newest epoch that the replica knows; 0 when it runs without sentinels
+ * @param slots the slots to replicate; empty for all keys
+ * @param historyPath the histories that the replica's data come from; empty if it has none
+ */
+public record HandshakeSettings(
+    String user,
+    String password,
+    int listeningPort,
+    String announcedHost,
+    String runId,
+    String node,
+    long knownEpoch,
+    SlotSet slots,
+    String historyPath) {
+
+  /** Returns the AUTH command; empty if there is no password. */
+  public byte[] login() {
+    if (password.isEmpty()) {
+      return new byte[0];
+    }
+    return user.isEmpty()
+        ? CommandText.of("AUTH", password)
+        : CommandText.of("AUTH", user, password);
+  }
+
+  /** Omits the password, to keep it out of logs. */
+  @Override
+  public String toString() {
+    return "HandshakeSettings[port=" + listeningPort + ", epoch=" + knownEpoch + "]";
+  }
+}

@@ -1,0 +1,100 @@
+package io.vedette.node.subsystem.replication.common;
+
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.client.OutputBufferLimit;
+import java.util.function.UnaryOperator;
+
+/**
+ * The current replication settings, with Redis's defaults. A changed value takes effect at its next
+ * use. Confined to the shard's thread.
+ */
+public final class ReplicationSettings {
+  /** {@code masteruser}; empty for none. */
+  public String masterUser = "";
+
+  /** {@code masterauth}; empty for none. */
+  public String masterPassword = "";
+
+  /** Maps {@code masterauth} to the password to send; cluster members may use their own. */
+  public UnaryOperator<String> memberPassword = configured -> configured;
+
+  /** {@code replica-read-only}. */
+  public boolean readOnly = true;
+
+  /** {@code replica-serve-stale-data}. */
+  public boolean serveStaleData = true;
+
+  /** {@code replica-priority}; 0: never to be promoted. */
+  public int priority = 100;
+
+  /** {@code replica-announced}. */
+  public boolean announced = true;
+
+  /** {@code replica-announce-ip}; empty for the connection's address. */
+  public String announceHost = "";
+
+  /** The name of this copy's node; empty outside a cluster. */
+  public String node = "";
+
+  /** {@code replica-announce-port}; 0 for the port that is listened on. */
+  public int announcePort;
+
+  /** The port that this copy listens on. */
+  public int listeningPort;
+
+  /** {@code min-replicas-to-write}; 0: off. */
+  public int minReplicasToWrite;
+
+  /** {@code min-replicas-max-lag}, in milliseconds. */
+  public long minReplicasMaxLagMs = 10_000;
+
+  /** {@code repl-timeout}, in milliseconds. */
+  public long timeoutMs = 60_000;
+
+  /** {@code repl-ping-replica-period}, in milliseconds. */
+  public long pingPeriodMs = 10_000;
+
+  /**
+   * {@code repl-diskless-sync-delay}, in milliseconds: how long a snapshot waits for more replicas.
+   * Redis waits 5 s to save forks; a snapshot here costs no fork, so a short wait is enough.
+   */
+  public long snapshotDelayMs = 20;
+
+  /** {@code rdbcompression}. */
+  public boolean compressSnapshots = true;
+
+  /** {@code client-output-buffer-limit replica}. */
+  public OutputBufferLimit outputLimit = OutputBufferLimit.REPLICA;
+
+  /** {@code repl-backlog-size}. */
+  public long backlogBytes = ReplicationLog.DEFAULT_BACKLOG_BYTES;
+
+  /** Returns the port that this copy announces to its master. */
+  public int announcedPort() {
+    return announcePort > 0 ? announcePort : listeningPort;
+  }
+
+  /**
+   * Returns the settings for this copy's handshake with a master.
+   *
+   * @param knownEpoch the epoch that the master must know; 0 accepts any
+   * @param slots the slots to replicate; empty for all
+   * @param historyPath the histories that this copy's data comes from; empty if it has none
+   */
+  public HandshakeSettings handshake(
+      String runId, long knownEpoch, SlotSet slots, String historyPath) {
+
+    String password = memberPassword.apply(masterPassword);
+    return new HandshakeSettings(
+        password.equals(masterPassword) ? masterUser : "",
+        password,
+        announcedPort(),
+        announceHost,
+        runId,
+        node,
+        knownEpoch,
+        slots,
+        historyPath);
+  }
+}

@@ -1,0 +1,240 @@
+package io.vedette.node.subsystem.replication.master;
+
+import io.vedette.node.engine.wait.AwaitOffset;
+import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.WaitResult;
+import io.vedette.node.engine.wait.WaitResult.Outcome;
+import io.vedette.node.engine.wait.WaiterId;
+import io.vedette.node.engine.wait.WaiterId.Owner;
+import io.vedette.node.engine.wait.Waits;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Keeps a master's waits in arrival order, requests the acknowledgments that they need, and ends
+ * them. Times are monotonic milliseconds. Confined to the shard's thread.
+ */
+public final class OffsetWaits implements Waits {
+  private final ReplicationState state;
+  private final ConnectedReplicas replicas;
+  private final ShardProgress progress;
+  private final ReplicationPort port;
+  private final Map<Owner, Consumer<WaitResult>> receivers = new EnumMap<>(Owner.class);
+  private final List<Runnable> ackListeners = new ArrayList<>();
+
+  /** Indexed by the ordinal of their kind. */
+  private final AckRequests[] ackRequests;
+
+  private final List<AwaitOffset> pending = new ArrayList<>();
+
+  /** Results that are not delivered yet. A receiver may start or cancel other waits. */
+  private final ArrayDeque<WaitResult> ended = new ArrayDeque<>();
+
+  /** When the one timer of all waits fires. */
+  private long timerMs = AwaitOffset.NO_DEADLINE;
+
+  private long tickedAtMs;
+
+  public OffsetWaits(
+      ReplicationState state,
+      ConnectedReplicas replicas,
+      ShardProgress progress,
+      ReplicationPort port) {
+    this.state = state;
+    this.replicas = replicas;
+    this.progress = progress;
+    this.port = port;
+    this.ackRequests =
+        Arrays.stream(AckRequests.Kind.values())
+            .map(kind -> new AckRequests(kind, state.log(), replicas.offsets()))
+            .toArray(AckRequests[]::new);
+  }
+
+  @Override
+  public void register(Owner owner, Consumer<WaitResult> receiver) {
+    receivers.put(owner, receiver);
+  }
+
+  @Override
+  public void onAcknowledgment(Runnable listener) {
+    ackListeners.add(listener);
+  }
+
+  @Override
+  public void await(AwaitOffset request, long nowMs) {
+    if (isMet(request.condition(), request.offset())) {
+      deliver(new WaitResult(request, Outcome.MET));
+      return;
+    }
+    pending.add(request);
+    startTimer(request.deadlineMs(), nowMs);
+    if (!request.isLazy()) {
+      request(request.condition(), request.offset());
+    }
+  }
+
+  @Override
+  public void cancel(Predicate<WaiterId> selected) {
+    pending.removeIf(request -> selected.test(request.waiter()));
+    ended.removeIf(result -> selected.test(result.request().waiter()));
+  }
+
+  @Override
+  public void repeatRequests(Owner owner) {
+    for (AwaitOffset request : pending) {
+      if (request.waiter().owner() == owner) {
+        request(request.condition(), request.offset());
+      }
+    }
+  }
+
+  @Override
+  public void request(OffsetCondition condition, long offset) {
+    AckRequests.Kind kind = progress.neededAck(condition);
+    if (kind != null) {
+      ackRequests[kind.ordinal()].setWanted(true);
+    }
+    progress.requestDiskWrites(condition, offset);
+  }
+
+  @Override
+  public boolean isMet(OffsetCondition condition, long offset) {
+    return progress.isMet(condition, offset);
+  }
+
+  @Override
+  public void writeCounts(OffsetCondition condition, long offset, ReplyBuffer reply) {
+    progress.writeCounts(condition, offset, reply);
+  }
+
+  /** Appends the acknowledgment requests that the waits of this batch need. */
+  public void afterBatch() {
+    if (pending.isEmpty()) {
+      return;
+    }
+    for (AckRequests requests : ackRequests) {
+      if (requests.isDue() && !state.isReplica() && replicas.isFollowed()) {
+        if (isNeeded(requests.kind())) {
+          requests.send(tickedAtMs);
+        } else {
+          requests.setWanted(false);
+        }
+      }
+    }
+  }
+
+  private boolean isNeeded(AckRequests.Kind kind) {
+    for (AwaitOffset request : pending) {
+      if (progress.neededAck(request.condition()) == kind) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public void onAck(long appliedOffset, long nowMs) {
+    for (AckRequests requests : ackRequests) {
+      requests.onAck(appliedOffset);
+    }
+    recheck(nowMs);
+    ackListeners.forEach(Runnable::run);
+  }
+
+  /** Ends the waits that are met or overdue. */
+  public void recheck(long nowMs) {
+    AwaitOffset unmet = null;
+    int kept = 0;
+    for (AwaitOffset request : pending) {
+      // Many transactions can wait for the same condition, at ascending offsets.
+      boolean isBehindUnmet =
+          unmet != null
+              && request.offset() >= unmet.offset()
+              && request.condition().equals(unmet.condition());
+      if (!isBehindUnmet && isMet(request.condition(), request.offset())) {
+        ended.add(new WaitResult(request, Outcome.MET));
+      } else if (nowMs >= request.deadlineMs()) {
+        ended.add(new WaitResult(request, Outcome.TIMED_OUT));
+      } else {
+        unmet = request;
+        pending.set(kept++, request);
+      }
+    }
+    while (pending.size() > kept) {
+      pending.removeLast();
+    }
+    deliverEnded();
+  }
+
+  public void tick(long nowMs) {
+    tickedAtMs = nowMs;
+    for (AckRequests requests : ackRequests) {
+      requests.tick(nowMs);
+    }
+    onTimer(nowMs);
+  }
+
+  public void onTimer(long nowMs) {
+    recheck(nowMs);
+    if (nowMs >= timerMs) {
+      timerMs = AwaitOffset.NO_DEADLINE;
+      pending.stream()
+          .mapToLong(AwaitOffset::deadlineMs)
+          .min()
+          .ifPresent(deadlineMs -> startTimer(deadlineMs, nowMs));
+    }
+  }
+
+  private void startTimer(long deadlineMs, long nowMs) {
+    if (deadlineMs < timerMs) {
+      timerMs = deadlineMs;
+      port.schedule(Math.max(0, deadlineMs - nowMs), ReplicationMessage.WaitTimedOut.INSTANCE);
+    }
+  }
+
+  /** Whether {@link #tick} has no work. */
+  public boolean isIdle() {
+    for (AckRequests requests : ackRequests) {
+      if (!requests.isIdle(tickedAtMs)) {
+        return false;
+      }
+    }
+    return pending.isEmpty();
+  }
+
+  public void onDemoted() {
+    end(_ -> true, Outcome.DEMOTED);
+  }
+
+  public void onAofDisabled() {
+    end(
+        request ->
+            request.condition() instanceof OffsetCondition.Fsynced(int local, _) && local > 0,
+        Outcome.AOF_DISABLED);
+  }
+
+  private void end(Predicate<AwaitOffset> selected, Outcome outcome) {
+    pending.removeIf(
+        request -> selected.test(request) && ended.add(new WaitResult(request, outcome)));
+    deliverEnded();
+  }
+
+  private void deliverEnded() {
+    while (!ended.isEmpty()) {
+      deliver(ended.remove());
+    }
+  }
+
+  private void deliver(WaitResult result) {
+    receivers.get(result.request().waiter().owner()).accept(result);
+  }
+}

@@ -1,0 +1,363 @@
+package io.vedette.node.subsystem.replication.master;
+
+import io.vedette.node.log.LogReader;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.rdb.RdbDialect;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.state.ProtocolState;
+import io.vedette.store.client.OutputBufferLimit;
+import java.util.Optional;
+
+/**
+ * Tracks one replica on its master: the details that it announced, its synchronization state and
+ * its offsets.
+ *
+ * <pre>
+ * ANNOUNCED --PSYNC, full--> WAITING --snapshot begins--> RECEIVING --all sent--> ONLINE
+ *     \----------------------PSYNC, continue-------------------------------------^
+ * </pre>
+ *
+ * <p>Confined to the shard's thread.
+ */
+public final class ReplicaProgress {
+  /** The synchronization state of a replica. */
+  public enum State implements ProtocolState<State> {
+    /** The replica is in its handshake and has not requested data. */
+    ANNOUNCED(""),
+    /** The replica is waiting for a snapshot to begin. */
+    WAITING("wait_bgsave"),
+    /** The replica is receiving a snapshot. */
+    RECEIVING("send_bulk"),
+    /** The replica is receiving the replication stream. */
+    ONLINE("online");
+
+    private final String infoName;
+
+    State(String infoName) {
+      this.infoName = infoName;
+    }
+
+    /** Returns the state's name in INFO. */
+    public String infoName() {
+      return infoName;
+    }
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case ANNOUNCED -> next == WAITING || next == ONLINE;
+        case WAITING -> next == RECEIVING;
+        case RECEIVING -> next == ONLINE;
+        case ONLINE -> false;
+      };
+    }
+  }
+
+  /** The value of an offset that has not been reported. */
+  public static final long UNKNOWN = -1;
+
+  private final long sessionId;
+  private final String remoteHost;
+  private final OutputBufferLimit.Watch watch = new OutputBufferLimit.Watch();
+  private State state = State.ANNOUNCED;
+  private String announcedHost;
+  private int listeningPort;
+  private boolean understandsMark;
+  private boolean understandsPsync2;
+  private boolean acksEachBatch;
+  private boolean readsValkey9;
+  private SlotSet slots = SlotSet.NONE;
+  private boolean wantsSnapshotOnly;
+  private boolean isArchiver;
+  private long cutTimeMs;
+  private Replconf.RdbFilter filter;
+  private long knownEpoch;
+  private String runId = "";
+  private String node = "";
+  private boolean cameWithSync;
+  private long appliedOffset;
+  private long fsyncedOffset = UNKNOWN;
+  private long lastAckMs;
+  private boolean acknowledged;
+  private LogReader reader;
+  private PersistenceReport persistence;
+
+  public ReplicaProgress(long sessionId, String remoteHost, long nowMs) {
+    this.sessionId = sessionId;
+    this.remoteHost = remoteHost;
+    this.lastAckMs = nowMs;
+  }
+
+  /** Returns the time of the consistent cut that a backup client requests; 0 for any other peer. */
+  long cutTimeMs() {
+    return cutTimeMs;
+  }
+
+  /** Records a REPLCONF option of the replica. */
+  public void announced(Replconf option) {
+    switch (option) {
+      case Replconf.ListeningPort p -> listeningPort = p.port();
+      case Replconf.IpAddress a -> announcedHost = a.address();
+      case Replconf.Capability c -> {
+        understandsMark |= c.name().equals("eof");
+        understandsPsync2 |= c.name().equals("psync2");
+        acksEachBatch |= c.name().equals(Replconf.TELLS_EACH);
+        isArchiver |= c.name().equals(Replconf.ARCHIVER);
+      }
+      case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
+      case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
+      case Replconf.RdbFilter f -> filter = f;
+      case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
+      case Replconf.CopyId c -> runId = c.runId();
+      case Replconf.NodeName n -> node = n.node();
+      case Replconf.Slots s -> slots = s.slots();
+      case Replconf.AtCut c -> cutTimeMs = c.timeMs();
+      case Replconf.KnownHistory _ -> {
+        // A query, with no information about the replica.
+      }
+      case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
+          throw new IllegalArgumentException(option + " is not a replica announcement");
+    }
+  }
+
+  /**
+   * Returns the RDB dialect to send. Vedette's copies and tools that announce no port read both.
+   */
+  RdbDialect dialect() {
+    return readsValkey9 && runId.isEmpty() && listeningPort != 0
+        ? RdbDialect.VALKEY
+        : RdbDialect.REDIS;
+  }
+
+  public void markWaitingForSnapshot() {
+    transitionTo(State.WAITING);
+  }
+
+  /** Records the start of the snapshot, and the reader of the stream after it (null for none). */
+  public void onSnapshotStarted(LogReader from, long nowMs) {
+    transitionTo(State.RECEIVING);
+    reader = from;
+    lastAckMs = nowMs;
+  }
+
+  public void snapshotSent(long nowMs) {
+    requireState(State.RECEIVING);
+    transitionTo(State.ONLINE);
+    lastAckMs = nowMs;
+  }
+
+  /** Starts a partial resync from the in-memory log. */
+  public void startPartialResync(LogReader from, long nowMs) {
+    requireState(State.ANNOUNCED);
+    transitionTo(State.ONLINE);
+    reader = from;
+    appliedOffset = from.position();
+    lastAckMs = nowMs;
+  }
+
+  /** Starts a partial resync from the AOF, which covers the stream up to the reader. */
+  public void startAofCatchUp(LogReader behind, long fromOffset, long nowMs) {
+    startPartialResync(behind, nowMs);
+    appliedOffset = fromOffset;
+  }
+
+  public void closed() {
+    if (reader != null) {
+      reader.close();
+    }
+  }
+
+  private void requireState(State expected) {
+    if (state != expected) {
+      throw new IllegalStateException("replica is " + state + ", not " + expected);
+    }
+  }
+
+  /**
+   * Records an acknowledgment, limited to the log's end. The applied offset never decreases. The
+   * fsynced offset may decrease or become unknown, for example after a disk error.
+   */
+  public void acknowledged(ReplicationMessage.ReplicaAck ack, long logOffset, long nowMs) {
+    lastAckMs = nowMs;
+    acknowledged = true;
+    appliedOffset = Math.max(appliedOffset, Math.min(ack.offset(), logOffset));
+    fsyncedOffset = Math.min(ack.fsyncedOffset(), logOffset);
+    persistence = ack.persistence().orElse(persistence);
+  }
+
+  /** Whether no snapshot data has been sent yet, as when the peer needs the length first. */
+  boolean awaitsPayload() {
+    return state == State.WAITING || state == State.RECEIVING && !understandsMark;
+  }
+
+  /** Whether the replica's lag exceeds its output buffer limit. */
+  public boolean tooSlow(OutputBufferLimit limit, long backlogBytes, long nowMs) {
+    return reader != null && watch.exceeded(limit, reader.lagBytes(), backlogBytes, nowMs);
+  }
+
+  /**
+   * Whether the replica has been silent for too long. A SYNC client, such as {@code redis-cli
+   * --replica}, acknowledges at most once.
+   */
+  public boolean isTimedOut(long timeoutMs, long nowMs) {
+    boolean acknowledges = acknowledged && !cameWithSync;
+    return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
+  }
+
+  /** Whether the replica is online and has acknowledged within {@code maxLagMs}. */
+  public boolean isGood(long maxLagMs, long nowMs) {
+    return isReplicaOnline() && lagMs(nowMs) <= maxLagMs;
+  }
+
+  public long sessionId() {
+    return sessionId;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Returns the replica's log reader; null until its resync starts. */
+  public LogReader reader() {
+    return reader;
+  }
+
+  /** Returns the announced host, or else the connection's remote host. */
+  public String host() {
+    return announcedHost != null ? announcedHost : remoteHost;
+  }
+
+  /** Returns the announced port; 0 if there is none. */
+  public int listeningPort() {
+    return listeningPort;
+  }
+
+  /** Whether the peer accepts a snapshot of unknown length that ends with an end mark. */
+  public boolean understandsMark() {
+    return understandsMark;
+  }
+
+  public boolean understandsPsync2() {
+    return understandsPsync2;
+  }
+
+  /** Returns the slots that an importing shard wants; empty for all keys. */
+  SlotSet slots() {
+    return slots;
+  }
+
+  /** Whether the peer wants only the stream, and never a snapshot. */
+  boolean isArchiver() {
+    return isArchiver;
+  }
+
+  /** Whether the peer is an archiver or wants only a snapshot. */
+  boolean isBackup() {
+    return isArchiver || wantsSnapshotOnly;
+  }
+
+  /** Whether the peer keeps a copy of the shard, unlike a backup or an importing shard. */
+  boolean isReplica() {
+    return slots.isEmpty() && !isBackup();
+  }
+
+  /** Whether this is a copy of the same shard, as opposed to an external replica or a tool. */
+  public boolean isShardCopy() {
+    return isReplica() && !node.isEmpty();
+  }
+
+  /** Whether the peer is a replica that follows the stream, so that its acknowledgments count. */
+  boolean isReplicaOnline() {
+    return state == State.ONLINE && isReplica();
+  }
+
+  /** Whether the replica supports acknowledging each batch for a while after one request. */
+  boolean acksEachBatch() {
+    return acksEachBatch;
+  }
+
+  /** Whether the peer wants a snapshot without the stream. */
+  public boolean wantsSnapshotOnly() {
+    return wantsSnapshotOnly;
+  }
+
+  /** Returns the filter for the peer's snapshot; null for a full snapshot. */
+  Replconf.RdbFilter filter() {
+    return filter;
+  }
+
+  /** Returns the newest epoch that the peer knows; 0 if it knows none. */
+  public long knownEpoch() {
+    return knownEpoch;
+  }
+
+  /** Returns the announced run ID; empty if there is none. */
+  public String runId() {
+    return runId;
+  }
+
+  /** Returns the name of its node; empty outside a cluster, and for an earlier release. */
+  public String node() {
+    return node;
+  }
+
+  /** Records that the peer sent SYNC, which gets the snapshot without a reply line. */
+  void withoutReplyLine() {
+    cameWithSync = true;
+  }
+
+  /** Whether the peer sent SYNC instead of PSYNC. */
+  boolean cameWithSync() {
+    return cameWithSync;
+  }
+
+  /** Returns the replication offset that the peer has applied. */
+  public long appliedOffset() {
+    return appliedOffset;
+  }
+
+  /** Returns the replication offset that the peer has fsynced, or {@link #UNKNOWN}. */
+  public long fsyncedOffset() {
+    return fsyncedOffset;
+  }
+
+  /** Returns the offset that counts in a quorum; -1 unless the peer is a replica that follows. */
+  long heldOffset(boolean onDisk) {
+    if (!isReplicaOnline()) {
+      return UNKNOWN;
+    }
+    return onDisk ? fsyncedOffset : appliedOffset;
+  }
+
+  /** Whether it has sent an acknowledgement on this connection. */
+  public boolean hasAcknowledged() {
+    return acknowledged;
+  }
+
+  long lastAckMs() {
+    return lastAckMs;
+  }
+
+  /** Returns the peer's last persistence report; empty for Redis and for older releases. */
+  Optional<PersistenceReport> persistence() {
+    return Optional.ofNullable(persistence);
+  }
+
+  /** Returns whether the replica's append-only file is incomplete, as after a full resync. */
+  public boolean isRebuildingAof() {
+    return persistence != null
+        && persistence.mode() == PersistenceReport.Mode.AOF
+        && fsyncedOffset < 0;
+  }
+
+  /** Returns the time since the last acknowledgment. */
+  public long lagMs(long nowMs) {
+    return Math.max(0, nowMs - lastAckMs);
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
+  }
+}

@@ -1,0 +1,163 @@
+package io.vedette.node.subsystem.replication.master;
+
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.PsyncDecision;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.protocol.psync.MasterEpoch;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.ClientSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/** Handles a replica's handshake, up to its PSYNC. Confined to the shard's thread. */
+public final class ReplicaRequests {
+
+  private final ReplicationState state;
+  private final ConnectedReplicas replicas;
+  private final ReplicationPort port;
+  private final Supplier<MasterEpoch> masterEpoch;
+  private Supplier<SlotSet> exportedSlots = () -> SlotSet.NONE;
+
+  /** Null outside a cluster. */
+  private LongFunction<CutSnapshot> cutSnapshots;
+
+  /**
+   * Creates the handler.
+   *
+   * @param masterEpoch supplies the epoch information that replicas receive
+   */
+  public ReplicaRequests(
+      ReplicationState state,
+      ConnectedReplicas replicas,
+      ReplicationPort port,
+      Supplier<MasterEpoch> masterEpoch) {
+    this.state = state;
+    this.replicas = replicas;
+    this.port = port;
+    this.masterEpoch = masterEpoch;
+  }
+
+  /** Sets how to describe a backup's snapshot, given the time of its cut. */
+  public void setCutSnapshots(LongFunction<CutSnapshot> describe) {
+    cutSnapshots = describe;
+  }
+
+  /**
+   * Handles REPLCONF.
+   *
+   * @return the reply line without CRLF; empty if there is no reply
+   */
+  public Optional<String> replconf(
+      long sessionId, String host, ClientSocket socket, List<String> arguments, long nowMs) {
+    String reply = "+OK";
+    for (Replconf option : Replconf.parse(arguments)) {
+      switch (option) {
+        case Replconf.Refused refused -> {
+          return Optional.of("-" + refused.error());
+        }
+        case Replconf.Acknowledge _, Replconf.GetAck _ -> {
+          // Ignore it: acknowledgments count only after PSYNC, when the replica's link receives
+          // them.
+          return Optional.empty();
+        }
+        default -> replicas.member(sessionId, host, socket, nowMs).announced(option);
+      }
+      if (option instanceof Replconf.KnownEpoch known) {
+        reply = masterEpoch.get().line();
+        if (known.epoch() > state.epoch()) {
+          port.newerEpochSeen(known.epoch());
+        }
+      } else if (option instanceof Replconf.CopyId) {
+        List<String> path = new ArrayList<>(List.of(state.runId()));
+        path.addAll(
+            Optional.ofNullable(state.master()).map(MasterView::upstream).orElse(List.of()));
+        reply = Replconf.UPSTREAM_REPLY + String.join(" ", path);
+      } else if (option instanceof Replconf.KnownHistory asked) {
+        long offset = state.log().offset();
+        reply = Replconf.SHARED_REPLY + state.history().sharedBytes(asked.path(), offset);
+      }
+    }
+    return Optional.of(reply);
+  }
+
+  /**
+   * Handles PSYNC. Unless it is refused, a {@link ReplicaLink} takes over the socket and answers.
+   */
+  public Optional<Refusal> psync(
+      long sessionId, String host, ClientSocket socket, String id, long offset, long nowMs) {
+    Optional<MasterView> master = Optional.ofNullable(state.master());
+    if (state.awaitsRole()) {
+      return Optional.of(
+          Refusal.of(
+              ErrorCode.NOMASTERLINK, "Can't SYNC: this copy has not been given a role yet"));
+    }
+    if (master.isPresent() && !master.get().isUp()) {
+      return Optional.of(
+          Refusal.of(ErrorCode.NOMASTERLINK, "Can't SYNC while not connected with my master"));
+    }
+    ReplicaProgress progress = replicas.member(sessionId, host, socket, nowMs);
+    if (progress.cutTimeMs() != 0) {
+      if (cutSnapshots == null || master.isPresent() || !progress.wantsSnapshotOnly()) {
+        return Optional.of(
+            Refusal.of(
+                ErrorCode.ERR, "a snapshot at a cut needs rdb-only and the master of a shard"));
+      }
+      CutSnapshot cut = cutSnapshots.apply(progress.cutTimeMs());
+      return replicas.snapshotAtCut(sessionId, socket, cut, nowMs)
+          ? Optional.empty()
+          : Optional.of(Refusal.of(ErrorCode.TRYAGAIN, "another snapshot is in progress"));
+    }
+    if (!mayExport(progress.slots())) {
+      return Optional.of(
+          Refusal.of(
+              ErrorCode.NOMASTERLINK,
+              "Can't SYNC: this copy has not been told about the slot migration yet"));
+    }
+    if (master.isPresent() && isSame(master.get(), progress)) {
+      return Optional.of(
+          Refusal.of(
+              ErrorCode.ERR, "Replication loop: this copy is a replica of the requesting server"));
+    }
+    replicas.psync(sessionId, socket, id, offset, nowMs);
+    return Optional.empty();
+  }
+
+  /** Handles the legacy SYNC command, which gets a snapshot without a reply line. */
+  public Optional<Refusal> sync(long sessionId, String host, ClientSocket socket, long nowMs) {
+    Optional<Refusal> refused = psync(sessionId, host, socket, PsyncDecision.NO_HISTORY, -1, nowMs);
+    if (refused.isEmpty()) {
+      replicas.progress(sessionId).withoutReplyLine();
+    }
+    return refused;
+  }
+
+  private static boolean isSame(MasterView master, ReplicaProgress peer) {
+    return master.upstream().contains(peer.runId())
+        || (peer.listeningPort() == master.endpoint().port()
+            && Objects.equals(peer.host(), master.endpoint().host()));
+  }
+
+  /**
+   * Sets the source of the slots that an importing shard may copy from here. A replica that wants
+   * all slots is always allowed.
+   */
+  public void setExportedSlots(Supplier<SlotSet> leaving) {
+    exportedSlots = leaving;
+  }
+
+  /**
+   * Whether these slots may be exported, which means that the stream is prepared for an importer.
+   * An empty set stands for an ordinary replica and is always allowed.
+   */
+  private boolean mayExport(SlotSet slots) {
+    return slots.isEmpty() || slots.without(exportedSlots.get()).isEmpty();
+  }
+}

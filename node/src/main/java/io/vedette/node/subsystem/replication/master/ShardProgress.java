@@ -1,0 +1,115 @@
+package io.vedette.node.subsystem.replication.master;
+
+import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetCondition.Applied;
+import io.vedette.node.engine.wait.OffsetCondition.Confirmed;
+import io.vedette.node.engine.wait.OffsetCondition.Fsynced;
+import io.vedette.node.engine.wait.OffsetCondition.MajorityDurable;
+import io.vedette.node.engine.wait.OffsetCondition.Persisted;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.function.Predicate;
+
+/**
+ * Defines each {@link OffsetCondition}: whether the shard's copies meet it, and what they must be
+ * asked to do so that they will. Confined to the shard's thread.
+ */
+public final class ShardProgress {
+  private final ReplicationState state;
+  private final ReplicaOffsets replicas;
+  private final ReplicaQuorum quorum;
+  private final ShardPersistence persistence;
+
+  public ShardProgress(
+      ReplicationState state,
+      ReplicaOffsets replicas,
+      ReplicaQuorum quorum,
+      ShardPersistence persistence) {
+    this.state = state;
+    this.replicas = replicas;
+    this.quorum = quorum;
+    this.persistence = persistence;
+  }
+
+  boolean isMet(OffsetCondition condition, long offset) {
+    return switch (condition) {
+      case Applied(int wanted) -> replicas.acknowledged(offset) >= wanted;
+      case Fsynced(int local, int wanted) ->
+          localFsyncs(offset) >= local && replicas.fsynced(offset) >= wanted;
+      case Confirmed(ConfirmPolicy policy, boolean needsLocalFsync) ->
+          quorum.confirmedOffset(policy) >= offset
+              && (!needsLocalFsync || state.disk().durableOffset() >= offset);
+      case MajorityDurable() -> quorum.majorityDurableOffset() >= offset;
+      case Persisted persisted -> isPersisted(persisted, offset);
+    };
+  }
+
+  private int localFsyncs(long offset) {
+    return state.disk().isEnabled() && state.disk().durableOffset() >= offset ? 1 : 0;
+  }
+
+  private boolean isPersisted(Persisted wanted, long offset) {
+    long snapshotOffset = wanted.snapshotOffset();
+    Predicate<ReplicaProgress> hasPersisted =
+        replica -> ShardPersistence.hasPersisted(replica, offset, snapshotOffset);
+    return (!wanted.needsLocalDisk() || persistence.isPersisted(offset, snapshotOffset))
+        && (wanted.countsNextVoters()
+            ? quorum.isNextMajority(hasPersisted)
+            : quorum.isMet(ConfirmPolicy.MAJORITY, hasPersisted));
+  }
+
+  /** Returns the acknowledgment that a condition needs from the replicas; null for none. */
+  AckRequests.Kind neededAck(OffsetCondition condition) {
+    return switch (condition) {
+      case Applied(int wanted) -> ack(wanted, false);
+      case Fsynced(_, int wanted) -> ack(wanted, true);
+      case Confirmed(ConfirmPolicy policy, _) ->
+          ack(quorum.minReplicas(policy), policy.wantsDisk());
+      case MajorityDurable() ->
+          ack(quorum.minReplicas(ConfirmPolicy.IN_SYNC), state.disk().isEnabled());
+      // The request for the replicas' files includes one for an acknowledgment.
+      case Persisted _ -> null;
+    };
+  }
+
+  private static AckRequests.Kind ack(int replicas, boolean isOnDisk) {
+    if (replicas <= 0) {
+      return null;
+    }
+    return isOnDisk ? AckRequests.Kind.FSYNCED : AckRequests.Kind.APPLIED;
+  }
+
+  /** Starts the disk writes that a condition needs. */
+  void requestDiskWrites(OffsetCondition condition, long offset) {
+    switch (condition) {
+      case Applied _ -> {}
+      case Fsynced(int local, _) -> requestLocalFsync(local > 0, offset);
+      case Confirmed(ConfirmPolicy policy, boolean needsLocalFsync) ->
+          requestLocalFsync(needsLocalFsync || quorum.needsOwnDisk(policy), offset);
+      case MajorityDurable() -> requestLocalFsync(state.disk().isEnabled(), offset);
+      case Persisted(long snapshotOffset, _, _) -> {
+        if (snapshotOffset >= 0) {
+          persistence.requestSnapshot(snapshotOffset);
+        }
+        persistence.requestFsync(offset);
+      }
+    }
+  }
+
+  private void requestLocalFsync(boolean isNeeded, long offset) {
+    if (isNeeded) {
+      state.disk().requestSync(offset);
+    }
+  }
+
+  void writeCounts(OffsetCondition condition, long offset, ReplyBuffer reply) {
+    if (condition instanceof Fsynced) {
+      reply.array(2);
+      reply.integer(localFsyncs(offset));
+      reply.integer(replicas.fsynced(offset));
+    } else {
+      reply.integer(replicas.acknowledged(offset));
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.vedette.node.subsystem.replication.replica;
+
+import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.common.LocalPersistence;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+
+/** Sends a replica's applied and fsynced offsets to its master. Confined to the shard's thread. */
+final class AckSender {
+  private static final long ACK_PERIOD_MS = 1000;
+
+  private static final long NOT_ASKED = -1;
+
+  /** How long every batch is acknowledged after the master has requested that. */
+  private static final long EACH_MS = 1000;
+
+  private final ReplicationState state;
+  private final ReplicationPort port;
+  private final LocalPersistence persistence;
+  private final ReplicationLog log;
+  private long nextAckMs;
+
+  private long eachUntilMs;
+
+  /** The last report that was sent on this link. */
+  private PersistenceReport reported;
+
+  /** The offset whose fsync the master waits for. */
+  private long fsyncAskedAt = NOT_ASKED;
+
+  AckSender(ReplicationState state, ReplicationPort port, LocalPersistence persistence) {
+    this.state = state;
+    this.port = port;
+    this.persistence = persistence;
+    this.log = state.log();
+  }
+
+  /** Drops the requests that arrived on the previous link. */
+  void reset() {
+    eachUntilMs = 0;
+    fsyncAskedAt = NOT_ASKED;
+  }
+
+  void onLinkUp(long nowMs) {
+    reported = null;
+    nextAckMs = nowMs;
+    tick(nowMs);
+  }
+
+  void tick(long nowMs) {
+    if (!reportIfChanged(nowMs) && nowMs >= nextAckMs) {
+      acknowledge(nowMs);
+    }
+  }
+
+  long nextAckMs() {
+    return nextAckMs;
+  }
+
+  /** Answers the requests in the batch that was just applied. Returns whether the master waits. */
+  boolean answerRequests(StreamApplier applier, long nowMs) {
+    if (applier.takeAckEachRequested()) {
+      eachUntilMs = nowMs + EACH_MS;
+    }
+    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < eachUntilMs;
+    if (wantsAck) {
+      acknowledge(nowMs);
+    }
+    boolean wantsFsync = applier.takeFsyncWanted();
+    if (wantsFsync) {
+      fsyncAndAcknowledge(nowMs);
+    }
+    return wantsAck || wantsFsync;
+  }
+
+  /**
+   * Called when the fsynced offset advances or becomes unknown. Every step is reported until the
+   * offset that the master asked for is reached, because with a slow disk the master asks again
+   * before the previous request is satisfied.
+   */
+  void onFsynced(long offset, long nowMs) {
+    if (fsyncAskedAt == NOT_ASKED) {
+      return;
+    }
+    if (!state.disk().isEnabled() || offset >= fsyncAskedAt) {
+      fsyncAskedAt = NOT_ASKED;
+    }
+    acknowledge(nowMs);
+  }
+
+  private void acknowledge(long nowMs) {
+    nextAckMs = nowMs + ACK_PERIOD_MS;
+    port.acknowledgeToMaster(log.offset(), fsyncedOffset());
+  }
+
+  /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */
+  private boolean reportIfChanged(long nowMs) {
+    PersistenceReport report = persistence.reportForMaster().orElse(null);
+    if (report == null || report.equals(reported)) {
+      return false;
+    }
+    reported = report;
+    nextAckMs = nowMs + ACK_PERIOD_MS;
+    port.reportToMaster(log.offset(), fsyncedOffset(), report);
+    return true;
+  }
+
+  private long fsyncedOffset() {
+    return Math.min(state.durableOffset(), log.offset());
+  }
+
+  private void fsyncAndAcknowledge(long nowMs) {
+    Durability disk = state.disk();
+    if (disk.isEnabled()) {
+      // Record the request even if the file cannot be fsynced now. It will cover the offset once it
+      // is repaired or replaced.
+      fsyncAskedAt = log.offset();
+      disk.requestSync(fsyncAskedAt);
+    }
+    if (!disk.canSync()) {
+      // No fsync is possible now, so report at least the applied offset.
+      acknowledge(nowMs);
+    }
+  }
+}

@@ -1,0 +1,495 @@
+package io.vedette.node.subsystem.replication.replica;
+
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ReloadableFiles;
+import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.engine.propagation.WriteStream.HoldReason;
+import io.vedette.node.engine.runtime.TickPacer;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.common.Downstream;
+import io.vedette.node.subsystem.replication.common.HandshakeSettings;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.node.subsystem.replication.common.LocalPersistence;
+import io.vedette.node.subsystem.replication.common.MasterTarget;
+import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.PsyncDecision;
+import io.vedette.node.subsystem.replication.common.ReplicationListener;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.node.subsystem.replication.common.Takeover;
+import io.vedette.protocol.psync.MasterEpoch;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.state.ProtocolState;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * State machine for a shard copy that is a replica: manages the link to the master, reconnects, and
+ * applies the received data.
+ *
+ * <pre>
+ * DISCONNECTED --startFollowing--> LINKED          any --disconnect--> DISCONNECTED
+ * LINKED --link lost or snapshot rejected--> RETRYING --delay--> LINKED
+ * LINKED --postponeResync--> POSTPONED --other copies have loaded--> LINKED
+ * </pre>
+ *
+ * <p>A snapshot is loaded beside the old data while both fit. Otherwise the old data is released.
+ *
+ * <p>Links are numbered, and events from all but the newest are ignored. The next link requests the
+ * ignored data again, from the offset reached. Confined to the shard's thread.
+ */
+public final class ReplicaRole {
+  private enum State implements ProtocolState<State> {
+    /** No link, and no retry until {@link ReplicaRole#startFollowing}. */
+    DISCONNECTED,
+    /** A link exists; {@link MasterView#link} has its progress. */
+    LINKED,
+    RETRYING,
+    /** The retry also waits until no other copy is loading a snapshot. */
+    POSTPONED;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (next) {
+        case DISCONNECTED, RETRYING -> true;
+        case LINKED -> this != LINKED;
+        case POSTPONED -> this == DISCONNECTED;
+      };
+    }
+  }
+
+  /** The first retries are quick, because a new master may not know its role yet. */
+  private static final int QUICK_TRIES = 40;
+
+  private static final long QUICK_RETRY_MS = 50;
+  private static final long RETRY_MS = 1000;
+  private static final long MAX_IDLE_MS = 1000;
+
+  private final ReplicationState copy;
+  private final ReplicationPort port;
+  private final Downstream replicas;
+  private final Takeover takeover;
+  private final LocalPersistence persistence;
+  private final Keyspace keyspace;
+  private final DataReplacement replacement;
+  private final ReleasedData released;
+  private final ResyncMemory memory;
+  private final AckSender acks;
+  private final StreamApplier applier;
+  private final ReplicationLog log;
+  private final ReplicationHistory history;
+
+  /** The newest link's entry in CLIENT LIST. */
+  private Session session;
+
+  private State state = State.DISCONNECTED;
+  private int linkNumber;
+
+  /** Whether the link has been told to stop reading. */
+  private boolean isPaused;
+
+  /** Whether the shard has asked to stop reading, regardless of disk and memory. */
+  private final Set<HoldReason> holds = EnumSet.noneOf(HoldReason.class);
+
+  /** The master's epoch at the handshake; null once this replica has caught up with it. */
+  private MasterEpoch behind;
+
+  /** The connection attempts since the link was last up. */
+  private int tries;
+
+  private final LinkErrorLogFilter errorLogFilter = new LinkErrorLogFilter();
+
+  private long retryAtMs;
+
+  public ReplicaRole(
+      ReplicationState copy,
+      ReplicationPort port,
+      Downstream replicas,
+      Takeover takeover,
+      LocalPersistence persistence,
+      Keyspace keyspace,
+      ReplicatedCommandExecutor executor,
+      RandomGenerator random) {
+    this.copy = copy;
+    this.port = port;
+    this.replicas = replicas;
+    this.takeover = takeover;
+    this.persistence = persistence;
+    this.keyspace = keyspace;
+    this.log = copy.log();
+    this.history = copy.history();
+    this.applier = new StreamApplier(log, executor);
+    this.replacement = new DataReplacement(copy, port, replicas, applier, keyspace, random);
+    this.released = replacement.released();
+    this.memory = new ResyncMemory(this, keyspace, replacement);
+    this.acks = new AckSender(copy, port, persistence);
+  }
+
+  /** Sets the memory that limits a full resync, and the files that restore released data. */
+  public void limitFullResyncs(SnapshotMemory limit, ReloadableFiles files) {
+    released.connect(limit, files);
+    memory.setMemory(limit);
+  }
+
+  public ReleasedData released() {
+    return released;
+  }
+
+  /** Adopts the history of data that was read from files. */
+  public void adoptHistory(RecoveredState.History from, long dataEpoch) {
+    replacement.adoptHistory(from, dataEpoch);
+  }
+
+  /** Disconnects from the master, and deletes the data and its history. */
+  public void discardData(boolean mayBeUnique) {
+    replacement.prepareDiscard(mayBeUnique);
+    disconnect();
+    replacement.clear();
+  }
+
+  private MasterView master() {
+    return copy.master();
+  }
+
+  /** The database that the master's stream has selected. */
+  public int streamDatabase() {
+    return applier.database();
+  }
+
+  public boolean alreadyFollows(Endpoint endpoint) {
+    return state != State.DISCONNECTED && master().endpoint().equals(endpoint);
+  }
+
+  public void startFollowing(Endpoint endpoint, long nowMs) {
+    if (!copy.isReplica()) {
+      copy.setHasHistory(copy.hasHistory() || log.offset() > 0);
+      applier.restart(Math.max(0, log.selectedDatabase()));
+    } else {
+      disconnect();
+    }
+    log.keepBacklog();
+
+    tries = 0;
+    memory.resetBackoff();
+    errorLogFilter.forget();
+    copy.setMaster(new MasterView(endpoint, nowMs));
+    connect();
+  }
+
+  public void stopFollowing() {
+    disconnect();
+    copy.setMaster(null);
+  }
+
+  private void connect() {
+    released.cancelReload();
+    if (released.isLoading()) {
+      // Wait for the reload, which would overwrite whatever a new link had received.
+      transitionTo(State.RETRYING);
+      retryAtMs = 0;
+      return;
+    }
+    transitionTo(State.LINKED);
+    isPaused = false;
+    acks.reset();
+    stopCatchingUp();
+    linkNumber++;
+    port.connectToMaster(
+        new MasterTarget(
+            linkNumber,
+            master().endpoint(),
+            handshakeSettings(),
+            copy.hasHistory() ? history.id() : PsyncDecision.NO_HISTORY,
+            copy.hasHistory() ? log.offset() + 1 : -1,
+            takeover.isTakingOver(),
+            copy.settings().timeoutMs));
+  }
+
+  /** Disconnects from the master, and does not reconnect until told to follow one. */
+  public void disconnect() {
+    if (!copy.isReplica()) {
+      return;
+    }
+    transitionTo(State.DISCONNECTED);
+    linkNumber++;
+    acks.reset();
+    stopCatchingUp();
+    applier.dropUnfinished();
+    applier.from(null);
+
+    memory.forgetSnapshot();
+    master().cut();
+    port.disconnectFromMaster();
+  }
+
+  /** Reconnects or acknowledges when that is due. */
+  public void tick(long nowMs) {
+    if (memory.isStalled()) {
+      memory.recheckStalled(nowMs);
+      updateReading();
+      return;
+    }
+    updateReading();
+    if (isRetryDue(nowMs)) {
+      connect();
+    } else if (master().isUp()) {
+      acks.tick(nowMs);
+    }
+  }
+
+  /** Returns when the next acknowledgment is due, if the link needs nothing else. */
+  public long idleUntilMs() {
+    return master().isUp() && !isPaused ? acks.nextAckMs() : TickPacer.BUSY;
+  }
+
+  /** Returns whether input arrives, or this replica has a reason of its own to receive none. */
+  public boolean isReplicating(long nowMs) {
+    return copy.isReplica()
+        && (state == State.POSTPONED
+            || master().link() == MasterView.Link.SYNC
+            || master().isUp() && (isPaused || master().idleMs(nowMs) < MAX_IDLE_MS));
+  }
+
+  private boolean isRetryDue(long nowMs) {
+    return switch (state) {
+      case DISCONNECTED, LINKED -> false;
+      case RETRYING -> nowMs >= retryAtMs;
+      case POSTPONED -> nowMs >= retryAtMs && !memory.isAnotherCopyLoading();
+    };
+  }
+
+  public void hold(HoldReason reason, boolean isHeld) {
+    if (isHeld ? holds.add(reason) : holds.remove(reason)) {
+      updateReading();
+    }
+  }
+
+  /**
+   * Pauses or resumes reading from the master (backpressure). If this replica lags too far as a
+   * result, the master disconnects it.
+   */
+  private void updateReading() {
+    boolean mustPause = !holds.isEmpty() || memory.isStalled() || copy.disk().holdsWrites();
+    if (copy.isReplica() && isPaused != mustPause) {
+      isPaused = mustPause;
+      port.readFromMaster(!isPaused);
+    }
+  }
+
+  public void onFsynced(long offset, long nowMs) {
+    acks.onFsynced(offset, nowMs);
+  }
+
+  public void onLink(LinkEvent event, long nowMs) {
+    if (!copy.isReplica() || event.linkNumber() != linkNumber) {
+      if (event instanceof LinkEvent.Stream stream) {
+        port.recycle(stream.batch());
+      }
+      return;
+    }
+    switch (event) {
+      case LinkEvent.Stream stream when stream.batch().size() == 0 -> {
+        master().received(nowMs);
+        port.recycle(stream.batch());
+      }
+      case LinkEvent.Stream stream -> applyStream(stream, nowMs);
+      case LinkEvent.Connected connected -> session = connected.master();
+      case LinkEvent.Changed changed -> master().changed(changed.link(), nowMs);
+      case LinkEvent.Receiving receiving -> receiving(receiving, nowMs);
+      case LinkEvent.Loaded loaded -> loaded(loaded, nowMs);
+      case LinkEvent.Continued continued -> continued(continued, nowMs);
+      case LinkEvent.Lost lost -> {
+        applier.dropUnfinished();
+        applier.from(null);
+        memory.forgetSnapshot();
+        if (errorLogFilter.isNews(lost.reason(), nowMs)) {
+          port.logInfo("Link to master " + master().endpoint() + " down: " + lost.reason());
+        }
+        if (master().link() == MasterView.Link.SYNC) {
+          // Skip the quick retries, because each attempt makes the master produce a snapshot.
+          tries = Math.max(tries, QUICK_TRIES);
+        }
+        master().changed(MasterView.Link.CONNECT, nowMs);
+        retryLater(nowMs);
+        takeover.onLinkLost();
+      }
+    }
+  }
+
+  private void retryLater(long nowMs) {
+    long delayMs = tries++ < QUICK_TRIES ? QUICK_RETRY_MS : RETRY_MS;
+    transitionTo(State.RETRYING);
+    retryAtMs = nowMs + delayMs;
+    port.requestTick(delayMs);
+  }
+
+  private void applyStream(LinkEvent.Stream stream, long nowMs) {
+    master().received(nowMs);
+    long reachedBefore = log.offset();
+    int commands = stream.batch().size();
+    ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    String unsupported;
+    try {
+      unsupported = applier.apply(stream.batch());
+    } finally {
+      keyspace.expiryPolicy(before);
+      port.recycle(stream.batch());
+    }
+    countInput(log.offset() - reachedBefore);
+    replicas.notifyLinks();
+    caughtUp();
+    boolean isMasterWaiting = acks.answerRequests(applier, nowMs);
+    port.onStreamApplied(commands, isMasterWaiting);
+    long saveOffset = applier.takeSaveWantedOffset();
+    if (saveOffset != StreamApplier.NO_SAVE) {
+      persistence.saveUpTo(saveOffset);
+    }
+    if (unsupported != null) {
+      disconnect();
+      port.logInfo(
+          "Stopped replicating from "
+              + master().endpoint()
+              + ": it sent the unsupported command '"
+              + unsupported
+              + "'");
+    }
+  }
+
+  private void receiving(LinkEvent.Receiving part, long nowMs) {
+    countInput(part.totalBytes() - master().receivedSnapshotBytes());
+    master().receivedSnapshot(part.totalBytes(), nowMs);
+    memory.checkMemory(part, nowMs);
+    updateReading();
+  }
+
+  private void countInput(long bytes) {
+    for (ReplicationListener listener : copy.listeners()) {
+      listener.onInputFromMaster(bytes);
+    }
+  }
+
+  void postponeResync(long nowMs) {
+    disconnect();
+    transitionTo(State.POSTPONED);
+    retryAtMs = nowMs + RETRY_MS;
+    port.logInfo(
+        "Full resync from "
+            + master().endpoint()
+            + " postponed until this node's other shard copies have loaded their snapshots");
+    takeover.onLinkLost();
+  }
+
+  void rejectSnapshot(long availableBytes, long delayMs, long nowMs) {
+    disconnect();
+    transitionTo(State.RETRYING);
+    retryAtMs = nowMs + delayMs;
+    port.logWarning(
+        "Full resync from "
+            + master().endpoint()
+            + " failed: the master's data does not fit in the "
+            + (availableBytes >> 20)
+            + " MB available to this replica. Restart it with a higher maxmemory or memory"
+            + " limit. Retrying in "
+            + delayMs / 1000
+            + " s");
+    released.reload();
+    takeover.onLinkLost();
+  }
+
+  private void loaded(LinkEvent.Loaded loaded, long nowMs) {
+    replacement.prepareReplacement(loaded.origin().sharedBytes(), loaded.data().size() == 0);
+    keyspace.adopt(loaded.data());
+    memory.forgetSnapshot();
+    updateReading();
+    SnapshotIdentity identity = loaded.identity();
+    history.adopt(identity.replicationId());
+    log.restart(identity.offsetBytes());
+    applier.restart(identity.database());
+    linkUp(loaded.origin(), nowMs);
+    port.logInfo("Loaded " + keyspace.size() + " keys from master, offset " + log.offset());
+  }
+
+  private void continued(LinkEvent.Continued continued, long nowMs) {
+    String id = continued.replicationId();
+    if (id != null && !id.equals(history.id())) {
+      history.branch(id, log.offset());
+      replicas.closeAll();
+      copy.disk().historyChanged();
+    }
+    linkUp(continued.origin(), nowMs);
+    port.logInfo("Partial resynchronization with master from offset " + log.offset());
+  }
+
+  private void linkUp(LinkEvent.Origin origin, long nowMs) {
+    copy.setHasHistory(true);
+    catchUp(origin.epoch());
+    tries = 0;
+    memory.resetBackoff();
+    errorLogFilter.forget();
+    master().upstream(origin.upstream());
+    master().changed(MasterView.Link.CONNECTED, nowMs);
+    applier.from(session);
+    takeover.onLinkUp();
+    acks.onLinkUp(nowMs);
+  }
+
+  /**
+   * Starts to catch up with a master. The data counts as belonging to the master's epoch once this
+   * replica reaches the offset at which that epoch began.
+   */
+  private void catchUp(MasterEpoch epoch) {
+    behind = epoch;
+    if (epoch.epoch() > history.epoch()) {
+      applier.whenReached(epoch.sinceBytes(), () -> enter(epoch.epoch()));
+    }
+    caughtUp();
+  }
+
+  private void enter(long epoch) {
+    history.epoch(epoch);
+    copy.disk().historyChanged();
+  }
+
+  private void caughtUp() {
+    if (behind != null && log.offset() >= behind.reachedBytes()) {
+      behind = null;
+      port.synced();
+    }
+  }
+
+  /**
+   * Returns the epoch information for sub-replicas. Until this replica has caught up, they lack the
+   * same data, and get its master's information.
+   */
+  public MasterEpoch masterEpoch(long ofRole) {
+    return behind != null
+        ? behind
+        : new MasterEpoch(Math.min(ofRole, history.epoch()), log.offset(), log.offset());
+  }
+
+  private void stopCatchingUp() {
+    behind = null;
+    applier.forgetMilestone();
+  }
+
+  private HandshakeSettings handshakeSettings() {
+    return copy.settings()
+        .handshake(
+            copy.runId(),
+            copy.epoch(),
+            SlotSet.NONE,
+            copy.hasHistory() ? history.path(log.offset()) : "");
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
+  }
+}

@@ -1,0 +1,110 @@
+package io.vedette.node.subsystem.replication.replica;
+
+import io.vedette.node.engine.SnapshotMemory;
+import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.store.keyspace.Keyspace;
+
+/**
+ * Reserves memory for the snapshot that a replica receives, and acts on its {@link SnapshotFit}.
+ * Confined to the shard's thread.
+ */
+final class ResyncMemory {
+  /**
+   * The first retry delay after a snapshot that is too large. The delay doubles, because each
+   * attempt makes the master produce a snapshot.
+   */
+  private static final long MIN_BACKOFF_MS = 5_000;
+
+  private static final long MAX_BACKOFF_MS = 160_000;
+
+  /** How long a resync pauses for the heap to shrink before it releases the old data. */
+  private static final long MAX_NEAR_LIMIT_MS = 3_000;
+
+  /**
+   * How often a resync may be postponed in favor of other copies. The limit prevents a livelock.
+   */
+  private static final int MAX_POSTPONEMENTS = 8;
+
+  private final ReplicaRole role;
+  private final Keyspace keyspace;
+  private final DataReplacement replacement;
+  private final ReleasedData released;
+  private SnapshotMemory memory = SnapshotMemory.UNLIMITED;
+  private long backoffMs = MIN_BACKOFF_MS;
+  private int postponements;
+
+  /** The last part of a snapshot that is paused near the memory limit; otherwise null. */
+  private LinkEvent.Receiving stalledPart;
+
+  private long stalledSinceMs;
+
+  ResyncMemory(ReplicaRole role, Keyspace keyspace, DataReplacement replacement) {
+    this.role = role;
+    this.keyspace = keyspace;
+    this.replacement = replacement;
+    this.released = replacement.released();
+  }
+
+  void resetBackoff() {
+    backoffMs = MIN_BACKOFF_MS;
+    postponements = 0;
+  }
+
+  boolean isStalled() {
+    return stalledPart != null;
+  }
+
+  boolean isAnotherCopyLoading() {
+    return memory.reserve(0).otherSnapshotBytes() > 0;
+  }
+
+  void recheckStalled(long nowMs) {
+    checkMemory(stalledPart, nowMs);
+  }
+
+  void setMemory(SnapshotMemory limit) {
+    memory = limit;
+  }
+
+  void forgetSnapshot() {
+    stalledPart = null;
+    if (!released.isLoading()) {
+      memory.reserve(0);
+    }
+  }
+
+  void checkMemory(LinkEvent.Receiving part, long nowMs) {
+    SnapshotMemory.Room room = memory.reserve(part.size().loadedBytes());
+    if (stalledPart == null) {
+      stalledSinceMs = nowMs;
+    }
+    stalledPart = null;
+    boolean mayWait = postponements < MAX_POSTPONEMENTS;
+    switch (SnapshotFit.of(part.size(), room, released.isReleased(), mayWait)) {
+      case FITS -> {}
+      case NEAR_LIMIT -> {
+        if (nowMs - stalledSinceMs < MAX_NEAR_LIMIT_MS) {
+          stalledPart = part;
+        } else {
+          releaseData(part, room);
+        }
+      }
+      case NEEDS_RELEASE -> releaseData(part, room);
+      case TOO_LARGE -> {
+        role.rejectSnapshot(Math.max(0, room.freeBytes() + room.ownBytes()), backoffMs, nowMs);
+        backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+      }
+      case BLOCKED_BY_OTHERS -> {
+        postponements++;
+        role.postponeResync(nowMs);
+      }
+    }
+  }
+
+  private void releaseData(LinkEvent.Receiving part, SnapshotMemory.Room room) {
+    // If the data is over the limit, a later reload must not wait for more memory than will be free
+    // after this release.
+    long reloadBytes = Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
+    replacement.releaseData(part.origin().sharedBytes(), reloadBytes);
+  }
+}

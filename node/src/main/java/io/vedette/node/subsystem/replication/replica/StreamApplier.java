@@ -1,0 +1,336 @@
+package io.vedette.node.subsystem.replication.replica;
+
+import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.replication.common.LocalPersistence;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyVisitor;
+import io.vedette.protocol.resp.RequestParser;
+import io.vedette.protocol.resp.RespLimits;
+import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Applies a master's replication stream on a replica. It executes the commands and appends the same
+ * bytes to the local log, so offsets match the master's and chained replicas receive an identical
+ * stream.
+ *
+ * <p>A transaction is buffered until its EXEC arrives, so neither the data nor the offset ever
+ * reflects a partial transaction. After a broken link, replication resumes before the buffered
+ * bytes.
+ */
+public final class StreamApplier {
+  private static final int KEEP_HELD_BYTES = 64 * 1024;
+  private static final int MAX_REQUEST_BYTES = 32;
+  private static final long NO_MILESTONE = Long.MAX_VALUE;
+
+  /** The result of {@link #takeSaveWantedOffset} when no snapshot was requested. */
+  static final long NO_SAVE = -1;
+
+  private final ReplicationLog log;
+  private final ReplicatedCommandExecutor executor;
+  private final RequestParser parser = new RequestParser();
+  private CommandBatch held = new CommandBatch();
+  private int database;
+  private boolean acknowledgementWanted;
+  private boolean eachWanted;
+  private boolean fsyncWanted;
+  private long saveWantedOffset = NO_SAVE;
+  private String unsupported;
+
+  private final ReplyVisitor intoLog =
+      new ReplyVisitor() {
+        @Override
+        public void bytes(byte[] bytes, int offset, int length) {
+          log.appendRaw(bytes, offset, length);
+        }
+
+        @Override
+        public void pages(PagedBytes pages, int from, int length) {
+          log.appendRaw(pages);
+        }
+      };
+
+  private final ReplyVisitor intoHeld =
+      new ReplyVisitor() {
+        @Override
+        public void bytes(byte[] bytes, int offset, int length) {
+          held.append(bytes, offset, length);
+        }
+
+        @Override
+        public void pages(PagedBytes pages, int from, int length) {
+          held.append(pages);
+        }
+      };
+
+  private long milestone = NO_MILESTONE;
+  private Runnable atMilestone = () -> {};
+
+  public StreamApplier(ReplicationLog log, ReplicatedCommandExecutor executor) {
+    this.log = log;
+    this.executor = executor;
+  }
+
+  /**
+   * Applies the commands of a batch; the bytes must continue what was applied before.
+   *
+   * @return null, or the name of a command that cannot be executed here: it and what follows it
+   *     were not applied
+   */
+  public String apply(CommandBatch batch) {
+    unsupported = null;
+    executor.beginBatch();
+    applyAndHold(batch);
+    executor.endBatch();
+    return unsupported;
+  }
+
+  private void applyAndHold(CommandBatch batch) {
+    int complete = batch.size() == 0 ? 0 : batch.rawEnd(batch.size() - 1);
+    if (held.bufferedBytes() == 0) {
+      int applied = applyWhole(batch);
+      if (applied < complete && unsupported == null) {
+        hold(batch, applied, complete);
+      }
+      return;
+    }
+    batch.visit(0, complete, intoHeld);
+    if (nextExec(batch, 0) == batch.size()) {
+      // Parsing the held bytes for every batch would take quadratic time.
+      return;
+    }
+    CommandBatch joined = parsed(held);
+    held = new CommandBatch();
+    int applied = applyWhole(joined);
+    int end = joined.bufferedBytes();
+    if (applied < end && unsupported == null) {
+      hold(joined, applied, end);
+    }
+  }
+
+  private CommandBatch parsed(CommandBatch bytes) {
+    CommandBatch fresh = new CommandBatch();
+    fresh.append(bytes.bytes(), 0, bytes.bufferedBytes());
+    try {
+      parser.parse(fresh, RespLimits.AUTHENTICATED);
+    } catch (ProtocolException e) {
+      throw new IllegalStateException(
+          "cannot parse commands that were parsed successfully before", e);
+    }
+    return fresh;
+  }
+
+  private void hold(CommandBatch batch, int from, int to) {
+    held.clear(KEEP_HELD_BYTES);
+    batch.visit(from, to, intoHeld);
+  }
+
+  /** Executes up to an unfinished transaction; returns where the applied bytes end. */
+  private int applyWhole(CommandBatch batch) {
+    int logged = 0;
+    int applied = 0;
+    int next = 0;
+    while (next < batch.size()) {
+      if (is(batch, next, 0, "MULTI")) {
+        int exec = nextExec(batch, next + 1);
+        if (exec == batch.size() || !supports(batch, next + 1, exec)) {
+          break;
+        }
+        for (int i = next + 1; i < exec; i++) {
+          one(batch, i);
+        }
+        next = exec + 1;
+      } else if (supports(batch, next, next + 1)) {
+        one(batch, next++);
+      } else {
+        break;
+      }
+      applied = batch.rawEnd(next - 1);
+      if (milestone != NO_MILESTONE
+          && (batch.hasPages() || log.offset() + applied - logged >= milestone)) {
+        batch.visit(logged, applied, intoLog);
+        logged = applied;
+        if (log.offset() >= milestone) {
+          passMilestone();
+        }
+      }
+    }
+    if (applied > logged) {
+      batch.visit(logged, applied, intoLog);
+    }
+    return applied;
+  }
+
+  /** Returns the index of the first EXEC at or after a command, or the batch's size. */
+  private static int nextExec(CommandBatch batch, int from) {
+    int exec = from;
+    while (exec < batch.size() && !is(batch, exec, 0, "EXEC")) {
+      exec++;
+    }
+    return exec;
+  }
+
+  /**
+   * Runs an action exactly when the stream reaches an offset, or now if it already has. Replaces
+   * any pending action.
+   */
+  void whenReached(long offset, Runnable action) {
+    milestone = offset;
+    atMilestone = action;
+    if (log.offset() >= offset) {
+      passMilestone();
+    }
+  }
+
+  /** Cancels the action of {@link #whenReached}. */
+  void forgetMilestone() {
+    milestone = NO_MILESTONE;
+  }
+
+  private void passMilestone() {
+    milestone = NO_MILESTONE;
+    atMilestone.run();
+  }
+
+  /** Checked before the first command of a transaction runs, because nothing can be undone. */
+  private boolean supports(CommandBatch batch, int from, int to) {
+    int selected = database;
+    for (int i = from; i < to; i++) {
+      boolean isSelect = isSelect(batch, i);
+      if (isSelect) {
+        selected = number(batch, i, 1);
+      } else if (isLinkControl(batch, i)) {
+        continue;
+      }
+      // Check the database for every write, because a snapshot can select it without a SELECT.
+      if (!executor.hasDatabase(selected)) {
+        unsupported = "SELECT " + selected;
+        return false;
+      }
+      if (!isSelect && !executor.supports(batch, i)) {
+        unsupported =
+            new String(
+                batch.bytes(), batch.offset(i, 0), batch.length(i, 0), StandardCharsets.UTF_8);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isSelect(CommandBatch batch, int command) {
+    return is(batch, command, 0, "SELECT") && batch.argumentCount(command) == 2;
+  }
+
+  private static boolean isLinkControl(CommandBatch batch, int command) {
+    return is(batch, command, 0, "REPLCONF") || is(batch, command, 0, "PING");
+  }
+
+  private void one(CommandBatch batch, int command) {
+    if (isSelect(batch, command)) {
+      database = number(batch, command, 1);
+    } else if (is(batch, command, 0, "REPLCONF")) {
+      if (batch.argumentCount(command) == 3 && is(batch, command, 1, "GETACK")) {
+        boolean fsync = is(batch, command, 2, "FSYNC");
+        eachWanted |= is(batch, command, 2, "EACH");
+        fsyncWanted |= fsync;
+        acknowledgementWanted |= !fsync;
+        saveWantedOffset = Math.max(saveWantedOffset, saveOffset(batch, command));
+      } else if (batch.argumentCount(command) == 3) {
+        executor.replconf(batch, command);
+      }
+    } else if (!is(batch, command, 0, "PING")) {
+      executor.execute(batch, command, database);
+    }
+  }
+
+  private static long saveOffset(CommandBatch batch, int command) {
+    int prefixLength = LocalPersistence.SAVE_PREFIX.length();
+    if (batch.length(command, 2) <= prefixLength) {
+      return NO_SAVE;
+    }
+    String text = new String(batch.copy(command, 2, MAX_REQUEST_BYTES), StandardCharsets.US_ASCII);
+    try {
+      return text.startsWith(LocalPersistence.SAVE_PREFIX)
+          ? Long.parseLong(text.substring(prefixLength))
+          : NO_SAVE;
+    } catch (NumberFormatException _) {
+      return NO_SAVE;
+    }
+  }
+
+  private static boolean is(CommandBatch batch, int command, int argument, String upperCase) {
+    int length = batch.length(command, argument);
+    if (length != upperCase.length()) {
+      return false;
+    }
+    int offset = batch.offset(command, argument);
+    for (int i = 0; i < length; i++) {
+      int letter = batch.bytes()[offset + i];
+      if ((letter >= 'a' && letter <= 'z' ? letter - 32 : letter) != upperCase.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static int number(CommandBatch batch, int command, int argument) {
+    int value = 0;
+    int offset = batch.offset(command, argument);
+    for (int i = 0; i < batch.length(command, argument); i++) {
+      value = value * 10 + batch.bytes()[offset + i] - '0';
+    }
+    return value;
+  }
+
+  /** Whether the master asked for an acknowledgement since the last call. */
+  public boolean takeAcknowledgementWanted() {
+    boolean wanted = acknowledgementWanted;
+    acknowledgementWanted = false;
+    return wanted;
+  }
+
+  /** Returns and clears the master's request to acknowledge each batch. */
+  boolean takeAckEachRequested() {
+    boolean wanted = eachWanted;
+    eachWanted = false;
+    return wanted;
+  }
+
+  /** Returns and clears the master's request to fsync and then acknowledge. */
+  boolean takeFsyncWanted() {
+    boolean wanted = fsyncWanted;
+    fsyncWanted = false;
+    return wanted;
+  }
+
+  /** Returns and clears the offset up to which the master has requested a snapshot. */
+  long takeSaveWantedOffset() {
+    long offset = saveWantedOffset;
+    saveWantedOffset = NO_SAVE;
+    return offset;
+  }
+
+  /** Sets the session of the master that sends the stream; null for none. */
+  void from(Session master) {
+    executor.setMaster(master);
+  }
+
+  /** The database that the stream has selected. */
+  public int database() {
+    return database;
+  }
+
+  /** Drops a partial transaction when the link ends. It is resent, or was never committed. */
+  public void dropUnfinished() {
+    held.clear(KEEP_HELD_BYTES);
+  }
+
+  /** Resets the state after a snapshot load, with the stream's selected database. */
+  public void restart(int selectedDatabase) {
+    dropUnfinished();
+    database = selectedDatabase;
+  }
+}

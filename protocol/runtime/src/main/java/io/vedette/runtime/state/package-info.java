@@ -1,0 +1,2 @@
+/** The common form of all protocol state machines. */
+package io.vedette.runtime.state;
