@@ -33,7 +33,8 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
           "akka.cluster", Level.ERROR,
           "akka.stream.scaladsl.RestartWithBackoffFlow", Level.ERROR,
           "akka.stream.Materializer", Level.ERROR,
-          // A port in use is a line on standard error, not a stack trace.
+          // A port in use is reported as one line on standard error, without this logger's stack
+          // trace.
           "akka.io.TcpListener", Level.OFF,
           "akka.event.slf4j", Level.WARN,
           "akka.actor.CoordinatedShutdown", Level.ERROR,
@@ -62,7 +63,10 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /** Such as {@code 2026-11-22 02:09:47.123 INFO Proxy - listens}, and a stack trace if any. */
+  /**
+   * Formats an event as {@code 2026-11-22 02:09:47.123 INFO Proxy - listens}, followed by any stack
+   * trace.
+   */
   static final class Line extends LayoutBase<ILoggingEvent> {
     private final DateTimeFormatter time;
 

@@ -16,7 +16,7 @@ final class EphemeralPortBinder {
   private EphemeralPortBinder() {}
 
   static void open(ConfigSet config, ShardPort port) throws IOException {
-    if (config.isGiven(ServerDirectives.PORT)) {
+    if (config.isExplicitlySet(ServerDirectives.PORT)) {
       ServerAddresses.open(config, port);
       return;
     }

@@ -81,7 +81,7 @@ public final class VedetteOptions {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     for (Directive<?> directive : PROCESS_DIRECTIVES) {
-      if (config.isGiven(directive)) {
+      if (config.isExplicitlySet(directive)) {
         throw new IllegalArgumentException(unsupportedMessage(directive));
       }
       config.onApply(
@@ -110,10 +110,10 @@ public final class VedetteOptions {
   }
 
   private static Vedette start(ConfigSet config) throws Exception {
-    if (!config.isGiven(ServerDirectives.BIND)) {
+    if (!config.isExplicitlySet(ServerDirectives.BIND)) {
       config.put(ServerDirectives.BIND, List.of(LOOPBACK));
     }
-    if (config.isGiven(ServerDirectives.DIR)) {
+    if (config.isExplicitlySet(ServerDirectives.DIR)) {
       return new Vedette(config, Optional.empty());
     }
     Path directory = Files.createTempDirectory("vedette-");

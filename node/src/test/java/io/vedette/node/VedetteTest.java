@@ -21,7 +21,7 @@ class VedetteTest {
   private static final int WAIT_TIMEOUT_MS = 30_000;
 
   @Test
-  void severalServeSideBySideEachWithItsOptions() {
+  void multipleServersRunWithIndependentOptions() {
     try (Vedette plain = Vedette.start();
         Vedette closed = Vedette.with("requirepass", "a b").with("maxmemory", "10mb").start();
         Jedis one = client(plain);
@@ -69,7 +69,7 @@ class VedetteTest {
   }
 
   @Test
-  void keepsWhatItIsToldToKeep(@TempDir Path directory) {
+  void persistsDataAcrossRestartsWhenConfigured(@TempDir Path directory) {
     VedetteOptions options =
         Vedette.with("dir", directory.toString()).with("appendonly", "yes").with("save", "");
     for (int i = 1; i <= 2; i++) {
@@ -81,7 +81,7 @@ class VedetteTest {
   }
 
   @Test
-  void refusesWhatConcernsTheProcess() {
+  void rejectsProcessWideDirectives() {
     assertThatThrownBy(() -> Vedette.with("logfile", "log").start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'logfile' affects the whole process");

@@ -70,8 +70,8 @@ final class DatabaseDefaultUser {
    */
   void follow(ControlTransport control, List<Endpoint> sentinels, Consumer<Endpoint> onConnection) {
     control.users().subscribe(this::onUsersChanged);
-    // Answer this query too. Otherwise a sentinel that does not know this one would take it for a
-    // node of an earlier release.
+    // Sentinels answer this query too. Otherwise a sentinel that does not know this one would
+    // mistake it for a node of an earlier release.
     control
         .queries()
         .answer(

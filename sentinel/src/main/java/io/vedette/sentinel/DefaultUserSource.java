@@ -46,10 +46,13 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
                     HISTORY_SUBJECT,
                     _ -> CompletableFuture.completedFuture(String.join("\n", own.history()))));
     database.follow(
-        control, sentinels, peer -> password.ifPresent(own -> askForHistory(control, peer, own)));
+        control,
+        sentinels,
+        peer -> password.ifPresent(own -> requestPasswordHistory(control, peer, own)));
   }
 
-  private void askForHistory(ControlTransport control, Endpoint peer, SentinelPassword own) {
+  private void requestPasswordHistory(
+      ControlTransport control, Endpoint peer, SentinelPassword own) {
     control
         .queries()
         .ask(peer, HISTORY_SUBJECT, "")
@@ -59,7 +62,7 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
                 database.onHistory(own, reply.lines().toList());
               } else if (failure instanceof TimeoutException
                   && control.openPeers().contains(peer)) {
-                askForHistory(control, peer, own);
+                requestPasswordHistory(control, peer, own);
               }
             });
   }

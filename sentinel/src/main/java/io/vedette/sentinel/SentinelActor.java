@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@link SentinelCore}: delivers messages, timer ticks and connection events to it and
@@ -42,6 +44,8 @@ import java.util.random.RandomGenerator;
  * restart must begin from the journal, with a new incarnation.
  */
 public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor.Command> {
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
+
   sealed interface Command permits Input, LedgerActor.Notice {}
 
   /** An input for the core. Ignored until the ledger has been recovered. */
@@ -179,9 +183,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case Input input when core != null -> onInput(input, clockMs.getAsLong());
       case MembershipChanged early -> earlyEvents.add(early);
       case Input early ->
-          getContext()
-              .getLog()
-              .debug("Ignoring a message received before startup completed: {}", early);
+          LOG.debug("Ignoring a message received before startup completed: {}", early);
       case LedgerActor.Recovered(LedgerState state) -> {
         core = new SentinelCore(config, random, state, clockMs.getAsLong());
         world.onRecovered(state);
@@ -215,7 +217,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case LivenessConnectionRefused(Endpoint copy) ->
           perform(core.onLivenessConnectionRefused(copy, nowMs));
       case DiskChanged(JournalDiskEvent(String reason)) ->
-          perform(core.onDiskTrouble(reason, nowMs));
+          perform(core.onDiskHealthChanged(reason, nowMs));
       case GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) ->
           replyTo.tell(
               ViewSnapshot.of(

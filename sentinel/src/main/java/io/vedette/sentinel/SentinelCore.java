@@ -111,7 +111,7 @@ public final class SentinelCore {
   }
 
   public List<Effect> onMessage(ToSentinel message, long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     switch (message) {
       case Announce m -> onAnnounce(m, nowMs);
       case HeartbeatReply m -> monitor.onHeartbeatReply(m, nowMs, out);
@@ -125,7 +125,7 @@ public final class SentinelCore {
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
         if (acceptor.onPropose(m, unfit().or(() -> recovery.rejection(m)), nowMs, out)) {
-          election.onLeaderAtWork(m.topology().version().epoch(), nowMs);
+          election.onLeaderActive(m.topology().version().epoch(), nowMs);
         }
       }
       case FenceAck m -> leader.ifPresent(l -> l.onFenceAck(m, nowMs, out));
@@ -176,7 +176,7 @@ public final class SentinelCore {
     monitor.onAnnounce(heartbeat, nowMs, out);
     recovery.onAnnounce(heartbeat, nowMs, out);
     if (heartbeat.leaving()) {
-      relieve(heartbeat.name(), nowMs);
+      handOverMastersOf(heartbeat.name(), nowMs);
     } else if (heartbeat.role() == Role.NODE
         && monitor.members().isAwaitingAdmission(heartbeat.name(), nowMs)) {
       out.add(new Effect.InviteMember(heartbeat.from()));
@@ -194,27 +194,27 @@ public final class SentinelCore {
 
   /** Handles the opening of the liveness connection to a shard copy. */
   public List<Effect> onLivenessConnectionOpened(Endpoint endpoint, long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     monitor.onLivenessConnectionOpened(endpoint);
     return actOnNextTick(nowMs);
   }
 
   /** Handles the loss of a liveness connection. The actor is already reconnecting. */
   public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     monitor.onLivenessConnectionClosed(endpoint, nowMs, out);
     return actOnNextTick(nowMs);
   }
 
   /** Handles a refused connection: nothing listens on the port, so the process is dead. */
   public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     return monitor.onLivenessConnectionRefused(endpoint) ? actOnNextTick(nowMs) : effects(nowMs);
   }
 
   /** Runs periodic work such as health checks. The first call sends the first messages. */
   public List<Effect> tick(long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     writeAhead.tick(nowMs);
     monitor.members().forgetRemoved(nowMs);
     if (!monitor.tick(tickScheduler.isIdle(nowMs), nowMs, out)) {
@@ -222,7 +222,7 @@ public final class SentinelCore {
     }
     resyncTracker.tick(ledger.committed(), monitor, nowMs, out);
     boolean mustAct =
-        tickScheduler.isReviewDue(nowMs) || reconciler.isAsked() || unfit().isPresent();
+        tickScheduler.isReviewDue(nowMs) || reconciler.hasPendingRequest() || unfit().isPresent();
     List<Effect> effects = mustAct ? act(nowMs) : effects(nowMs);
     tickScheduler.ticked(nowMs);
     monitor.expectSleep(tickScheduler.dueMs() - nowMs);
@@ -239,14 +239,14 @@ public final class SentinelCore {
    *
    * @param reason the error message; empty if the disk works again
    */
-  public List<Effect> onDiskTrouble(String reason, long nowMs) {
-    writeAhead.onTrouble(reason);
+  public List<Effect> onDiskHealthChanged(String reason, long nowMs) {
+    writeAhead.setDiskError(reason);
     return tick(nowMs);
   }
 
   /** Handles the notice that the events of the last {@link Effect.Persist} are on disk. */
   public List<Effect> onPersisted(long nowMs) {
-    passTime(nowMs);
+    updateTilt(nowMs);
     ledger.onPersisted(writeAhead.onPersisted());
     List<Effect> free = writeAhead.release(nowMs);
     free.addAll(act(nowMs));
@@ -323,7 +323,7 @@ public final class SentinelCore {
   }
 
   /** Requests a handover of each master on a stopping node, if it has an eligible replica. */
-  private void relieve(String node, long nowMs) {
+  private void handOverMastersOf(String node, long nowMs) {
     ledger.committed().shards().stream()
         .filter(shard -> shard.master().equals(node))
         .forEach(shard -> requestFailover(shard.name(), nowMs));
@@ -347,7 +347,7 @@ public final class SentinelCore {
         nowMs);
   }
 
-  private void passTime(long nowMs) {
+  private void updateTilt(long nowMs) {
     boolean before = tilt.isActive();
     tilt.onInput(nowMs);
     if (!before && tilt.isActive()) {
@@ -377,7 +377,7 @@ public final class SentinelCore {
       endLeadership();
       election.stepDown(nowMs, 0);
     } else {
-      standAndLead(nowMs);
+      runElectionAndLeader(nowMs);
     }
     if (unfit().isPresent()
         || !(election.state() instanceof ElectionState.Following)
@@ -408,16 +408,21 @@ public final class SentinelCore {
     }
   }
 
-  private void standAndLead(long nowMs) {
+  private void runElectionAndLeader(long nowMs) {
     LeaderPlan plan = reconciler.assess(nowMs);
     if (!plan.isEmpty()) {
       tickScheduler.alert(nowMs);
     }
     spread(!plan.isEmpty(), nowMs);
-    Object circumstances = reconciler.circumstances(plan, nowMs);
+    Object electionConditions = reconciler.electionConditions(plan, nowMs);
     boolean isNeeded = !plan.isEmpty() && monitor.electorate().isMember();
     election.consider(
-        isNeeded, plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
+        isNeeded,
+        plan.shardsToFailOver(),
+        reconciler.hasPendingRequest(),
+        electionConditions,
+        nowMs,
+        out);
     if (election.leading().isEmpty()) {
       endLeadership();
     } else {
@@ -446,17 +451,17 @@ public final class SentinelCore {
       leader = Optional.of(new Leader(config, ledger, monitor, acceptor, reconciler, epoch, nowMs));
     }
     Leader leading = leader.get();
-    LeaderPlan now = plan;
-    Optional<Topology> committed = leading.advance(now, nowMs, out);
+    LeaderPlan current = plan;
+    Optional<Topology> committed = leading.advance(current, nowMs, out);
     while (committed.isPresent()) {
       publisher.sendToAll(committed.get(), nowMs, out);
       learn(committed.get(), Optional.empty(), nowMs);
-      now = reconciler.assess(nowMs);
-      committed = isRemoved ? Optional.empty() : leading.advance(now, nowMs, out);
+      current = reconciler.assess(nowMs);
+      committed = isRemoved ? Optional.empty() : leading.advance(current, nowMs, out);
     }
-    if (leading.hasFailed() || leading.isIdle(now)) {
+    if (leading.hasFailed() || leading.isIdle(current)) {
       endLeadership();
-      boolean workLeft = leading.hasFailed() || !now.isEmpty();
+      boolean workLeft = leading.hasFailed() || !current.isEmpty();
       election.stepDown(nowMs, workLeft ? FAILED_LEADER_PAUSE_MS : 0);
     }
   }

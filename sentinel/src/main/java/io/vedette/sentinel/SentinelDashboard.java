@@ -123,9 +123,9 @@ final class SentinelDashboard implements DashboardSource {
     BackupStatus backups = control.backupStatus();
     json.put("backups", backups.summary());
     if (!backups.error().isEmpty()) {
-      List<Object> troubles = new ArrayList<>((List<?>) stats.get("troubles"));
-      troubles.add("backups are failing: " + backups.error());
-      json.put("troubles", troubles);
+      List<Object> problemReasons = new ArrayList<>((List<?>) stats.get("troubles"));
+      problemReasons.add("backups are failing: " + backups.error());
+      json.put("troubles", problemReasons);
     }
     json.put("use", known);
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());

@@ -216,7 +216,7 @@ final class SentinelGuardian {
             text -> {
               Endpoint member = Endpoint.parse(text);
               return SentinelRoutes.look(
-                  control, views -> check.objection(views, member, monotonicMs()).orElse(""));
+                  control, views -> check.rejectionReason(views, member, monotonicMs()).orElse(""));
             });
   }
 

@@ -78,7 +78,7 @@ public final class SentinelMain {
     }
     system.getWhenTerminated().toCompletableFuture().join();
     // Also reached after SIGTERM, in which case the signal determines the exit status.
-    System.exit(wasAsked(system) ? 0 : 1);
+    System.exit(wasShutdownRequested(system) ? 0 : 1);
   }
 
   private static Usage usage() {
@@ -94,7 +94,7 @@ public final class SentinelMain {
   }
 
   /** Whether SHUTDOWN or a signal stopped the process, rather than a failure. */
-  private static boolean wasAsked(ActorSystem<?> system) {
+  private static boolean wasShutdownRequested(ActorSystem<?> system) {
     return CoordinatedShutdown.get(system)
         .getShutdownReason()
         .filter(reason -> reason == CoordinatedShutdown.jvmExitReason())

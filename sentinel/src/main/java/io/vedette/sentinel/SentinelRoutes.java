@@ -47,7 +47,7 @@ final class SentinelRoutes {
             WebHealth.ready(
                 isStopping,
                 () ->
-                    look(control, SentinelMetrics::troubles)
+                    look(control, SentinelMetrics::problemReasons)
                         .thenApply(
                             own ->
                                 Stream.concat(own.stream(), reachability.get().stream())

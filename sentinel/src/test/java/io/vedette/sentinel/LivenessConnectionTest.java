@@ -77,7 +77,7 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void greetsAndThenKeepsQuiet() throws Exception {
+  void sendsOnlyTheHandshake() throws Exception {
     livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
@@ -88,7 +88,7 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void aDeadProcessIsNoticedAsClosedAndThenRefusedLessAndLessOften() throws Exception {
+  void reportsADeadProcessAsClosedAndReconnectsWithBackoff() throws Exception {
     long startNs = System.nanoTime();
     livenessConnection.connect();
     try (Socket peer = server.accept()) {
@@ -123,7 +123,7 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void aCutLivenessConnectionSaysNothing() throws Exception {
+  void aLocalDisconnectReportsNoEvent() throws Exception {
     livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");

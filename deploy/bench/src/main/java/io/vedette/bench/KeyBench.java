@@ -145,20 +145,20 @@ final class KeyBench extends Benchmark {
   private final class Load {
     private final int keys;
     private final int pipeline;
-    private final int writesOfFive;
+    private final int writesPerFiveCommands;
     private final int commands;
 
-    Load(int keys, int pipeline, int writesOfFive) {
+    Load(int keys, int pipeline, int writesPerFiveCommands) {
       this.keys = keys;
       this.pipeline = pipeline;
-      this.writesOfFive = writesOfFive;
+      this.writesPerFiveCommands = writesPerFiveCommands;
       this.commands =
           Math.max(connections * pipeline, (pipeline == 1 ? 40_000 : 400_000) / (quick ? 5 : 1));
     }
 
     double cpuMicros(BenchServer server) throws IOException {
       try (KeyLoad load =
-          new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
+          new KeyLoad(server.at(), connections, keys, pipeline, writesPerFiveCommands, ++seed)) {
         // Get one reply per connection first, so that accepting them is not measured.
         load.run(connections * pipeline);
         long before = server.process().cpuNanos();
@@ -169,7 +169,7 @@ final class KeyBench extends Benchmark {
 
     Latencies waits(BenchServer server, double commandsPerSecond) throws IOException {
       try (KeyLoad load =
-          new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
+          new KeyLoad(server.at(), connections, keys, pipeline, writesPerFiveCommands, ++seed)) {
         load.run(connections * pipeline);
         return load.runPaced(commands, commandsPerSecond);
       }

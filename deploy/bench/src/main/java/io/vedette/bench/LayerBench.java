@@ -26,7 +26,7 @@ final class LayerBench extends Benchmark {
   private static final String LOOP = "loop-1-1";
   private static final Duration WARM_UP = Duration.ofSeconds(5);
   private static final Duration MEASURED = Duration.ofSeconds(5);
-  private static final int GROUPS_A_TURN = 20_000;
+  private static final int GROUPS_PER_TURN = 20_000;
 
   @Option(
       names = "--keys",
@@ -93,8 +93,8 @@ final class LayerBench extends Benchmark {
       long startedNanos = System.nanoTime();
       long commands = 0;
       while (System.nanoTime() - startedNanos < time.toNanos()) {
-        load.run(GROUPS_A_TURN * pipeline);
-        commands += (long) GROUPS_A_TURN * pipeline;
+        load.run(GROUPS_PER_TURN * pipeline);
+        commands += (long) GROUPS_PER_TURN * pipeline;
       }
       return (server.process().cpuNanos() - cpuBefore) / 1e3 / commands;
     }

@@ -58,7 +58,7 @@ final class LayerSamples {
     try (RecordingFile recording = new RecordingFile(file)) {
       while (recording.hasMoreEvents()) {
         RecordedEvent event = recording.readEvent();
-        if (event.getEventType().getName().equals(EVENT) && isOf(thread, event)) {
+        if (event.getEventType().getName().equals(EVENT) && isFromThread(thread, event)) {
           shares.merge(layer(event.getStackTrace()), 1.0, Double::sum);
           samples++;
         }
@@ -87,7 +87,7 @@ final class LayerSamples {
     }
   }
 
-  private static boolean isOf(String thread, RecordedEvent event) {
+  private static boolean isFromThread(String thread, RecordedEvent event) {
     RecordedThread sampled = event.getThread();
     return sampled != null && thread.equals(sampled.getJavaName());
   }

@@ -128,7 +128,7 @@ final class ScriptBench extends Benchmark {
     return sha;
   }
 
-  /** The server's CPU time for each call. */
+  /** Measures the server's CPU time per script call. */
   private void calls(
       String name,
       BenchServer vedette,

@@ -40,7 +40,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
                 start + MAX_SAVE_NS,
                 () -> {
                   growth.look();
-                  return growth.skipsLook() || server.info(admin, "rdb_bgsave_in_progress") == 1;
+                  return growth.skipsCheck() || server.info(admin, "rdb_bgsave_in_progress") == 1;
                 });
         double tookMs = (System.nanoTime() - start) / 1e6;
         checkSaved(admin);
@@ -79,13 +79,13 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
     return waits.maxMs();
   }
 
-  /** Watches the memory of a process. */
+  /** Tracks the peak growth of a server's resident memory. */
   private static final class Growth {
     private final BenchServer server;
     private final long before;
     private long maximum;
-    private long nextLook;
-    private boolean looked;
+    private long nextCheckAt;
+    private boolean hasChecked;
 
     Growth(BenchServer server, long before) {
       this.server = server;
@@ -93,15 +93,15 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
     }
 
     void look() throws IOException {
-      looked = System.nanoTime() >= nextLook;
-      if (looked) {
-        nextLook = System.nanoTime() + MEMORY_EVERY_NS;
+      hasChecked = System.nanoTime() >= nextCheckAt;
+      if (hasChecked) {
+        nextCheckAt = System.nanoTime() + MEMORY_EVERY_NS;
         maximum = Math.max(maximum, server.residentBytes() - before);
       }
     }
 
-    boolean skipsLook() {
-      return !looked;
+    boolean skipsCheck() {
+      return !hasChecked;
     }
 
     long maximum() {

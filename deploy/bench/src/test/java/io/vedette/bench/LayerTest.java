@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LayerTest {
   @Test
-  void whatTheClassLibraryDoesCountsForItsCaller() {
+  void attributesJdkFramesToTheCallersLayer() {
     List<String> classes =
         List.of(
             "java.util.Arrays",
@@ -26,13 +26,13 @@ class LayerTest {
   }
 
   @Test
-  void callsOutOfJavaAreTheKernels() {
+  void attributesNativeCallsToTheKernel() {
     assertThat(Layer.of(List.of("io.netty.channel.uring.Native"), true)).isEqualTo(Layer.KERNEL);
     assertThat(Layer.of(List.of("java.lang.Thread"), false)).isEqualTo(Layer.OTHER);
   }
 
   @Test
-  void everyClassOfTheCommandPathIsOfSomeLayer() {
+  void everyClassOnTheCommandPathHasALayer() {
     for (String name :
         List.of(
             io.vedette.node.engine.dispatch.ShardCore.class.getName(),

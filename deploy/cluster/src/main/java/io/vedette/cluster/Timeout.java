@@ -28,7 +28,7 @@ public final class Timeout {
   /**
    * @param quietMs the time since the last progress
    */
-  public boolean isOver(long waitedMs, long quietMs) {
+  public boolean hasExpired(long waitedMs, long quietMs) {
     return waitedMs >= maximum.toMillis() || quietMs >= quiet.toMillis();
   }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code drill chaos}: exit status 0 when the verdict is green, 1 when it is red. */
+/** {@code drill chaos}: exits with status 0 if the drill passes, and 1 if it fails. */
 @Command(
     name = "chaos",
     description =
@@ -97,7 +97,7 @@ final class ChaosCommand implements Callable<Integer> {
           ChaosReport report = drill.run();
           output.write(
               report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
-          return report.isGreen() ? 0 : 1;
+          return report.hasPassed() ? 0 : 1;
         },
         drill::stop);
   }

@@ -192,7 +192,7 @@ public final class ChaosDrill {
     }
   }
 
-  /** The reasons why the drill did too little for a green verdict. */
+  /** Returns the reasons why the drill tested too little to pass. */
   static List<Violation> coverageGaps(Statistics statistics, List<Event> events) {
     List<Violation> gaps = new ArrayList<>();
     for (ChaosWorkload workload : ChaosWorkload.values()) {

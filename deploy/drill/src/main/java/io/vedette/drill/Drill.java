@@ -52,7 +52,7 @@ public final class Drill {
   /** Clients that stay on the old master. Its replies must still meet the guarantees. */
   private static final int PINNED_CLIENTS = 2;
 
-  /** A cluster may just have had another drill. */
+  /** Allows time to recover from a previous drill. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The old master is restored only after the failover, even on a slow machine. */
@@ -64,7 +64,7 @@ public final class Drill {
   private static final int READ_BACK_TIMEOUT_MS = 10_000;
 
   private final Supplier<ClusterInventory> cluster;
-  private final FaultInjector.Hand hand;
+  private final FaultInjector.Hand injectorFactory;
   private final DrillOptions options;
   private final Consumer<String> progress;
 
@@ -79,25 +79,25 @@ public final class Drill {
   /** Creates a drill for a local cluster with custom fault injectors. */
   public Drill(
       LocalCluster cluster,
-      FaultInjector.Hand hand,
+      FaultInjector.Hand injectorFactory,
       DrillOptions options,
       Consumer<String> progress) {
-    this(() -> cluster.require().inventory(), hand, options, progress);
+    this(() -> cluster.require().inventory(), injectorFactory, options, progress);
   }
 
   /**
    * Creates a drill for any cluster.
    *
    * @param cluster supplies the current inventory
-   * @param hand creates the fault injector
+   * @param injectorFactory creates the fault injector
    */
   public Drill(
       Supplier<ClusterInventory> cluster,
-      FaultInjector.Hand hand,
+      FaultInjector.Hand injectorFactory,
       DrillOptions options,
       Consumer<String> progress) {
     this.cluster = cluster;
-    this.hand = hand;
+    this.injectorFactory = injectorFactory;
     this.options = options;
     this.progress = progress;
   }
@@ -152,7 +152,7 @@ public final class Drill {
       former = policy(client);
     }
     if (!options.databaseConfirms()) {
-      return new Drill(cluster, hand, options.under(former), progress)
+      return new Drill(cluster, injectorFactory, options.under(former), progress)
           .underLoad(before, target, proxy);
     }
     confirmWrites(proxy, access, options.confirmWrites());
@@ -198,7 +198,7 @@ public final class Drill {
     ClusterInventory roster = before.inventory();
     ClientAccess access = roster.access();
     FaultInjector injector =
-        hand.injector(
+        injectorFactory.injector(
             options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
     String shardName = target.name();
     Address oldMaster = target.master().address();
@@ -236,7 +236,7 @@ public final class Drill {
               }
             });
     long faultNanos;
-    long struckNanos;
+    long injectedNanos;
     long healNanos;
     OptionalLong rejoinedNanos;
     try (SentinelEventRecorder watch =
@@ -268,11 +268,11 @@ public final class Drill {
                 injector.victim()));
         sleepUntil(start, options.faultAfterMs());
         faultNanos = System.nanoTime();
-        injector.strike();
-        struckNanos = System.nanoTime();
+        injector.injectFault();
+        injectedNanos = System.nanoTime();
         progress.accept(options.fault().command());
         sleepUntil(start, options.healAfterMs());
-        if (options.fault().movesTheMaster()) {
+        if (options.fault().requiresFailover()) {
           Await.until(
               PROMOTION_TIMEOUT,
               () -> watch.first(faultNanos, on("+switch-master", shardName)).isPresent());
@@ -302,7 +302,7 @@ public final class Drill {
           oldMaster.toString(),
           currentMaster(),
           faultNanos,
-          struckNanos,
+          injectedNanos,
           DrillReport.since(faultNanos, watch.first(faultNanos, on("+sdown", shardName))),
           DrillReport.since(faultNanos, watch.first(faultNanos, on("+odown", shardName))),
           DrillReport.since(faultNanos, watch.first(faultNanos, on("+elected-leader", shardName))),
@@ -347,7 +347,7 @@ public final class Drill {
 
   private List<PinnedClient> staying(
       WriteLog ledger, Address server, ClientAccess access, ShardKeys keys) {
-    boolean mayRead = options.databaseConfirms() && options.fault().showsInClocks();
+    boolean mayRead = options.databaseConfirms() && options.fault().isVisibleInClocks();
     List<String> shared = RegisterWorkload.keys(keys, options.shard(), run);
     List<PinnedClient> clients = new ArrayList<>();
     for (WriteLog.Page page : ledger.pages()) {

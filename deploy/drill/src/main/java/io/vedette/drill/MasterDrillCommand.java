@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code drill}: exit status 0 when the verdict is green, 1 when it is red. */
+/** {@code drill}: exits with status 0 if the drill passes, and 1 if it fails. */
 @Command(
     name = "drill",
     description =

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code drill restore}: exit status 0 when the verdict is green, 1 when it is red. */
+/** {@code drill restore}: exits with status 0 if the drill passes, and 1 if it fails. */
 @Command(
     name = "restore",
     description =
@@ -88,7 +88,7 @@ final class RestoreDrillCommand implements Callable<Integer> {
         () -> {
           RestoreDrillReport report = drill.run();
           output.write(report.text(), report.json(), () -> report.html(ZonedDateTime.now()));
-          return report.isGreen() ? 0 : 1;
+          return report.hasPassed() ? 0 : 1;
         },
         drill::stop);
   }

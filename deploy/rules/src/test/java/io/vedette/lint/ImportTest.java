@@ -60,7 +60,7 @@ class ImportTest {
   }
 
   @Test
-  void purePackagesTouchNothingOutside() {
+  void purePackagesDoNotUseAkkaNettyOrIo() {
     assertThat(
             linesWith(
                 source -> PurePackages.isPure(source) && !mayUseAkka(source),

@@ -64,7 +64,7 @@ class StyleTest {
   }
 
   @Test
-  void nothingIsLeftUnfinished() {
+  void sourcesHaveNoMarkersOfUnfinishedWork() {
     assertThat(linesWith(source -> true, UNFINISHED)).isEmpty();
   }
 
@@ -128,7 +128,7 @@ class StyleTest {
   }
 
   @Test
-  void noPathOfOneMachine() {
+  void sourcesHaveNoMachineSpecificPaths() {
     assertThat(linesWith(source -> true, MACHINE_PATH)).isEmpty();
   }
 

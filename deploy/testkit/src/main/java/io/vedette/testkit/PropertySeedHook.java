@@ -15,7 +15,7 @@ public final class PropertySeedHook implements AroundPropertyHook {
     if (context.attributes().seed().isEmpty()) {
       context.attributes().setSeed(Long.toString(Seeds.one()));
     }
-    // The other modes replace the seed with that of an earlier failure.
+    // The other after-failure modes would replace the seed with that of an earlier failure.
     context.attributes().setAfterFailure(AfterFailureMode.RANDOM_SEED);
     return property.execute();
   }

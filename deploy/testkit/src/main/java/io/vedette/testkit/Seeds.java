@@ -52,7 +52,10 @@ public final class Seeds {
         .toArray();
   }
 
-  /** Returns the most fixed seeds that a test has requested since the last call, or 0 if none. */
+  /**
+   * Returns the largest number of fixed seeds that a test has requested since the last call, or 0
+   * if none.
+   */
   public static int takeLargestRequest() {
     return LARGEST_REQUEST.getAndSet(0);
   }

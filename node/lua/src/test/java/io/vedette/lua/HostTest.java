@@ -21,7 +21,7 @@ class HostTest {
   }
 
   @Test
-  void valuesGoInAndOut() {
+  void passesValuesBetweenJavaAndLua() {
     define("give", args -> new Object[] {args.length, null}[1] == null ? args : null);
     assertThat(lua.run("return give(1.5, 'x', true, nil)"))
         .containsExactly(1.5, LuaString.of("x"), true, null);
@@ -60,7 +60,7 @@ class HostTest {
   }
 
   @Test
-  void aSealedWorldIsClosedToScriptsOnly() {
+  void frozenGlobalsAreReadOnlyForScriptsButNotForTheHost() {
     lua.world.freeze();
     lua.world.globals().set("ARGV", LuaTable.ofList(LuaString.of("a")));
     assertThat(lua.text("ARGV[1] = ARGV[1] .. 'b' return ARGV[1]")).isEqualTo("ab");

@@ -25,7 +25,7 @@ class LimitsTest {
         "string.find(string.rep('a', 5000), string.rep('a*', 50) .. 'b')",
         "coroutine.wrap(function() while true do end end)()"
       })
-  void theHostEndsWhatWouldNotEnd(String script) {
+  void theHostCanKillAnEndlessScript(String script) {
     int[] intervals = {0};
     TestEnvironment lua =
         new TestEnvironment(
@@ -54,7 +54,7 @@ class LimitsTest {
   }
 
   @Test
-  void whatWasFreedDoesNotCount() {
+  void freedMemoryDoesNotCountTowardTheLimit() {
     String script =
         "local n = 0 for i = 1, 3000 do local s = string.rep('x', 100000) n = n + #s end return n";
     assertThat(new TestEnvironment().run(script)).containsExactly(3e8);

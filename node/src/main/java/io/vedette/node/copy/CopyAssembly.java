@@ -136,7 +136,7 @@ public final class CopyAssembly {
         new PreservationQueue(copy, snapshots, adapters.preservation());
     add(new LostWritesSubsystem(copy, descriptor, replication, aof, preservation));
     if (membership != null) {
-      // Directly after the lost-writes timeline, so that both see the same offset in a tick.
+      // Added directly after LostWritesSubsystem, so that both see the same offset in a tick.
       add(
           new SharedBacklog(
               copy, replication, environment.memory().backlogs(), this::replicaCount));

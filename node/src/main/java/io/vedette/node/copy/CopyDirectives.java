@@ -52,6 +52,6 @@ public final class CopyDirectives {
     }
     all.add(isNode ? ControlDirectives.ZONE : ControlDirectives.STANDALONE_ZONE);
     all.addAll(more);
-    return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
+    return Directives.of(all).withAliases(NewerDirectives.NAMES);
   }
 }

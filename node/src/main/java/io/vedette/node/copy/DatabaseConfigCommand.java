@@ -36,7 +36,7 @@ public final class DatabaseConfigCommand implements Subsystem {
     List<String> pairs = new ArrayList<>();
     for (int i = 2; i < x.argumentCount(); i++) {
       boolean isName = i % 2 == 0;
-      pairs.add(isName ? properName(x.text(i)) : x.text(i));
+      pairs.add(isName ? canonicalName(x.text(i)) : x.text(i));
       if (isName) {
         names.add(pairs.getLast());
       }
@@ -52,7 +52,7 @@ public final class DatabaseConfigCommand implements Subsystem {
     x.reply().simple(String.join(" ", names));
   }
 
-  private static String properName(String name) {
+  private static String canonicalName(String name) {
     return DatabaseSettings.nameOf(name)
         .orElseThrow(
             () ->

@@ -101,14 +101,14 @@ public final class ServingState implements CopyState, Subsystem {
 
   private void resumeIfFree() {
     // Each condition makes different clients wait, so resume the clients when any one ends.
-    int now =
+    int updated =
         (diskHoldsWrites() ? 1 : 0)
             | (diskHoldsCommands() ? 2 : 0)
             | (awaitsSuccessor() ? 4 : 0)
             | (cuts.pausesWrites() ? 8 : 0)
             | (replication.replicas().throttlesWrites() ? 16 : 0);
-    boolean hasEnded = (holds & ~now) != 0;
-    holds = now;
+    boolean hasEnded = (holds & ~updated) != 0;
+    holds = updated;
     if (hasEnded) {
       resumeAll.run();
     }
@@ -162,8 +162,8 @@ public final class ServingState implements CopyState, Subsystem {
 
   /**
    * Refuses reads on a fenced master. A handover does not wait for the lease to expire, so the new
-   * master may already accept writes. A keymiss event would no longer reach the subscribers of
-   * proxies.
+   * master may already accept writes. With keymiss events enabled, reads through a proxy are
+   * refused too, because those events would no longer reach the proxies' subscribers.
    */
   @Override
   public Refusal fencedReadRefusal(Session client) {
@@ -195,9 +195,9 @@ public final class ServingState implements CopyState, Subsystem {
     if (client != null && client.proxy() != null && control.role() == CopyRole.MASTER) {
       // An isolated master lacks replicas too. Report the role error before NOREPLICAS, so that the
       // proxy waits for the new master.
-      Refusal deposed = roleRefusal(isAdmitted);
-      if (deposed != null) {
-        return deposed;
+      Refusal roleError = roleRefusal(isAdmitted);
+      if (roleError != null) {
+        return roleError;
       }
     }
     if (replication.guards().lacksReplicas()) {

@@ -36,7 +36,7 @@ final class UnsupportedDirectives {
   }
 
   private static <T> Directive<T> unless(
-      Directive<T> directive, Predicate<T> asksForIt, String reason) {
-    return directive.unless(value -> asksForIt.test(value) ? reason : null);
+      Directive<T> directive, Predicate<T> enablesFeature, String reason) {
+    return directive.unless(value -> enablesFeature.test(value) ? reason : null);
   }
 }

@@ -154,7 +154,6 @@ public final class ShardCopyContext {
     return activeExpiry;
   }
 
-  /** Returns the copy's statistics. */
   public CopyStats stats() {
     return stats;
   }
@@ -194,7 +193,6 @@ public final class ShardCopyContext {
     return held;
   }
 
-  /** Checks the credentials of clients. */
   public Authenticator authenticator() {
     return authenticator;
   }

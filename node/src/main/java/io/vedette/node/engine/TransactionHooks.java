@@ -54,7 +54,7 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     void begin(Session client);
 
     /** Whether the current script or transaction is certain to be rolled back. */
-    boolean isDoomed();
+    boolean isRollbackOnly();
 
     /** Ends a client's script or transaction. Returns the client's error, or null on success. */
     CommandError end(Session client);

@@ -34,7 +34,7 @@ public final class BacklogBudget {
     this.addWrittenBytes = addWrittenBytes;
   }
 
-  /** Whether a log may exceed the budget for a follower that might return. */
+  /** Whether a log may exceed the budget to keep bytes for a follower that may reconnect. */
   public boolean allowsExceptions() {
     return !areLogsTooLarge.getAsBoolean();
   }

@@ -74,7 +74,7 @@ public final class BufferedEffects {
   }
 
   /** Counts an extra command, for a write that consists of several commands. */
-  void countAnother() {
+  void countExtraCommand() {
     commands++;
   }
 

@@ -13,7 +13,10 @@ final class LogChunk {
   /** The log offset of the chunk's first byte. */
   long start;
 
-  /** The position of the chunk's end in the {@link BacklogBudget}, once it has a successor. */
+  /**
+   * The position of the chunk's end in the {@link BacklogBudget}. Set once another chunk follows
+   * this one.
+   */
   long budgetPosition;
 
   int length;

@@ -43,7 +43,6 @@ public final class ReplicationHistory {
     this.id = checked(id);
   }
 
-  /** A new random id. */
   public static String newId(RandomGenerator random) {
     StringBuilder text = new StringBuilder(ID_LENGTH);
     for (int i = 0; i < ID_LENGTH; i++) {
@@ -166,8 +165,10 @@ public final class ReplicationHistory {
    * Whether a replica's log is a prefix of this history, given its replication ID and the next
    * offset that it requests (counted from 1).
    */
-  public boolean contains(String askedId, long askedOffset) {
-    return askedId.equals(id)
-        || (askedId.equals(secondId) && !secondId.equals(NO_ID) && askedOffset <= secondOffset);
+  public boolean contains(String requestedReplId, long requestedOffset) {
+    return requestedReplId.equals(id)
+        || (requestedReplId.equals(secondId)
+            && !secondId.equals(NO_ID)
+            && requestedOffset <= secondOffset);
   }
 }

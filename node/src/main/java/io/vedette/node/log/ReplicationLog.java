@@ -33,7 +33,7 @@ public final class ReplicationLog {
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");
 
-  private static final byte[] NO_ROOM = {};
+  private static final byte[] EMPTY_BUFFER = {};
 
   private final List<LogReader> readers = new ArrayList<>();
   private long backlogBytes;
@@ -96,7 +96,7 @@ public final class ReplicationLog {
       head = head.next;
     }
     boolean isKept = keepsBacklog || !readers.isEmpty();
-    head = new LogChunk(isKept ? array() : NO_ROOM, null, 0, offsetBytes);
+    head = new LogChunk(isKept ? array() : EMPTY_BUFFER, null, 0, offsetBytes);
     tail = head;
   }
 
@@ -108,7 +108,7 @@ public final class ReplicationLog {
   /** Starts to keep a backlog, because a replica may later resume from the current offset. */
   public void keepBacklog() {
     keepsBacklog = true;
-    if (tail.bytes == NO_ROOM) {
+    if (tail.bytes == EMPTY_BUFFER) {
       begin(offset());
     }
   }
@@ -140,7 +140,8 @@ public final class ReplicationLog {
   /**
    * Limits the backlog by a budget that it shares with other logs.
    *
-   * @param neededOffset the offset from which only {@code backlogBytes} limits the backlog
+   * @param neededOffset bytes from this offset on are exempt from the budget; only {@code
+   *     backlogBytes} limits them
    */
   public void share(BacklogBudget budget, LongSupplier neededOffset) {
     this.budget = budget;
@@ -218,7 +219,7 @@ public final class ReplicationLog {
   public boolean beginMultiCommand() {
     boolean begins = !inTransaction;
     inTransaction = true;
-    held.countAnother();
+    held.countExtraCommand();
     return begins;
   }
 
@@ -302,7 +303,7 @@ public final class ReplicationLog {
     if (length <= last.room()) {
       System.arraycopy(bytes, from, last.bytes, last.from + last.length, length);
       last.length += length;
-    } else if (last.bytes == NO_ROOM) {
+    } else if (last.bytes == EMPTY_BUFFER) {
       last.start += length;
     } else {
       appendAcrossChunks(bytes, from, length);
@@ -326,7 +327,7 @@ public final class ReplicationLog {
   /** Appends a large value to the stream without copying it. */
   public void appendRaw(PagedBytes pages) {
     LogChunk last = tail;
-    if (last.bytes == NO_ROOM) {
+    if (last.bytes == EMPTY_BUFFER) {
       last.start += pages.length();
       return;
     }
@@ -388,10 +389,10 @@ public final class ReplicationLog {
   }
 
   private void drop(LogChunk chunk) {
-    if (chunk.pages == null && !chunk.sharesArray && chunk.bytes != NO_ROOM) {
+    if (chunk.pages == null && !chunk.sharesArray && chunk.bytes != EMPTY_BUFFER) {
       usedArrays--;
     }
-    if (!chunk.mayBeReused || chunk.bytes == NO_ROOM) {
+    if (!chunk.mayBeReused || chunk.bytes == EMPTY_BUFFER) {
       return;
     }
     if (chunk.pages != null) {
@@ -449,7 +450,7 @@ public final class ReplicationLog {
       throw new IllegalArgumentException(
           "offset " + fromOffset + " is outside " + firstOffset() + ".." + offset());
     }
-    if (tail.bytes == NO_ROOM) {
+    if (tail.bytes == EMPTY_BUFFER) {
       head = new LogChunk(array(), null, 0, tail.start);
       tail = head;
     }

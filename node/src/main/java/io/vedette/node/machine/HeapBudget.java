@@ -11,10 +11,16 @@ public final class HeapBudget {
   /** The system property with which the launcher says that it has sized the heap. */
   public static final String PROPERTY = "vedette.memory.budget";
 
-  /** The unused heap that may exceed the budget, because a hold for its release takes long. */
+  /**
+   * By how much unused heap may exceed the budget, because holding writes until it is released
+   * takes a long time.
+   */
   static final long SLACK_BYTES = 32L << 20;
 
-  /** After this wait, the memory is not going to shrink, and its size is tolerated. */
+  /**
+   * If writes have waited this long, the memory is assumed not to shrink, and the excess is
+   * tolerated.
+   */
   static final long MAX_HOLD_MS = 3_000;
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -64,7 +70,7 @@ public final class HeapBudget {
     return new Usage(heapBytes, heapBytes - Runtime.getRuntime().freeMemory(), offHeapBytes);
   }
 
-  /** Measures, and returns whether writes must wait. */
+  /** Measures the memory use, and returns whether writes must wait. */
   public synchronized boolean check(long nowMs) {
     Usage usage = meter.get();
     long usedExcessBytes = usage.heapUsedBytes + usage.offHeapBytes - budgetBytes;

@@ -39,8 +39,8 @@ final class IdleGcPolicy {
    * @return true if the caller must collect and then call {@link #collected}
    */
   boolean isDue(double cpuShare, long rateBytes, long usedBytes, long dataBytes) {
-    boolean areMostGone = formerDataBytes - 2 * dataBytes > MIN_BYTES;
-    checksUntilNextGc = areMostGone ? 0 : Math.max(0, checksUntilNextGc - 1);
+    boolean hasDatasetHalved = formerDataBytes - 2 * dataBytes > MIN_BYTES;
+    checksUntilNextGc = hasDatasetHalved ? 0 : Math.max(0, checksUntilNextGc - 1);
     keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
     long garbageBytes = usedBytes - dataBytes - keptBytes;
     return checksUntilNextGc == 0

@@ -12,7 +12,7 @@ public final class LiveMemoryEstimate {
 
   private static final long MIN_INTERVAL_MS = 2_000;
 
-  /** Limits the collections that run only to measure to a tenth of the time. */
+  /** Limits the garbage collections that run only to measure live memory to a tenth of the time. */
   private static final int INTERVAL_PER_GC_MS = 10;
 
   private final AtomicLong countedBytes = new AtomicLong();
@@ -34,8 +34,8 @@ public final class LiveMemoryEstimate {
   }
 
   /**
-   * Records that a copy begins or ends to load its files. It counts that data only at the end, so
-   * no measurement is valid meanwhile.
+   * Records that a copy starts or finishes loading its files. The copy counts that data only at the
+   * end, so no measurement is valid meanwhile.
    */
   public synchronized void onLoading(boolean isLoading) {
     loadingCopies += isLoading ? 1 : -1;

@@ -4,7 +4,8 @@ import io.vedette.offheap.PageMemory;
 import java.util.function.LongConsumer;
 
 /**
- * The measurements of a process's real memory that its shard copies obey.
+ * The measurements and limits of a process's actual memory use, which apply to all its shard
+ * copies.
  *
  * @param dataChanges receives each change in the bytes of data that a copy holds
  */

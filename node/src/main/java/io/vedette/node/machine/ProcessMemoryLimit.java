@@ -76,35 +76,36 @@ public final class ProcessMemoryLimit {
   }
 
   /**
-   * Measures, and stalls the caller briefly if garbage is about to grow the heap beyond the limit.
-   * The JVM does the same only at the maximum heap size.
+   * Measures the memory use, and stalls the caller briefly if garbage is about to grow the heap
+   * beyond the limit. The JVM does the same only at the maximum heap size.
    */
   public void checkHeap() {
     for (int ms = 0; limitBytes > 0 && ms < MAX_STALL_MS; ms++) {
-      Footprint now = update();
-      if (now.heapUsedBytes + now.otherBytes + RESERVED_BYTES + IN_FLIGHT_BYTES <= limitBytes) {
+      Footprint current = update();
+      if (current.heapUsedBytes + current.otherBytes + RESERVED_BYTES + IN_FLIGHT_BYTES
+          <= limitBytes) {
         return;
       }
       LockSupport.parkNanos(1_000_000);
     }
   }
 
-  /** Measures, and returns whether more off-heap memory may be allocated. */
+  /** Measures the memory use, and returns whether more off-heap memory may be allocated. */
   public boolean checkOffHeap() {
     return limitBytes == 0 || freeBytes(update()) >= 0;
   }
 
   private Footprint update() {
-    Footprint now = meter.get();
-    isNear = freeBytes(now) < IN_FLIGHT_BYTES;
+    Footprint current = meter.get();
+    isNear = freeBytes(current) < IN_FLIGHT_BYTES;
     if (isNear) {
       collectGarbage.run();
     }
-    return now;
+    return current;
   }
 
-  private long freeBytes(Footprint now) {
-    return limitBytes - RESERVED_BYTES - now.heapBytes - now.otherBytes;
+  private long freeBytes(Footprint current) {
+    return limitBytes - RESERVED_BYTES - current.heapBytes - current.otherBytes;
   }
 
   private static Footprint measure() {

@@ -27,24 +27,24 @@ import javax.management.openmbean.CompositeData;
  */
 public final class SoftHeapLimit {
   /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
-  private static final long ROOM_BYTES = 256L << 20;
+  private static final long MIN_HEADROOM_BYTES = 256L << 20;
 
   /**
    * The further headroom for each millisecond that a full collection takes. A heap of slabs is
    * collected quickly and needs little; a heap of small objects gets up to half of its size.
    */
-  private static final long ROOM_BYTES_PER_GC_MS = 256L << 10;
+  private static final long HEADROOM_BYTES_PER_GC_MS = 256L << 10;
 
   /** The minimum heap target, however much off-heap memory is in use. */
   private static final long MIN_BYTES = 64L << 20;
 
   /**
-   * The collector is monitored once the heap has this size, or half of its maximum, because that
-   * costs 50 ms of CPU time.
+   * Monitoring the collector costs 50 ms of CPU time, so it starts only when the heap reaches this
+   * size or half of its maximum.
    */
   private static final long FROM_BYTES = 192L << 20;
 
-  private static final long LOOK_EVERY_NS = 1_000_000_000;
+  private static final long CHECK_INTERVAL_NS = 1_000_000_000;
 
   private static final long ANY = Long.MAX_VALUE / 2;
 
@@ -122,12 +122,12 @@ public final class SoftHeapLimit {
   }
 
   private void pollForever() {
-    long lookAtNs = System.nanoTime() + LOOK_EVERY_NS;
+    long nextCheckNs = System.nanoTime() + CHECK_INTERVAL_NS;
     while (true) {
-      LockSupport.parkNanos(this, lookAtNs - System.nanoTime());
+      LockSupport.parkNanos(this, nextCheckNs - System.nanoTime());
       try {
-        if (System.nanoTime() - lookAtNs >= 0) {
-          lookAtNs = System.nanoTime() + LOOK_EVERY_NS;
+        if (System.nanoTime() - nextCheckNs >= 0) {
+          nextCheckNs = System.nanoTime() + CHECK_INTERVAL_NS;
           look();
         }
         if (isCollectionRequested) {
@@ -146,7 +146,7 @@ public final class SoftHeapLimit {
     for (long ns : threadCpuNs) {
       allNs += ns;
     }
-    cpuShare = Math.max(cpuShare / 2, (double) (allNs - cpuNs) / LOOK_EVERY_NS);
+    cpuShare = Math.max(cpuShare / 2, (double) (allNs - cpuNs) / CHECK_INTERVAL_NS);
     cpuNs = allNs;
   }
 
@@ -248,7 +248,7 @@ public final class SoftHeapLimit {
 
   private void aim() {
     long wanted = of(aliveBytes, fullGcMs, pageBytes, Runtime.getRuntime().maxMemory());
-    if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, ROOM_BYTES / 8)) {
+    if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, MIN_HEADROOM_BYTES / 8)) {
       goalBytes = wanted;
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
           .setVMOption(OPTION, Long.toString(wanted));
@@ -265,7 +265,8 @@ public final class SoftHeapLimit {
    */
   static long of(long aliveBytes, long fullGcMs, long outsideBytes, long limitBytes) {
     long left = Math.min(limitBytes, Math.max(MIN_BYTES, limitBytes - outsideBytes));
-    long roomBytes = ROOM_BYTES + Math.min(aliveBytes / 2, fullGcMs * ROOM_BYTES_PER_GC_MS);
-    return Math.min(left, aliveBytes + roomBytes);
+    long headroomBytes =
+        MIN_HEADROOM_BYTES + Math.min(aliveBytes / 2, fullGcMs * HEADROOM_BYTES_PER_GC_MS);
+    return Math.min(left, aliveBytes + headroomBytes);
   }
 }

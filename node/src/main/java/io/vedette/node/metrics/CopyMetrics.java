@@ -48,10 +48,10 @@ public final class CopyMetrics {
 
   private void numbers(List<MetricNames.Entry> entries, CopyStatsSnapshot copy, String[] labels) {
     for (MetricNames.Entry entry : entries) {
-      if (!copy.has(entry.figure())) {
+      if (!copy.has(entry.statName())) {
         continue;
       }
-      double value = copy.number(entry.figure()) * entry.scale();
+      double value = copy.number(entry.statName()) * entry.scale();
       if (entry.isCounter()) {
         out.counter(entry.name(), entry.help(), value, labels);
       } else {
@@ -145,8 +145,8 @@ public final class CopyMetrics {
   }
 
   private void status(String name, String help, CopyStatsSnapshot copy, String[] labels) {
-    String figure = name.substring("redis_".length());
-    out.gauge(name, help, copy.text(figure).equals("ok") ? 1 : 0, labels);
+    String statName = name.substring("redis_".length());
+    out.gauge(name, help, copy.text(statName).equals("ok") ? 1 : 0, labels);
   }
 
   private void master(CopyStatsSnapshot copy) {

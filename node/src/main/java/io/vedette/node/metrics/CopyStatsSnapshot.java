@@ -143,7 +143,7 @@ public final class CopyStatsSnapshot implements StatsSink {
   }
 
   /** Returns why the copy cannot serve reads in its role; empty if it can. */
-  public String trouble() {
+  public String problemReason() {
     if (number("loading") != 0) {
       return "is loading its data";
     }

@@ -9,10 +9,10 @@ final class MetricNames {
   /**
    * One metric.
    *
-   * @param figure the name of its INFO field
+   * @param statName the name of its INFO field
    * @param scale the factor by which the field's value is multiplied
    */
-  record Entry(String figure, String name, double scale, String help) {
+  record Entry(String statName, String name, double scale, String help) {
     boolean isCounter() {
       return name.endsWith(COUNTER);
     }

@@ -69,12 +69,12 @@ public final class NodeStatsJson {
     return backlogs;
   }
 
-  private static long ofProcess(List<CopyStatsSnapshot> copies, String figure) {
-    return copies.isEmpty() ? 0 : (long) copies.getFirst().number(figure);
+  private static long ofProcess(List<CopyStatsSnapshot> copies, String statName) {
+    return copies.isEmpty() ? 0 : (long) copies.getFirst().number(statName);
   }
 
-  private static long sum(List<CopyStatsSnapshot> copies, String figure) {
-    return (long) copies.stream().mapToDouble(copy -> copy.number(figure)).sum();
+  private static long sum(List<CopyStatsSnapshot> copies, String statName) {
+    return (long) copies.stream().mapToDouble(copy -> copy.number(statName)).sum();
   }
 
   private static List<Long> recent(List<CopyStatsSnapshot> copies, RecentStats.Measure measure) {

@@ -24,7 +24,7 @@ final class CopyReadiness {
 
   /** Returns why a standalone server is not ready; empty if it is. */
   static List<String> ofServer(List<CopyStatsSnapshot> copies) {
-    return copies.isEmpty() ? List.of("the server is starting") : troubles(copies);
+    return copies.isEmpty() ? List.of("the server is starting") : problemReasons(copies);
   }
 
   /**
@@ -33,8 +33,8 @@ final class CopyReadiness {
    */
   List<String> ofNode(Topology topology, List<CopyStatsSnapshot> copies) {
     if (hasCaughtUp) {
-      List<String> troubles = troubles(copies);
-      return troubles.size() < copies.size() ? List.of() : troubles;
+      List<String> problemReasons = problemReasons(copies);
+      return problemReasons.size() < copies.size() ? List.of() : problemReasons;
     }
     List<String> problems = startupProblems(topology, copies);
     if (problems.isEmpty()) {
@@ -47,7 +47,7 @@ final class CopyReadiness {
     if (topology.isNone()) {
       return List.of("the node has not received the topology yet");
     }
-    List<String> problems = new ArrayList<>(troubles(copies));
+    List<String> problems = new ArrayList<>(problemReasons(copies));
     copies.stream()
         .filter(copy -> copy.number("disk_failed") != 0)
         .forEach(copy -> problems.add(copy.shard() + " has a disk that hangs or fails"));
@@ -61,10 +61,10 @@ final class CopyReadiness {
     return problems;
   }
 
-  private static List<String> troubles(List<CopyStatsSnapshot> copies) {
+  private static List<String> problemReasons(List<CopyStatsSnapshot> copies) {
     return copies.stream()
-        .filter(copy -> !copy.trouble().isEmpty())
-        .map(copy -> (copy.shard() + " " + copy.trouble()).strip())
+        .filter(copy -> !copy.problemReason().isEmpty())
+        .map(copy -> (copy.shard() + " " + copy.problemReason()).strip())
         .toList();
   }
 }

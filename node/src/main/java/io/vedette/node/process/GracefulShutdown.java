@@ -151,7 +151,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
       return;
     }
     notReady = copies.size();
-    tellCopies(new ShutdownMessage.Prepare(ours, request));
+    sendToCopies(new ShutdownMessage.Prepare(ours, request));
     if (copies.isEmpty()) {
       proceedToExit();
     }
@@ -187,7 +187,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
 
   private void cancelShutdown() {
     inProgress = false;
-    tellCopies(new ShutdownMessage.Cancel(attempt));
+    sendToCopies(new ShutdownMessage.Cancel(attempt));
     requesters.forEach(Runnable::run);
     requesters.clear();
   }
@@ -212,14 +212,14 @@ public final class GracefulShutdown implements ShutdownCoordinator {
     retired.release();
   }
 
-  private void tellCopies(ShardMessage message) {
+  private void sendToCopies(ShardMessage message) {
     copies.forEach(copy -> copy.tell(message));
   }
 
   /** Tells all copies to give up their leases and close their ports; returns their number. */
   public synchronized int beginRetirement() {
     isRetiring = true;
-    tellCopies(ShardMessage.Retire.INSTANCE);
+    sendToCopies(ShardMessage.Retire.INSTANCE);
     return copies.size();
   }
 

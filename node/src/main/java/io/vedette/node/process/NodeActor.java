@@ -45,6 +45,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The control plane actor of a node. It announces the node to the sentinels, starts the shard
@@ -54,6 +56,8 @@ import java.util.function.Supplier;
  * restart would forget copies that are still running, whereas the sentinels handle a dead node.
  */
 public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command> {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
   private static final int ANNOUNCE_MS = 1_000;
 
   /**
@@ -69,7 +73,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       "its data directory belongs to another database of the same name: restore that database's"
           + " sentinels, or move the directory away to join this one";
 
-  private static final Duration ASK_TO_LEAVE_EVERY = Duration.ofMillis(100);
+  private static final Duration LEAVE_REQUEST_INTERVAL = Duration.ofMillis(100);
   private static final Duration LEAVE_REPLY_MARGIN = Duration.ofSeconds(5);
 
   sealed interface Command {}
@@ -93,7 +97,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   /** Handles the removal of this node from the database. */
   interface Stay {
     /** Whether the node must leave the database. */
-    boolean isOver();
+    boolean mustLeave();
 
     /** Stops the process. Called when it has no copies left. */
     void end();
@@ -116,7 +120,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private final Supplier<Set<Endpoint>> connectedPeers;
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
-  private final Stay stay;
+  private final Stay membershipPolicy;
   private final StoredTopology stored;
   private final EndpointDirectory directory;
   private final Consumer<Topology> topologyListener;
@@ -125,13 +129,13 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
   /** The idle copies, which are no longer in the topology. */
-  private final Set<String> resting = new HashSet<>();
+  private final Set<String> retiredCopies = new HashSet<>();
 
   private Topology topology = Topology.none();
   private TopologyUpdate newest;
 
   /** Why an assigned copy could not start; empty if all are running. */
-  private String trouble = "";
+  private String problemReason = "";
 
   private String loggedAddressWarning = "";
   private boolean isForeign;
@@ -151,12 +155,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay,
+      Stay membershipPolicy,
       StoredTopology stored,
       EndpointDirectory directory,
       Consumer<Topology> topologyListener) {
     super(context);
-    this.stay = stay;
+    this.membershipPolicy = membershipPolicy;
     this.stored = stored;
     this.directory = directory;
     this.topologyListener = topologyListener;
@@ -177,7 +181,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       Supplier<Set<Endpoint>> connectedPeers,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay,
+      Stay membershipPolicy,
       StoredTopology stored,
       EndpointDirectory directory,
       Consumer<Topology> topologyListener) {
@@ -193,7 +197,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
                         connectedPeers,
                         outbox,
                         starter,
-                        stay,
+                        membershipPolicy,
                         stored,
                         directory,
                         topologyListener)));
@@ -204,7 +208,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     switch (command) {
       case Received(ToMember message) -> onReceived(message);
       case Tick.ANNOUNCE -> onAnnounceTick();
-      case Tick.LEAVE -> askToLeave();
+      case Tick.LEAVE -> sendLeaveRequest();
       case Leave asked -> {
         leave = asked;
         handOver =
@@ -214,15 +218,15 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
                 sentinels.voters(),
                 asked.timeoutMs(),
                 ShardClock.SYSTEM.monotonicMs());
-        timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, ASK_TO_LEAVE_EVERY);
+        timers.startTimerWithFixedDelay(Tick.LEAVE, Duration.ZERO, LEAVE_REQUEST_INTERVAL);
       }
     }
     return this;
   }
 
   /**
-   * Returns the receiver of the node's control messages. It answers heartbeats, and the checks of
-   * busy copies, on the calling thread. All other messages go to the actor.
+   * Returns the receiver of the node's control messages. It answers heartbeats, and health checks
+   * for busy copies, on the calling thread. All other messages go to the actor.
    */
   static Consumer<ControlMessage> receiver(ActorRef<Command> node, HeartbeatResponders responders) {
     return message -> {
@@ -239,7 +243,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   }
 
   /** Sends {@link Leave}. The result fails if the actor has not replied soon after the timeout. */
-  static CompletionStage<Done> askToHandOver(
+  static CompletionStage<Done> requestNodeHandover(
       ActorRef<Command> node, long timeoutMs, Scheduler scheduler) {
     return AskPattern.ask(
         node,
@@ -272,7 +276,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case OUTDATED -> outbox.send(update.from(), stored.newest());
       case FOREIGN -> {
         if (!isForeign) {
-          getContext().getLog().error("{} cannot join: {}", identity.name(), FOREIGN_DIRECTORY);
+          LOG.error("{} cannot join: {}", identity.name(), FOREIGN_DIRECTORY);
         }
         isForeign = true;
       }
@@ -286,12 +290,14 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     timers.startSingleTimer(
         Tick.ANNOUNCE,
         Duration.ofMillis(intervalMs - Math.floorMod(nowMs + TIMER_ROUNDING_MS, intervalMs)));
-    if (!trouble.isEmpty()) {
+    if (!problemReason.isEmpty()) {
       startOrUpdate(newest, false);
     }
     announce();
-    if (!topology.isNone() && topology.shardsOn(identity.name()).isEmpty() && stay.isOver()) {
-      stay.end();
+    if (!topology.isNone()
+        && topology.shardsOn(identity.name()).isEmpty()
+        && membershipPolicy.mustLeave()) {
+      membershipPolicy.end();
     }
   }
 
@@ -323,7 +329,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
    *     the error and retries
    */
   private void startOrUpdate(TopologyUpdate update, boolean mustStart) throws IOException {
-    trouble = "";
+    problemReason = "";
     List<Integer> started = new ArrayList<>();
     for (int i = 0; i < topology.shards().size(); i++) {
       Shard shard = topology.shards().get(i);
@@ -341,7 +347,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       try {
         copies.get(shard).port().awaitOpen();
       } catch (IOException e) {
-        resting.add(shard);
+        retiredCopies.add(shard);
         copies.get(shard).port().close();
         onStartFailed(i, e, mustStart);
       }
@@ -349,7 +355,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     for (Map.Entry<String, HostedCopy> copy : copies.entrySet()) {
       boolean isNamed =
           topology.shard(copy.getKey()).flatMap(shard -> shard.copy(identity.name())).isPresent();
-      if (!isNamed && resting.add(copy.getKey())) {
+      if (!isNamed && retiredCopies.add(copy.getKey())) {
         tell(copy.getKey(), update);
         copy.getValue().port().close();
       }
@@ -362,16 +368,16 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       copies.put(shard.name(), starter.start(getContext(), shard, index, update));
       return true;
     }
-    if (resting.contains(shard.name())) {
+    if (retiredCopies.contains(shard.name())) {
       copies.get(shard.name()).port().open();
-      resting.remove(shard.name());
+      retiredCopies.remove(shard.name());
     }
     tell(shard.name(), update);
     return false;
   }
 
   private void onStartFailed(int index, Exception cause, boolean isFatal) throws IOException {
-    trouble =
+    problemReason =
         "cannot start the copy of "
             + topology.shards().get(index).name()
             + " on "
@@ -379,14 +385,15 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
             + ": "
             + cause.getMessage();
     if (isFatal) {
-      throw new IOException(trouble, cause);
+      throw new IOException(problemReason, cause);
     }
-    getContext().getLog().error("{}", trouble);
+    LOG.error("{}", problemReason);
   }
 
-  private void askToLeave() {
+  private void sendLeaveRequest() {
     Optional<Endpoint> sentinel =
-        handOver.sentinelToAsk(topology, connectedPeers.get(), ShardClock.SYSTEM.monotonicMs());
+        handOver.nextHandoverSentinel(
+            topology, connectedPeers.get(), ShardClock.SYSTEM.monotonicMs());
     if (sentinel.isPresent()) {
       outbox.send(sentinel.get(), announcement().withLeaving(true));
     } else {
@@ -398,7 +405,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private void announce() {
     String warning = directory.ownAddressWarning(topology);
     if (!warning.isEmpty() && !warning.equals(loggedAddressWarning)) {
-      getContext().getLog().warn("{}", warning);
+      LOG.warn("{}", warning);
     }
     loggedAddressWarning = warning;
     Announce announce = announcement();
@@ -418,7 +425,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
             identity.portBase(),
             ProcessHandle.current().pid(),
             topology.version())
-        .withTrouble(announcedTrouble())
+        .withProblem(announcedProblem())
         .withCapacity(capacity.bytes(ShardClock.SYSTEM.monotonicMs()))
         .withClientAddress(directory.ownAddress())
         .withZone(identity.zone())
@@ -426,10 +433,10 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         .withNotices(Notices.ofProcess(List.of()));
   }
 
-  private String announcedTrouble() {
+  private String announcedProblem() {
     if (isForeign) {
       return FOREIGN_DIRECTORY;
     }
-    return trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble;
+    return problemReason.isEmpty() ? Watchdog.ofProcess().problemReason() : problemReason;
   }
 }

@@ -40,7 +40,7 @@ public final class NodeDirectives {
   static final Directive<Integer> PROXY_PORT =
       Directive.integer("proxy-port", 0, 0, 65_535).immutable();
 
-  /** The number of copies on an event loop from which its connections are multiplexed. */
+  /** An event loop's connections are multiplexed if it hosts at least this many copies. */
   static final Directive<Integer> TRUNK_MIN_COPIES =
       Directive.integer("trunk-min-copies", 32, MuxPorts.MIN_COPIES, Integer.MAX_VALUE).immutable();
 

@@ -44,14 +44,14 @@ public final class NodeHttpRoutes {
    * The source of a copy's statistics.
    *
    * @param thread the copy's thread
-   * @param teller reports the statistics on that thread
+   * @param statsReporter reports the statistics on that thread
    */
-  private record Source(Executor thread, Consumer<StatsSink> teller) {}
+  private record Source(Executor thread, Consumer<StatsSink> statsReporter) {}
 
   private final Map<String, Source> copies = new ConcurrentSkipListMap<>();
 
   /** The copies of removed shards, which are not reported. */
-  private final Map<String, Source> resting = new ConcurrentHashMap<>();
+  private final Map<String, Source> retiredCopies = new ConcurrentHashMap<>();
 
   private final WebRoutes routes = new WebRoutes();
 
@@ -148,17 +148,17 @@ public final class NodeHttpRoutes {
    *
    * @param shard empty for a standalone server
    */
-  public void addCopy(String shard, Executor thread, Consumer<StatsSink> teller) {
-    copies.put(shard, new Source(thread, teller));
+  public void addCopy(String shard, Executor thread, Consumer<StatsSink> statsReporter) {
+    copies.put(shard, new Source(thread, statsReporter));
   }
 
   void onShardRemoved(String shard) {
-    move(shard, copies, resting);
+    move(shard, copies, retiredCopies);
   }
 
   /** Called when a removed shard is created again. */
   void onShardRestored(String shard) {
-    move(shard, resting, copies);
+    move(shard, retiredCopies, copies);
   }
 
   private static void move(String shard, Map<String, Source> from, Map<String, Source> to) {
@@ -177,7 +177,7 @@ public final class NodeHttpRoutes {
                 CompletableFuture.supplyAsync(
                     () -> {
                       CopyStatsSnapshot stats = new CopyStatsSnapshot(shard);
-                      copy.teller().accept(stats);
+                      copy.statsReporter().accept(stats);
                       return stats;
                     },
                     copy.thread())));

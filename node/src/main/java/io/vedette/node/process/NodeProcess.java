@@ -262,11 +262,11 @@ public final class NodeProcess {
         config.get(ControlDirectives.ZONE));
   }
 
-  private static NodeActor.Stay stay(
+  private static NodeActor.Stay membershipPolicy(
       NodeIdentity identity, GracefulShutdown end, ControlTransport controlTransport) {
     return new NodeActor.Stay() {
       @Override
-      public boolean isOver() {
+      public boolean mustLeave() {
         String leaving = controlTransport.settings().texts().getOrDefault(LeavingNodes.SETTING, "");
         return LeavingNodes.parse(leaving).has(identity.name(), identity.incarnation());
       }
@@ -351,7 +351,7 @@ public final class NodeProcess {
                       controlTransport::openPeers,
                       outbox,
                       starter,
-                      stay(identity, host.gracefulShutdown(), controlTransport),
+                      membershipPolicy(identity, host.gracefulShutdown(), controlTransport),
                       stored,
                       directory,
                       host.web()::onTopology),
@@ -362,7 +362,7 @@ public final class NodeProcess {
           host.gracefulShutdown()
               .setHandover(
                   mayGo ->
-                      NodeActor.askToHandOver(
+                      NodeActor.requestNodeHandover(
                               node,
                               TimeUnit.SECONDS.toMillis(
                                   host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),

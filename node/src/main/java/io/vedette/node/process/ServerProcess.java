@@ -53,7 +53,7 @@ public final class ServerProcess {
     config.load(line.read(new ByteArrayInputStream(input)));
     CopyDirectives.check(config);
     Tls.ofProcess().configure(config, () -> Tls.Entry.PLAIN);
-    if (!config.isGiven(SnapshotDirectives.SAVE)) {
+    if (!config.isExplicitlySet(SnapshotDirectives.SAVE)) {
       config.put(SnapshotDirectives.SAVE, SavePoints.REDIS_DEFAULT);
     }
     ServerEnvironment environment = new ServerEnvironment(config);

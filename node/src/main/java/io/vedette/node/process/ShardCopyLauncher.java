@@ -120,7 +120,7 @@ public final class ShardCopyLauncher {
    * @param port the port that it listens on and announces to masters
    * @param membership present if sentinels decide its role
    * @param serves called on the copy's thread when it has loaded its data files
-   * @param actorWanted called when an operation has to wait for the copy's actor to start
+   * @param requestActorStart called when an operation has to wait for the copy's actor to start
    * @throws IOException if the port cannot be bound, the data directory cannot be created, or
    *     {@code aclfile} is not a valid ACL file
    */
@@ -131,7 +131,7 @@ public final class ShardCopyLauncher {
       int port,
       Optional<CopyMembership> membership,
       Runnable serves,
-      Runnable actorWanted)
+      Runnable requestActorStart)
       throws IOException {
     ShardCopyLauncher copy = new ShardCopyLauncher(host, loop, port, membership, serves);
     EventLoops loops = host.loops();
@@ -141,7 +141,7 @@ public final class ShardCopyLauncher {
             loops.ticker(loop),
             copy::assemble,
             host.gracefulShutdown()::fail,
-            actorWanted);
+            requestActorStart);
     copy.listener =
         new ShardPort(
             copy.connections,

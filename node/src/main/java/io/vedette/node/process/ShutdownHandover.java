@@ -41,7 +41,7 @@ final class ShutdownHandover {
    * @param reached the reachable sentinels. Without a majority, as when the whole cluster stops, no
    *     handover is possible
    */
-  Optional<Endpoint> sentinelToAsk(Topology topology, Set<Endpoint> reached, long nowMs) {
+  Optional<Endpoint> nextHandoverSentinel(Topology topology, Set<Endpoint> reached, long nowMs) {
     List<Endpoint> present = sentinels.stream().filter(reached::contains).toList();
     long waitedMs = nowMs - startMs;
     if (!hasMasters(topology) || 2 * present.size() <= sentinels.size() || waitedMs >= timeoutMs) {

@@ -41,7 +41,7 @@ final class CommandRenamesType implements DirectiveType<List<CommandRename>> {
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 }

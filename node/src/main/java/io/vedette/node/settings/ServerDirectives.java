@@ -125,7 +125,7 @@ public final class ServerDirectives {
     }
 
     @Override
-    public boolean takesSeveral() {
+    public boolean allowsMultipleArguments() {
       return true;
     }
   }
@@ -154,7 +154,7 @@ public final class ServerDirectives {
     }
 
     @Override
-    public boolean takesSeveral() {
+    public boolean allowsMultipleArguments() {
       return true;
     }
   }

@@ -60,8 +60,8 @@ public final class CopyStats {
   }
 
   /** Sets the histograms that also record command latencies; null for none. */
-  public void histograms(LatencyHistograms now) {
-    histograms = now;
+  public void histograms(LatencyHistograms histograms) {
+    this.histograms = histograms;
   }
 
   /** Counts an executed command; {@link #recordBatchDuration} adds its time later. */
@@ -176,7 +176,7 @@ public final class CopyStats {
     return commandRate.perSecond();
   }
 
-  /** Whether the command rate is so low that it does not matter if it is a second old. */
+  /** Whether the command rate is so low that its measurement may be a second out of date. */
   public boolean isQuiet() {
     return commandsPerSecond() <= MAX_QUIET_COMMANDS_PER_SECOND;
   }

@@ -34,7 +34,10 @@ public enum InfoSection {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether it is shown only when asked for by name, by {@code all} or {@code everything}. */
+  /**
+   * Whether INFO shows this section only on request: by its name, or with {@code all} or {@code
+   * everything}.
+   */
   public boolean isOnRequest() {
     return this == COMMANDSTATS || this == LATENCYSTATS;
   }

@@ -53,24 +53,24 @@ public final class RecentStats {
     if (interval == latest) {
       return;
     }
-    long[] now = new long[MEASURES];
+    long[] current = new long[MEASURES];
     for (int id = 0; id < calls.length; id++) {
-      now[Measure.READS.ordinal()] += reads[id] ? calls[id] : 0;
-      now[Measure.WRITES.ordinal()] += writes[id] ? calls[id] : 0;
+      current[Measure.READS.ordinal()] += reads[id] ? calls[id] : 0;
+      current[Measure.WRITES.ordinal()] += writes[id] ? calls[id] : 0;
     }
-    now[Measure.RECEIVED_BYTES.ordinal()] = traffic.receivedBytes();
-    now[Measure.SENT_BYTES.ordinal()] = traffic.sentBytes();
+    current[Measure.RECEIVED_BYTES.ordinal()] = traffic.receivedBytes();
+    current[Measure.SENT_BYTES.ordinal()] = traffic.sentBytes();
     if (latest >= 0) {
       // Fill in the intervals that were missed while the thread was stalled.
       long first = Math.max(latest + 1, interval - POINTS + 1);
       for (int i = 0; i < MEASURES; i++) {
-        long rate = Math.max(0, now[i] - counted[i]) * 1000 / (monotonicMs - sampledAtMs);
+        long rate = Math.max(0, current[i] - counted[i]) * 1000 / (monotonicMs - sampledAtMs);
         for (long point = first; point <= interval; point++) {
           perSecond[i][(int) (point % POINTS)] = rate;
         }
       }
     }
-    System.arraycopy(now, 0, counted, 0, MEASURES);
+    System.arraycopy(current, 0, counted, 0, MEASURES);
     latest = interval;
     sampledAtMs = monotonicMs;
   }

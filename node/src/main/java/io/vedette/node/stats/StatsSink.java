@@ -32,7 +32,6 @@ public interface StatsSink {
     return count(name, bytes);
   }
 
-  /** Starts a section. */
   default void section(String title) {}
 
   default void command(CommandStats use) {

@@ -52,7 +52,7 @@ class CopySettingsTest {
 
   /** Redis accepts such lines, and configuration generators emit them. */
   @Test
-  void someDirectivesTakeNothing() throws Exception {
+  void someDirectivesAcceptAnEmptyValue() throws Exception {
     load(
         "save\nbind\nclient-output-buffer-limit\nlatency-tracking-info-percentiles\nmaxmemory \"\""
             + "\nunixsocketperm \"\"");
@@ -79,7 +79,7 @@ class CopySettingsTest {
   }
 
   @Test
-  void rewritesWhatChangedAndInLinesThatOldVersionsRead() throws Exception {
+  void rewritesOnlyChangedDirectivesInABackwardCompatibleFormat() throws Exception {
     String file =
         "# mine\nsave 900 1\nsave 300 10\nauto-aof-rewrite-min-size 65536kb\nuser default on nopass"
             + " ~* &* +@all\nclient-output-buffer-limit pubsub 0 0 0\nclient-output-buffer-limit"
@@ -102,7 +102,7 @@ class CopySettingsTest {
   }
 
   @Test
-  void guardedDirectivesNeedMoreThanAnyClientMay() {
+  void rejectsChangesToProtectedDirectives() {
     assertThatThrownBy(() -> config.change(List.of("dbfilename", "x.rdb"), false))
         .hasMessage(
             "CONFIG SET failed (possibly related to argument 'dbfilename') - can't set protected"
@@ -129,7 +129,7 @@ class CopySettingsTest {
   }
 
   @Test
-  void refusesWhatItWouldHurtToPassOver() throws ConfigException {
+  void rejectsDirectivesThatAreUnsafeToIgnore() throws ConfigException {
     refused("cluster-enabled yes", "cannot join a cluster");
     refused("loadmodule search.so", "modules are not supported");
     refused("user anna +nothing", "Unknown command or category name in ACL");
@@ -137,7 +137,7 @@ class CopySettingsTest {
   }
 
   @Test
-  void takesUsersFromLinesOrAFileAndWritesThemBack() throws Exception {
+  void loadsAndRewritesUsersAndRejectsConflictingDefinitions() throws Exception {
     load("requirepass x\nuser default on nopass ~* &* +@all\nuser anna on >secret ~a* +get");
     CopyDirectives.check(config);
     Users users = AccessDirectives.users(config);
@@ -164,7 +164,7 @@ class CopySettingsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"redis-6.2.conf", "redis-7.0-debian.conf", "redis-7.2.conf", "valkey-8.conf"})
-  void takesTheFilesThatOthersComeWith(String name) throws Exception {
+  void loadsStockConfigurationFiles(String name) throws Exception {
     load(new String(getClass().getResourceAsStream(name).readAllBytes(), US_ASCII));
     CopyDirectives.check(config);
     assertThat(config.get(ClientDirectives.OUTPUT_LIMITS)).isEqualTo(OutputLimits.DEFAULT);
@@ -174,7 +174,7 @@ class CopySettingsTest {
   }
 
   @Test
-  void knowsItsFirstMaster() throws ConfigException {
+  void parsesReplicaofAndSlaveof() throws ConfigException {
     load("slaveof 10.0.0.7 6380");
     assertThat(config.get(ServerDirectives.REPLICAOF).orElseThrow()).hasToString("10.0.0.7:6380");
     load("replicaof no one");

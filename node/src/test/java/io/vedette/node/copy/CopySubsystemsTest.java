@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class CopySubsystemsTest {
   @Test
-  void everyNumberForPrometheusHasOneNameAFactorAndAnExplanation() {
+  void everyPrometheusMetricHasAUniqueNameAScaleAndHelpText() {
     assertThat(CopySubsystems.metrics().lines())
         .hasSizeGreaterThan(50)
         .allMatch(line -> line.matches("\\w+ (redis|vedette)_\\w+ 1(e-\\d)? \\S.+"))

@@ -18,14 +18,14 @@ class DatabaseConfigCommandTest {
   }
 
   @Test
-  void settingsAreTakenAndNamedProperly() {
+  void appliesSettingsAndReturnsTheirCanonicalNames() {
     assertThat(client.send("VEDETTE CONFIG Slowlog-Max-Len 7 lua-time-limit 80"))
         .isEqualTo("+slowlog-max-len busy-reply-threshold");
     assertThat(rig.config.matching(List.of("slowlog-max-len"))).containsValue("7");
   }
 
   @Test
-  void whatIsNotPossibleIsRefused() {
+  void rejectsInvalidOrUnauthorizedChanges() {
     assertThat(client.send("VEDETTE CONFIG slowlog-max-len x")).startsWith("-ERR CONFIG SET");
     assertThat(client.send("VEDETTE CONFIG replica-priority 7")).startsWith("-ERR 'replica-prio");
     assertThat(client.send("VEDETTE CONFIG slowlog-max-len 7 hz")).isEqualTo("-ERR syntax error");

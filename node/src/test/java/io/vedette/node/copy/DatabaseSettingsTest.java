@@ -18,7 +18,7 @@ class DatabaseSettingsTest {
   }
 
   @Test
-  void whatIsChangedHereStaysUntilTheDatabaseHasAnotherWord() throws Exception {
+  void aLocalOverrideLastsUntilTheDatabaseSettingChanges() throws Exception {
     settings.applySettings(Map.of("slowlog-max-len", "7"));
     assertThat(value("slowlog-max-len")).isEqualTo("7");
     config.change(List.of("slowlog-max-len", "8"), false);
@@ -39,7 +39,7 @@ class DatabaseSettingsTest {
   }
 
   @Test
-  void whatIsNotPossibleHereIsToldAndKeepsNothingElseAway() {
+  void anUnknownSettingIsLoggedAndTheOthersAreApplied() {
     settings.applySettings(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
     assertThat(value("hll-sparse-max-bytes")).isEqualTo("100");
     assertThat(log).singleElement().asString().startsWith("of-a-later-release 1 is set for");

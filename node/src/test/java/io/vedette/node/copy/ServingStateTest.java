@@ -116,7 +116,7 @@ class ServingStateTest {
   }
 
   @Test
-  void aCopyThatIsStillLoadingIsNotBlamedForItsRole() {
+  void aLoadingCopyDoesNotReplyMasterdown() {
     assertThat(state.readRefusal(null).reply()).startsWith("MASTERDOWN");
     assertThat(state.writeRefusal(null).reply()).startsWith("MASTERDOWN");
     loading.begin(null, new Nobody(), 0);
@@ -133,13 +133,13 @@ class ServingStateTest {
    * number of copies yet.
    */
   @Test
-  void aCopyWithoutARoleIsNotBlamedForItsSettings() throws Exception {
+  void aCopyWithoutARoleRepliesMasterdownInsteadOfMisconf() throws Exception {
     rig.config.change(List.of("confirm-writes", "majority"), false);
     assertThat(state.writeRefusal(null).reply()).startsWith("MASTERDOWN");
   }
 
   @Test
-  void aMasterThatMayNotWriteKeepsWhatHasExpired() {
+  void aMasterThatMayNotWriteKeepsExpiredKeys() {
     CopyLocation self =
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));
@@ -155,7 +155,7 @@ class ServingStateTest {
   }
 
   @Test
-  void clientsWhoAreLedWaitForTheEndOfAHandoverAndNotForEver() {
+  void clientsWaitForAHandoverOnlyForALimitedTime() {
     CopyLocation self =
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));

@@ -29,7 +29,7 @@ class CommandsTest {
   }
 
   @Test
-  void handlersAreMadeWhenTheirKindIsAskedFor() {
+  void createsHandlersLazilyByCategory() {
     later(CommandCategory.HASH, "hget");
     later(CommandCategory.STRING, "get");
     assertThat(made).isEmpty();
@@ -38,7 +38,7 @@ class CommandsTest {
   }
 
   @Test
-  void oneOfAnotherKindIsFoundAllTheSame() {
+  void findsAHandlerRegisteredUnderAnotherCategory() {
     later(CommandCategory.HASH, "hget");
     later(CommandCategory.ADMIN, "get");
     assertThat(handler("get")).isNotNull();
@@ -47,7 +47,7 @@ class CommandsTest {
   }
 
   @Test
-  void whatFollowsACommandDoesSoWhenItsHandlerComesLater() {
+  void anAfterHookAppliesToALazilyCreatedHandler() {
     later(CommandCategory.KEYSPACE, "flushall");
     commands.after("flushall", () -> made.add("followed"));
     handler("flushall").execute(null);
@@ -55,7 +55,7 @@ class CommandsTest {
   }
 
   @Test
-  void allHandlersOfACopyGetAlong() {
+  void allHandlersOfACopyRegisterWithoutConflict() {
     Commands ofCopy = new ShardRig(DebugAccess.NO).commands;
     assertThat(ofCopy.handler(ofCopy.table().find("sentinel|masters"))).isNull();
     assertThat(ofCopy.handler(ofCopy.table().find("lcs"))).isNotNull();

@@ -21,7 +21,7 @@ class FailingCommandsTest {
   private final ShardRig.Connection other = rig.connect();
 
   @Test
-  void aReadWithoutMemoryIsAnsweredAndLeavesNothingForOthers() {
+  void anOutOfMemoryReadGetsAnErrorAndDoesNotAffectOtherClients() {
     client.send("SET k v");
     rig.commands.after("get", FailingCommandsTest::runOutOfMemory);
     assertThat(client.sendRaw("PING\r\nGET k\r\nECHO a\r\n"))
@@ -30,14 +30,14 @@ class FailingCommandsTest {
   }
 
   @Test
-  void aReadThatMeetsAFaultOfTheServerIsAnswered() {
+  void anInternalErrorInAReadIsReturnedToTheClient() {
     rig.commands.after("get", FailingCommandsTest::fail);
     assertThat(client.send("GET k")).startsWith("-ERR 'get' failed with an internal error");
     assertThat(client.send("PING")).isEqualTo("+PONG");
   }
 
   @Test
-  void aTransactionGoesOnBehindSuchARead() {
+  void aTransactionContinuesAfterAFailedRead() {
     rig.commands.after("get", FailingCommandsTest::runOutOfMemory);
     assertThat(client.sendRaw("MULTI\r\nSET k v\r\nGET k\r\nSET j v\r\nEXEC\r\n"))
         .endsWith("*3 +OK " + NO_MEMORY + "'get' +OK");
@@ -46,7 +46,7 @@ class FailingCommandsTest {
   }
 
   @Test
-  void aWriteThatFailsHalfwayIsForNobodyToBuildOn() {
+  void aWriteThatFailsHalfwayThrowsPartialWriteError() {
     rig.commands.after("set", FailingCommandsTest::fail);
     assertThatThrownBy(() -> client.send("SET k v")).isInstanceOf(PartialWriteError.class);
     assertThatThrownBy(() -> other.sendRaw("MULTI\r\nSET k v\r\nEXEC\r\n"))
@@ -71,7 +71,7 @@ class FailingCommandsTest {
   }
 
   @Test
-  void aReplyBeyondTheLimitIsAnErrorAndTheCommandStands() {
+  void anOversizedReplyBecomesAnErrorButWritesStayApplied() {
     rig.commands.register(
         "bgrewriteaof", x -> x.reply().raw(new byte[0], 0, ReplyBuffer.MAX_REPLY_BYTES));
     String tooLarge = "-" + CommandInvoker.TOO_LARGE;

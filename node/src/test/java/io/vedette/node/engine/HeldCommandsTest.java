@@ -113,7 +113,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void whatHasExpiredStaysFromTheCommandThatPausesOn() {
+  void expiredKeysAreNotDeletedOnceWritesArePaused() {
     client.send("SET k 5 PX 10");
     rig.nowMs += 20;
     long offset = rig.replication.offset();

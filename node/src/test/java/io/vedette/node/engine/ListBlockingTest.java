@@ -30,14 +30,14 @@ class ListBlockingTest {
   }
 
   @Test
-  void goesOnWithWhatTheClientPipelined() {
+  void runsPipelinedCommandsAfterUnblocking() {
     assertThat(first.sendRaw("BLPOP k 0\r\nPING\r\n")).isEmpty();
     writer.send("LPUSH k a");
     assertThat(first.take()).isEqualTo("*2 $1 k $1 a +PONG");
   }
 
   @Test
-  void servesBehindATransactionOnly() {
+  void servesBlockedClientsOnlyAfterATransactionEnds() {
     first.send("BLPOP k 0");
     writer.send("MULTI");
     writer.send("RPUSH k a");
@@ -81,7 +81,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void movesMayServeOthers() {
+  void aServedBlmoveWakesClientsBlockedOnItsDestination() {
     first.send("BLMOVE a b LEFT RIGHT 0");
     second.send("BLMPOP 0 2 x b LEFT COUNT 5");
     writer.send("RPUSH a v");
@@ -100,7 +100,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void answersNothingWhenTheTimeIsUp() {
+  void returnsNullOnTimeout() {
     first.send("BLPOP k 0.5");
     second.send("HELLO 3");
     second.send("BLMOVE k l LEFT LEFT 0.25");
@@ -115,7 +115,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void timeoutsAreNumbersAsC() {
+  void parsesTimeoutsAsCFloatingPointNumbers() {
     assertThat(first.send("BLPOP k nan")).isEqualTo("-ERR timeout is not a float or out of range");
     assertThat(first.send("BLPOP k 0x")).isEqualTo("-ERR timeout is not a float or out of range");
     assertThat(first.send("BLPOP k 1e5000"))
@@ -204,35 +204,35 @@ class ListBlockingTest {
   }
 
   @Test
-  void clientsOfAProxyWaitBesideItsConnection() {
+  void proxiedClientsBlockWithoutBlockingTheProxyConnection() {
     ProxySocket proxy = new ProxySocket("p");
     first.client.session().proxy(proxy);
-    proxy.nextMayWait(7);
+    proxy.markNextBlockable(7);
     assertThat(first.send("BLPOP k 0")).isEqualTo("+WAITING");
-    proxy.nextMayWait(8);
+    proxy.markNextBlockable(8);
     assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
-    proxy.nextMayWait(9);
+    proxy.markNextBlockable(9);
     assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
     rig.blocking.proxied().cancelWait(first.client.session(), 8);
     assertThat(first.send("PING")).isEqualTo("+PONG");
     writer.send("RPUSH k a b c");
     assertThat(first.take()).isEqualTo(">3 $4 wait :7 *2 $1 k $1 a >3 $4 wait :9 *2 $1 k $1 c");
-    proxy.nextMayWait(10);
+    proxy.markNextBlockable(10);
     assertThat(first.send("BLMOVE x y LEFT LEFT 0")).isEqualTo("+WAITING");
     assertThat(first.send("RPUSH x v")).isEqualTo(":1 >3 $4 wait :10 $1 v");
-    proxy.nextMayWait(12);
+    proxy.markNextBlockable(12);
     first.send("BLPOP x 0");
     ClientUnblocker waiting = rig.blocking.proxied().unblocker(first.client.session(), 12);
     waiting.unblock(true);
     assertThat(first.take())
         .isEqualTo(">3 $4 wait :12 -UNBLOCKED client unblocked via CLIENT UNBLOCK");
     assertThat(rig.blocking.proxied().unblocker(first.client.session(), 12)).isNull();
-    proxy.nextMayWait(13);
+    proxy.markNextBlockable(13);
     first.send("BLPOP x 0");
     rig.blocking.proxied().unblocker(first.client.session(), 13).unblock(false);
     assertThat(first.take()).isEqualTo(">3 $4 wait :13 *-1");
     assertThat(writer.send("RPUSH x v")).isEqualTo(":1");
-    proxy.nextMayWait(11);
+    proxy.markNextBlockable(11);
     first.send("BLPOP gone 0");
     first.close();
     writer.send("RPUSH gone a");

@@ -84,7 +84,7 @@ class MultiExecTest {
   }
 
   @Test
-  void aWatchedKeyThatRunsOutMakesExecNil() {
+  void anExpiredWatchedKeyMakesExecNil() {
     client.send("SET k 1 PX 1000");
     client.send("WATCH k");
     rig.nowMs += 2000;
@@ -108,7 +108,7 @@ class MultiExecTest {
   }
 
   @Test
-  void theLogGetsOneBlockAndTheClientItsEnd() {
+  void logsWritesAsOneBlockAndSetsTheClientsLastWriteOffset() {
     client.send("MULTI");
     client.send("SET a 1");
     client.send("GET a");
@@ -127,7 +127,7 @@ class MultiExecTest {
   }
 
   @Test
-  void execIsRefusedWhereItsWritesAre() {
+  void execAbortsIfItsWritesWouldBeRefused() {
     client.send("MULTI");
     client.send("SET k 1");
     rig.state.writeRefusal = Refusal.parse("READONLY You can't write against a read only replica.");
@@ -142,7 +142,7 @@ class MultiExecTest {
   }
 
   @Test
-  void staleAndLoadingCopiesServeOnlyWhatNeedsNoData() {
+  void staleAndLoadingCopiesRejectDataCommands() {
     rig.state.readRefusal = Refusal.parse("MASTERDOWN Link with MASTER is down");
     assertThat(client.send("GET k")).isEqualTo("-MASTERDOWN Link with MASTER is down");
     assertThat(client.send("ECHO x")).isEqualTo("$1 x");

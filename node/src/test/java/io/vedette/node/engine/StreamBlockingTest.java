@@ -30,14 +30,14 @@ class StreamBlockingTest {
     ProxySocket proxy = new ProxySocket("p");
     first.client.session().proxy(proxy);
     writer.send("XADD s 5-0 f v");
-    proxy.nextMayWait(1);
+    proxy.markNextBlockable(1);
     assertThat(first.send("XREAD BLOCK 0 STREAMS s t u $ 9 $")).isEqualTo("+WAITING 7 5-0 9 0-0");
-    proxy.nextMayWait(2);
+    proxy.markNextBlockable(2);
     assertThat(first.send("XREAD BLOCK 0 STREAMS s 5-0")).isEqualTo("+WAITING");
   }
 
   @Test
-  void waitsForWhatComesAfterItAsked() {
+  void dollarIdWaitsForEntriesAddedAfterTheCall() {
     writer.send("XADD s 5-0 f v");
     first.send("XREAD BLOCK 0 COUNT 1 STREAMS s other $ $");
     writer.send("XDEL s 5-0");
@@ -66,7 +66,7 @@ class StreamBlockingTest {
   }
 
   @Test
-  void answersAtOnceWhatIsThere() {
+  void doesNotBlockIfEntriesExistOrInATransaction() {
     writer.send("XADD s 1-0 f v");
     assertThat(first.send("XREAD BLOCK 0 STREAMS s 0"))
         .isEqualTo("*1 *2 $1 s *1 *2 $3 1-0 *2 $1 f $1 v");
@@ -76,7 +76,7 @@ class StreamBlockingTest {
   }
 
   @Test
-  void logsNothingOfReading() {
+  void doesNotReplicateXread() {
     first.send("XREAD BLOCK 0 STREAMS s $");
     long offset = rig.log.offset();
     writer.send("XADD s 3-3 f v");

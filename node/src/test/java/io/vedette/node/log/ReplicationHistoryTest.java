@@ -51,7 +51,7 @@ class ReplicationHistoryTest {
    * master continued A to 25 and then restarted as B.
    */
   @Test
-  void aMasterKnowsHowMuchOfAFormerOnesDataItHas() {
+  void computesTheOffsetSharedWithAFormerMastersHistory() {
     ReplicationHistory old = new ReplicationHistory(A);
     old.branch(B, 25);
     ReplicationHistory present = new ReplicationHistory(A);

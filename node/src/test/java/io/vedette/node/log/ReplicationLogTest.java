@@ -38,7 +38,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void whatConcernsNoDataStandsBehindTheLastWrite() {
+  void controlMessagesDoNotAdvanceTheLastWriteOffset() {
     byte[] aside = {'p', 'i', 'n', 'g'};
     log.appendControl(aside);
     assertThat(log.writtenOffset()).isZero();
@@ -51,7 +51,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void saysTheDatabaseWhenItChanges() {
+  void emitsSelectWhenTheDatabaseChanges() {
     LogReader reader = log.read(0);
     write(0, "a");
     write(0, "b");
@@ -82,7 +82,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void readersSeeTheSameBytesWhereverTheyStartAndHoweverTheyGoOn() {
+  void readersSeeTheSameBytesAtAnyStartOffsetAndPace() {
     Random random = new Random(5);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     LogReader slow = log.read(0);
@@ -119,7 +119,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void keepsTheBacklogAndWhatReadersNeedAndReusesTheRest() {
+  void retainsTheBacklogAndUnreadBytesAndReusesOtherChunks() {
     byte[] kilobyte = new byte[1000];
     LogReader stuck = log.read(0);
     for (int i = 0; i < 1000; i++) {
@@ -166,7 +166,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void longValuesStandBetweenTheBytes() {
+  void largeValuesAreReadInOrderWithoutBeingCopiedIntoChunks() {
     byte[] value = new byte[PagedBytes.MIN_BYTES];
     Arrays.fill(value, (byte) 'v');
     LogReader reader = log.read(0);
@@ -186,7 +186,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void inATransactionLongValuesAreHeldLikeAllElse() {
+  void largeValuesAreLoggedIntactInATransaction() {
     byte[] value = new byte[2_000_000];
     Arrays.fill(value, (byte) 'v');
     LogReader reader = log.read(0);
@@ -200,7 +200,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void withoutBacklogOnlyWhatIsReadIsKept() {
+  void withoutABacklogRetainsBytesOnlyForOpenReaders() {
     ReplicationLog counting = ReplicationLog.withoutBacklog(ReplicationLog.MIN_BACKLOG_BYTES);
     counting.appendRaw(PING, 0, PING.length);
     assertThat(counting.offset()).isEqualTo(PING.length);

@@ -10,7 +10,7 @@ class IdleGcPolicyTest {
   private final IdleGcPolicy garbage = new IdleGcPolicy();
 
   @Test
-  void whatAPeakLeftIsCollectedOnceItIsOver() {
+  void collectsGarbageOnceALoadPeakEnds() {
     for (int looks = 0; looks < 100; looks++) {
       assertThat(garbage.isDue(0, 50 * MB, 1000 * MB, 0)).isFalse();
     }
@@ -29,13 +29,13 @@ class IdleGcPolicyTest {
   }
 
   @Test
-  void soIsWhatWasAliveAndIsDeleted() {
+  void collectsAfterLiveDataIsDeleted() {
     assertThat(looksUntilDue(1000, 900)).isEqualTo(NEVER);
     assertThat(looksUntilDue(1000, 10)).isOne();
   }
 
   @Test
-  void whatACollectionLeavesIsLeftAlone() {
+  void doesNotCollectAgainUntilTheHeapGrows() {
     assertThat(looksUntilDue(500, 10)).isOne();
     garbage.collected(400 * MB, 10 * MB);
     assertThat(looksUntilDue(410, 10)).isEqualTo(NEVER);
@@ -43,13 +43,13 @@ class IdleGcPolicyTest {
   }
 
   @Test
-  void thereAreNotMoreThanTwoAMinute() {
+  void collectsAtMostTwiceAMinute() {
     garbage.collected(60 * MB, 10 * MB);
     assertThat(looksUntilDue(1000, 10)).isEqualTo(IdleGcPolicy.MIN_CHECKS_BETWEEN_GCS);
   }
 
   @Test
-  void unlessMostOfTheDataAreGone() {
+  void ignoresTheRateLimitIfMostDataWasDeleted() {
     garbage.collected(1000 * MB, 950 * MB);
     assertThat(looksUntilDue(1000, 0)).isOne();
   }

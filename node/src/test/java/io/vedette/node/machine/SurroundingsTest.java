@@ -111,7 +111,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void scoresAreAddedToTheInheritedOneAndTakenBack() throws IOException {
+  void adjustsAndRestoresTheInheritedOomScore() throws IOException {
     Path file = Files.writeString(directory.resolve("score"), "100\n");
     OomScore score = new OomScore(file);
     List<Integer> values = List.of(0, 200, 800);

@@ -39,7 +39,7 @@ class CopyMetricsTest {
   }
 
   @Test
-  void commandsAreCountedAndTheirTimesByFamily() {
+  void exportsCommandCountsAndLatenciesByFamily() {
     CopyStatsSnapshot copy = copy("", "master");
     LatencyHistograms times = new LatencyHistograms(TABLE);
     times.add(spec("get").id(), LatencyHistograms.bucket(900), 3);
@@ -83,12 +83,12 @@ class CopyMetricsTest {
   @Test
   void aCopyIsReadyWhenItCanServeItsRole() {
     CopyStatsSnapshot master = copy("", "master");
-    assertThat(master.trouble()).isEmpty();
+    assertThat(master.problemReason()).isEmpty();
     master.count("has_lease", 0);
-    assertThat(master.trouble()).contains("lease");
+    assertThat(master.problemReason()).contains("lease");
     CopyStatsSnapshot replica = copy("", "slave").text("master_link_status", "down");
-    assertThat(replica.trouble()).contains("link");
-    assertThat(replica.text("master_link_status", "up").trouble()).isEmpty();
-    assertThat(replica.count("loading", 1).trouble()).contains("loading");
+    assertThat(replica.problemReason()).contains("link");
+    assertThat(replica.text("master_link_status", "up").problemReason()).isEmpty();
+    assertThat(replica.count("loading", 1).problemReason()).contains("loading");
   }
 }

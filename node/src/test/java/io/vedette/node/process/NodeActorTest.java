@@ -113,7 +113,7 @@ class NodeActorTest {
             },
             new NodeActor.Stay() {
               @Override
-              public boolean isOver() {
+              public boolean mustLeave() {
                 return isLeaving;
               }
 
@@ -136,7 +136,7 @@ class NodeActorTest {
     node.tell(new NodeActor.Received(new TopologyUpdate(SENTINEL, replicated)));
 
     CompletableFuture<Done> handedOver =
-        NodeActor.askToHandOver(node, 60_000, kit.scheduler()).toCompletableFuture();
+        NodeActor.requestNodeHandover(node, 60_000, kit.scheduler()).toCompletableFuture();
     ToSentinel message;
     do {
       message = sent.receiveMessage();
@@ -169,7 +169,7 @@ class NodeActorTest {
   }
 
   @Test
-  void aCopyRestsWhileItsShardIsGone() {
+  void closesACopyWhileItsShardIsNotInTheTopology() {
     ActorRef<NodeActor.Command> node = spawn();
     node.tell(new NodeActor.Received(shards(2, 1)));
     expect("shard-0 started", "shard-1 started");

@@ -34,23 +34,28 @@ class ShutdownHandoverTest {
   private static final Topology MASTER_HERE = master("node-1", "node-1", "node-2");
 
   @Test
-  void asksOneSentinelAfterTheOtherThatOfItsOwnHostLast() {
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, ALL, 0)).contains(B);
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, ALL, ShutdownHandover.TURN_MS - 1)).contains(B);
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, ALL, ShutdownHandover.TURN_MS)).contains(C);
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, ALL, 2 * ShutdownHandover.TURN_MS))
+  void triesSentinelsInTurnWithTheLocalOneLast() {
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, ALL, 0)).contains(B);
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, ALL, ShutdownHandover.TURN_MS - 1))
+        .contains(B);
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, ALL, ShutdownHandover.TURN_MS))
+        .contains(C);
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, ALL, 2 * ShutdownHandover.TURN_MS))
         .contains(HERE);
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, Set.of(HERE, C), 0)).contains(C);
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, Set.of(HERE, C), 0)).contains(C);
   }
 
   @Test
-  void goesWhenNothingIsLeftToWaitFor() {
-    assertThat(handOver.sentinelToAsk(master("node-2", "node-1", "node-2"), ALL, 0)).isEmpty();
-    assertThat(handOver.sentinelToAsk(master("node-1", "node-1"), ALL, 0))
+  void stopsWaitingWhenAHandoverIsUnneededImpossibleOrTimedOut() {
+    assertThat(handOver.nextHandoverSentinel(master("node-2", "node-1", "node-2"), ALL, 0))
+        .isEmpty();
+    assertThat(handOver.nextHandoverSentinel(master("node-1", "node-1"), ALL, 0))
         .as("no other copy")
         .isEmpty();
-    assertThat(handOver.sentinelToAsk(Topology.none(), ALL, 0)).isEmpty();
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, Set.of(B), 0)).as("no majority").isEmpty();
-    assertThat(handOver.sentinelToAsk(MASTER_HERE, ALL, TIMEOUT_MS)).isEmpty();
+    assertThat(handOver.nextHandoverSentinel(Topology.none(), ALL, 0)).isEmpty();
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, Set.of(B), 0))
+        .as("no majority")
+        .isEmpty();
+    assertThat(handOver.nextHandoverSentinel(MASTER_HERE, ALL, TIMEOUT_MS)).isEmpty();
   }
 }

@@ -88,7 +88,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void nodesThatRefuseWhatOthersDoAreNamed() {
+  void aPartialFailureNamesTheFailedNodes() {
     client.send("CONFIG SET maxmemory 1gb");
     answer("a", "+OK");
     answer("b", "-ERR no room");
@@ -121,7 +121,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void theProxysOwnDirectivesChangeHere() {
+  void proxyDirectivesAreChangedLocally() {
     client.send("CONFIG SET maxclients 5 TIMEOUT 7", "CONFIG GET timeout maxclients");
     assertThat(client.replies()).isEqualTo("+OK|*4|$10|maxclients|$1|5|$7|timeout|$1|7");
     assertThat(proxy.registry.maxClients()).isEqualTo(5);
@@ -142,7 +142,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void aNodeShowsItsDirectivesAndTheProxyItsOwnAmongThem() {
+  void configGetMergesNodeAndProxyDirectives() {
     client.send("CONFIG GET *");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("CONFIG GET *");
@@ -152,7 +152,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void countsBeginAgainHereAndAtTheMasters() {
+  void resetstatIsSentToEveryMaster() {
     client.send("CONFIG RESETSTAT");
     proxy.accept();
     for (int shard = 0; shard < 2; shard++) {
@@ -163,7 +163,7 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void whatNodesGuardIsGuardedHere() {
+  void theProxyProtectsEveryDirectiveThatNodesProtect() {
     assertThat(ProxyConfigCommands.GUARDED)
         .containsAll(
             CopyDirectives.with(List.of()).all().stream()

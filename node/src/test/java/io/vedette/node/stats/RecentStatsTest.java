@@ -30,7 +30,7 @@ class RecentStatsTest {
   }
 
   @Test
-  void tellsReadsAndWritesOfEachIntervalASecond() {
+  void reportsPerSecondRatesForEachInterval() {
     pass(0);
     call("get", 2_000);
     call("ping", 9_000);
@@ -48,7 +48,7 @@ class RecentStatsTest {
   }
 
   @Test
-  void aThreadThatStoodStillMakesUpForIt() {
+  void spreadsCountsOverIntervalsMissedDuringAStall() {
     pass(0);
     call("get", 600);
     pass(3 * RecentStats.EVERY_MS);
@@ -58,7 +58,7 @@ class RecentStatsTest {
   }
 
   @Test
-  void countsMayBeginAgain() {
+  void ratesStayCorrectAfterACounterReset() {
     pass(0);
     call("get", 1_000);
     pass(RecentStats.EVERY_MS);

@@ -28,7 +28,7 @@ public final class Await {
     return true;
   }
 
-  /** Whether a server answers {@code PING} there. */
+  /** Whether a server answers {@code PING} at this address. */
   public static boolean answersPing(Address at) {
     try (RespClient client = RespClient.connect(at, TIMEOUT_MS)) {
       return client.call("PING").is("PONG");

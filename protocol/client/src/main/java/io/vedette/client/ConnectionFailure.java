@@ -12,7 +12,7 @@ public final class ConnectionFailure {
   private ConnectionFailure() {}
 
   /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
-  public static boolean isSilence(IOException failure) {
+  public static boolean isUnresponsive(IOException failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof SocketException
           || at instanceof SocketTimeoutException
@@ -30,10 +30,10 @@ public final class ConnectionFailure {
    * @param inTls whether TCP had connected and the TLS handshake had begun
    */
   static IOException explained(IOException failure, boolean inTls) {
-    String said = String.valueOf(failure.getMessage());
+    String failureMessage = String.valueOf(failure.getMessage());
     return switch (failure) {
-      case UnknownHostException _ -> new IOException("unknown host " + said, failure);
-      case SSLException _ -> new IOException(ofTls(said), failure);
+      case UnknownHostException _ -> new IOException("unknown host " + failureMessage, failure);
+      case SSLException _ -> new IOException(ofTls(failureMessage), failure);
       case SocketTimeoutException timeout -> timeout;
       case EOFException _ when inTls ->
           new IOException(
@@ -55,19 +55,20 @@ public final class ConnectionFailure {
         : explained(failure, true);
   }
 
-  private static String ofTls(String said) {
-    if (said.contains("certification path") || said.contains("PKIX")) {
+  private static String ofTls(String failureMessage) {
+    if (failureMessage.contains("certification path") || failureMessage.contains("PKIX")) {
       return "the server's certificate is not signed by a trusted CA (check --cacert, or"
           + " --from-cacert for an import source)";
     }
-    if (said.contains("certificate_required") || said.contains("bad_certificate")) {
+    if (failureMessage.contains("certificate_required")
+        || failureMessage.contains("bad_certificate")) {
       return "the server requires a client certificate signed by a CA that it trusts ("
-          + said
+          + failureMessage
           + ")";
     }
-    if (said.contains("Unsupported or unrecognized SSL message")) {
+    if (failureMessage.contains("Unsupported or unrecognized SSL message")) {
       return "the server does not use TLS on this port";
     }
-    return "TLS failed: " + said;
+    return "TLS failed: " + failureMessage;
   }
 }

@@ -51,7 +51,7 @@ public final class ReplicaConnection implements Closeable {
 
   /** Performs the handshake that precedes a request for a snapshot. */
   public void announce(boolean snapshotOnly) throws IOException {
-    introduce();
+    sendIdentification();
     client.send(Replconf.valkeyVersion());
     client.flush();
     client.read();
@@ -107,7 +107,7 @@ public final class ReplicaConnection implements Closeable {
   /** Requests a partial resync from the given replication ID and offset. */
   public PsyncReply requestPartialResync(String replicationId, long reachedBytes)
       throws IOException {
-    introduce();
+    sendIdentification();
     return ask(replicationId, reachedBytes + 1);
   }
 
@@ -115,7 +115,7 @@ public final class ReplicaConnection implements Closeable {
    * Sends the replica's REPLCONF options. A server may reject any of them; replication works
    * without them.
    */
-  private void introduce() throws IOException {
+  private void sendIdentification() throws IOException {
     client.call("REPLCONF", "ip-address", ANNOUNCED_HOST);
     client.call("REPLCONF", "capa", "eof", "capa", "psync2");
   }
@@ -131,7 +131,6 @@ public final class ReplicaConnection implements Closeable {
     return PayloadHeader.parse(line());
   }
 
-  /** Acknowledges a replication offset. */
   public synchronized void acknowledge(long offset) throws IOException {
     client.send(Replconf.acknowledgement(offset, -1));
     client.flush();

@@ -10,7 +10,6 @@ public sealed interface Reply {
   /** A simple or bulk string, read as UTF-8. */
   record Text(String value) implements Reply {}
 
-  /** An integer. */
   record Number(long value) implements Reply {}
 
   /** An error; the message begins with its code, as in {@code READONLY You can't ...}. */

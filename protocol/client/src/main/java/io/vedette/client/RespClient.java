@@ -55,9 +55,9 @@ public final class RespClient implements Closeable {
   }
 
   /**
-   * Connects.
+   * Connects to a server.
    *
-   * @param timeoutMs bound for connecting and for each later read; 0 waits for ever
+   * @param timeoutMs the timeout for connecting and for each later read; 0 for no timeout
    */
   public static RespClient connect(Address at, int timeoutMs) throws IOException {
     return connect(at, timeoutMs, Optional.empty());
@@ -143,7 +143,7 @@ public final class RespClient implements Closeable {
     }
   }
 
-  /** Bounds each later read; 0 waits for ever. */
+  /** Sets the timeout of each later read; 0 for no timeout. */
   public void setReadTimeoutMs(int timeoutMs) throws IOException {
     socket.setSoTimeout(timeoutMs);
   }

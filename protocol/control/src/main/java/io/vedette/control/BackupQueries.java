@@ -30,8 +30,8 @@ public final class BackupQueries {
   public static final String STATUS = "backup-status";
 
   /**
-   * The error for a user with limited permissions. All are required because the backup destination
-   * receives all data and password hashes, and sentinels write files to it.
+   * The error for a user with limited permissions. All permissions are required because the backup
+   * destination receives all data and password hashes, and sentinels write files to it.
    */
   public static final String NO_PERMISSION =
       "NOPERM changing the backup-* settings requires a user with all permissions";
@@ -43,7 +43,10 @@ public final class BackupQueries {
     return name.toLowerCase(Locale.ROOT).startsWith("backup-");
   }
 
-  /** Returns the other settings. A restored database must not inherit the destination. */
+  /**
+   * Returns the settings without the backup settings. A restored database must not inherit the
+   * backup destination.
+   */
   public static Map<String, String> withoutSettings(Map<String, String> settings) {
     Map<String, String> others = new TreeMap<>(settings);
     others.keySet().removeIf(BackupQueries::isSetting);

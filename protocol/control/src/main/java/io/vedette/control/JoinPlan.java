@@ -98,9 +98,9 @@ final class JoinPlan {
   }
 
   /**
-   * Records whether this member sees unreachable members. If so, and most running sentinels have
-   * excluded the leading sentinel, the others have removed that sentinel during a partition. They
-   * will not rejoin it, although it still counts them as members, so it must rejoin them.
+   * Records whether this member sees unreachable members. If the leading sentinel does, and most
+   * running sentinels exclude it, they have removed it during a partition. It still counts them as
+   * members, but they will not rejoin it, so it must rejoin them.
    */
   void setHasUnreachable(boolean value) {
     hasUnreachable = value;

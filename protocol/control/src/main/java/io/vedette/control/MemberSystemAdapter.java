@@ -147,14 +147,17 @@ final class MemberSystemAdapter {
     return AddressFromURIString.parse(ControlPlane.systemAddress(control.toString()));
   }
 
-  /** Removes the current member at this address once it is unreachable, but not a successor. */
+  /**
+   * Removes the current member at this address once it is unreachable. A new process at the same
+   * address is not affected.
+   */
   void downWhenUnreachable(Endpoint control) {
     member(control).map(MembershipActor.DownWhenUnreachable::new).ifPresent(system::tell);
   }
 
   /**
-   * Removes a member that has announced its shutdown, once it is unreachable. A successor at its
-   * address replaces it sooner, but only if it has not been downed already.
+   * Removes a member that has announced its shutdown, once it is unreachable. A new process at its
+   * address replaces the member sooner, but only if the member has not been downed already.
    */
   void downWhenUnreachable(Endpoint control, long uid) {
     if (contains(control, uid)) {

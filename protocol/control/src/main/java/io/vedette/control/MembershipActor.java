@@ -124,7 +124,7 @@ final class MembershipActor extends AbstractOnMessageBehavior<MembershipActor.Co
       case MemberDowned _ -> {} // A removal event follows.
       case MemberEvent changed -> publish(changed.member());
       case ReachabilityEvent changed -> publish(changed.member());
-      default -> {} // Gossip progress and leader changes.
+      default -> {} // Ignore gossip progress and leader changes.
     }
   }
 

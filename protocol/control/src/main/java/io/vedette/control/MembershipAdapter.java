@@ -38,7 +38,10 @@ import org.slf4j.LoggerFactory;
 public final class MembershipAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("Membership");
 
-  /** Ends a membership query, {@code CONTROL UID [ATTRIBUTE...]}, that announces a shutdown. */
+  /**
+   * The suffix of a membership query, {@code CONTROL UID [ATTRIBUTE...]}, that announces a
+   * shutdown.
+   */
   private static final String LEAVES = " leaves";
 
   /**

@@ -14,6 +14,9 @@ public sealed interface MembershipEvent {
       Endpoint control, long uid, MemberAttributes attributes, String release, MemberState state)
       implements MembershipEvent {}
 
-  /** The local process is rejoining. Its view is obsolete, and the current members follow. */
+  /**
+   * The local process is rejoining. Its view is obsolete, and events for the current members
+   * follow.
+   */
   record Reset() implements MembershipEvent {}
 }

@@ -47,7 +47,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void sharedSettingsStandOverThoseOfAkkaAndUnderThoseOfTheProcess() {
+  void sharedSettingsOverrideAkkaDefaultsButNotProcessSettings() {
     Config own = ControlPlane.config(ConfigFactory.parseString("akka.loglevel = DEBUG"));
     assertThat(own.getString("akka.actor.provider")).isEqualTo("local");
     assertThat(own.getString("akka.loglevel")).isEqualTo("DEBUG");

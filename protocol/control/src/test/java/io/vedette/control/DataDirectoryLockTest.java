@@ -12,7 +12,7 @@ class DataDirectoryLockTest {
   @TempDir Path parent;
 
   @Test
-  void theSameOwnerMayComeBack() throws IOException {
+  void theSameOwnerCanClaimTheDirectoryAgain() throws IOException {
     Path directory = parent.resolve("new/one");
     DataDirectoryLock.claim(directory, "node node-1").close();
     try (DataDirectoryLock again = DataDirectoryLock.claim(directory, "node node-1")) {
@@ -29,7 +29,7 @@ class DataDirectoryLockTest {
   }
 
   @Test
-  void aHeldFolderIsRefusedToASecondProcess() throws IOException {
+  void aLockedDirectoryCannotBeClaimedTwice() throws IOException {
     try (DataDirectoryLock held = DataDirectoryLock.claim(parent, "node node-1")) {
       assertThatThrownBy(() -> DataDirectoryLock.claim(held.path(), "node node-1"))
           .hasMessageContaining("in use");

@@ -8,14 +8,14 @@ class DeferredStartTest {
   private final DeferredStart moment = new DeferredStart(500_000, 1_000);
 
   @Test
-  void onlyTheTimeSinceTheLastLookCounts() {
+  void measuresIdleTimeOnlySinceTheLastPoll() {
     assertThat(moment.poll(501_000, 11_000)).isFalse();
     assertThat(moment.poll(501_700, 12_000)).isFalse();
     assertThat(moment.poll(502_500, 13_000)).isTrue();
   }
 
   @Test
-  void aMachineThatIsAlwaysBusyIsNotWaitedForForEver() {
+  void startsAfterTheMaximumDelayOnABusyMachine() {
     assertThat(moment.poll(500_000, DeferredStart.MAX_DELAY_MS)).isFalse();
     assertThat(moment.poll(500_000, 1_000 + DeferredStart.MAX_DELAY_MS)).isTrue();
   }

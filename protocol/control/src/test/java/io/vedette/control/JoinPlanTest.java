@@ -24,7 +24,7 @@ class JoinPlanTest {
   }
 
   @Test
-  void theFirstSentinelBeginsWhenAllAreThere() {
+  void theFirstSentinelFormsTheClusterOnceAllSentinelsReply() {
     assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NO_ANSWER), 1)).isEqualTo(WAIT);
     assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NOT_JOINED, NOT_JOINED), 1))
         .isEqualTo(new Step.Join(ONE));
@@ -35,7 +35,7 @@ class JoinPlanTest {
   }
 
   @Test
-  void withoutTheFirstTheNextBeginsAfterAWhile() {
+  void theSecondSentinelFormsTheClusterIfTheFirstTimesOut() {
     List<JoinPlan.Answer> answers = List.of(NO_ANSWER, NO_ANSWER, NOT_JOINED);
     JoinPlan plan = plan(TWO);
     assertThat(plan.next(false, answers, JoinPlan.WAIT_TIMEOUT_MS - 1)).isEqualTo(WAIT);
@@ -44,7 +44,7 @@ class JoinPlanTest {
   }
 
   @Test
-  void whoeverStartsAgainJoinsThoseThatAreThere() {
+  void aRestartedProcessJoinsTheExistingCluster() {
     assertThat(plan(ONE).next(false, List.of(NO_ANSWER, NO_ANSWER, EXCLUDED), 1))
         .isEqualTo(new Step.Join(THREE));
     assertThat(plan(NODE).next(false, List.of(NOT_JOINED, EXCLUDED, EXCLUDED), 1))
@@ -52,7 +52,7 @@ class JoinPlanTest {
   }
 
   @Test
-  void whoeverTheFirstSentinelDoesNotCountJoinsAnew() {
+  void aMemberRejoinsAfterTheFirstSentinelRepeatedlyExcludesIt() {
     JoinPlan plan = plan(TWO);
     List<JoinPlan.Answer> denied = List.of(EXCLUDED, NO_ANSWER, INCLUDED);
     assertThat(plan.next(true, denied, 1)).isEqualTo(WAIT);
@@ -76,7 +76,7 @@ class JoinPlanTest {
   }
 
   @Test
-  void theFirstSentinelStaysWhereItIsAndTheOthersCome() {
+  void theFirstSentinelWaitsForTheOthersToRejoinIt() {
     JoinPlan plan = plan(ONE);
     for (int i = 0; i < 2 * JoinPlan.MAX_DENIALS; i++) {
       assertThat(plan.next(true, List.of(NO_ANSWER, EXCLUDED, EXCLUDED), i)).isEqualTo(WAIT);

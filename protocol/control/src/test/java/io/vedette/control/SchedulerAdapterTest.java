@@ -51,7 +51,7 @@ class SchedulerAdapterTest {
   }
 
   @Test
-  void oneThatRepeatsDoesSoUntilItIsCancelled() throws Exception {
+  void aRepeatingTimerFiresUntilItIsCancelled() throws Exception {
     AtomicInteger rings = new AtomicInteger();
     CountDownLatch thrice = new CountDownLatch(3);
     Runnable ring =

@@ -92,7 +92,7 @@ class SentinelDiscoveryTest {
   }
 
   @Test
-  void aHostWithoutAPortHasAMemberAtAUsualOne() throws Exception {
+  void aHostWithoutAPortExpandsToTheDefaultPorts() throws Exception {
     assertThat(SentinelDiscovery.members(List.of("db1", "db2:7", "::1", "[::1]:7")))
         .hasSize(8)
         .contains(

@@ -36,7 +36,7 @@ public final class WebHealth {
       CompletableFuture.delayedExecutor(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
-                if (Watchdog.ofProcess().isAtWork()) {
+                if (Watchdog.ofProcess().areStalledThreadsBusy()) {
                   answer.complete(WebResponse.text(200, "alive, but busy"));
                 }
               });
@@ -49,21 +49,22 @@ public final class WebHealth {
    *
    * @param isEnding whether the process is shutting down, in which case {@code troubles} is not
    *     called
-   * @param troubles the reasons why the process is not ready; empty if it is ready
+   * @param problemReasons the reasons why the process is not ready; empty if it is ready
    */
   public static WebRoute ready(
-      BooleanSupplier isEnding, Supplier<? extends CompletionStage<List<String>>> troubles) {
+      BooleanSupplier isEnding, Supplier<? extends CompletionStage<List<String>>> problemReasons) {
     return request ->
         isEnding.getAsBoolean()
             ? CompletableFuture.completedFuture(
                 answer(List.of("the process is shutting down"), request.isReader()))
-            : troubles.get().thenApply(found -> answer(found, request.isReader()));
+            : problemReasons.get().thenApply(found -> answer(found, request.isReader()));
   }
 
-  private static WebResponse answer(List<String> troubles, boolean tells) {
-    if (troubles.isEmpty()) {
+  private static WebResponse answer(List<String> problemReasons, boolean includesDetails) {
+    if (problemReasons.isEmpty()) {
       return WebResponse.text(200, "ready");
     }
-    return WebResponse.text(503, "not ready" + (tells ? ": " + String.join("; ", troubles) : ""));
+    return WebResponse.text(
+        503, "not ready" + (includesDetails ? ": " + String.join("; ", problemReasons) : ""));
   }
 }

@@ -44,7 +44,7 @@ public final class WebPort implements AutoCloseable {
   /**
    * Opens the port if {@code http-port} is set.
    *
-   * @param beside whether to bind alongside another process that {@linkplain #share shares} the
+   * @param reusePort whether to bind alongside another process that {@linkplain #share shares} the
    *     port
    */
   public static Optional<WebPort> open(
@@ -53,14 +53,14 @@ public final class WebPort implements AutoCloseable {
       Tls.Entry entry,
       WebUsers users,
       WebRoutes routes,
-      boolean beside)
+      boolean reusePort)
       throws IOException {
     int number = config.get(WebDirectives.PORT);
     if (number == 0) {
       return Optional.empty();
     }
     WebAuthenticator guard = new WebAuthenticator(config.get(WebDirectives.OPEN), users);
-    WebPort port = open(bind, number, entry, guard, routes, beside);
+    WebPort port = open(bind, number, entry, guard, routes, reusePort);
     LOG.info("Listening for HTTP on port {}", number);
     return Optional.of(port);
   }
@@ -71,7 +71,7 @@ public final class WebPort implements AutoCloseable {
       Tls.Entry entry,
       WebAuthenticator guard,
       WebRoutes routes,
-      boolean beside)
+      boolean reusePort)
       throws IOException {
     WebPort port = new WebPort();
     WebClients clients = new WebClients(routes, guard);
@@ -86,7 +86,7 @@ public final class WebPort implements AutoCloseable {
                     clients.accept(client);
                   }
                 });
-    if (beside) {
+    if (reusePort) {
       SharedPort.share(Transport.NIO, listener);
     }
     try {

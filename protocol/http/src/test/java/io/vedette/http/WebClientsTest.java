@@ -111,7 +111,7 @@ class WebClientsTest {
   }
 
   @Test
-  void wrongPasswordsAreAnsweredLate() {
+  void delaysTheReplyToAWrongPassword() {
     EmbeddedChannel client = connect(THERE);
     assertThat(ask(client, "GET /who HTTP/1.1", login("default:"))).isEmpty();
   }
@@ -132,7 +132,7 @@ class WebClientsTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void invalidRequestsGetTheMatchingHttpError() {
     assertThat(ask(connect(HERE), "GET /nothing HTTP/1.1")).contains("404").contains("/who");
     assertThat(ask(connect(HERE), "POST /who HTTP/1.1")).contains("405").contains("GET, HEAD");
     EmbeddedChannel client = connect(HERE);
@@ -147,7 +147,7 @@ class WebClientsTest {
   }
 
   @Test
-  void clientsShallNotBeSentToAProcessInTroubleOrAboutToEnd() {
+  void readyReturns503WhenUnhealthyOrShuttingDown() {
     assertThat(ask(connect(THERE), "GET /ready HTTP/1.1")).contains("200").endsWith("ready\n");
     troubles.join().add("no data");
     assertThat(ask(connect(HERE), "GET /ready HTTP/1.1")).contains("503").contains("no data");

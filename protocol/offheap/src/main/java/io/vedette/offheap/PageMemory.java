@@ -20,11 +20,11 @@ public final class PageMemory {
   /** Growth below this size is not reported for heap sizing. */
   private static final long REPORT_THRESHOLD_BYTES = 4L << 20;
 
-  private static final long LOOK_EVERY_NS = 1_000_000_000;
+  private static final long CHECK_INTERVAL_NS = 1_000_000_000;
 
   private static volatile BooleanSupplier growthCheck = () -> true;
 
-  private final Thread thread = new Thread(this::giveBackForEver, "pages");
+  private final Thread thread = new Thread(this::runReleaseLoop, "pages");
   private final BuddyAllocator pool =
       new BuddyAllocator(
           SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.getAsBoolean());
@@ -72,16 +72,16 @@ public final class PageMemory {
     ofProcess().tasks.add(release);
   }
 
-  private void giveBackForEver() {
+  private void runReleaseLoop() {
     Runnable look = new PeriodicTask("off-heap memory release", this::look);
     Runnable notifyHeap =
         new PeriodicTask(
             "heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(REPORT_THRESHOLD_BYTES)));
-    long lookAt = System.nanoTime();
+    long nextCheckNs = System.nanoTime();
     while (true) {
-      LockSupport.parkNanos(this, lookAt - System.nanoTime());
-      if (System.nanoTime() - lookAt >= 0) {
-        lookAt = System.nanoTime() + LOOK_EVERY_NS;
+      LockSupport.parkNanos(this, nextCheckNs - System.nanoTime());
+      if (System.nanoTime() - nextCheckNs >= 0) {
+        nextCheckNs = System.nanoTime() + CHECK_INTERVAL_NS;
         look.run();
       }
       notifyHeap.run();
@@ -94,10 +94,10 @@ public final class PageMemory {
       release.run();
     }
     leakTracker.releaseLeaked();
-    giveBackUnused();
+    releaseUnused();
   }
 
-  private void giveBackUnused() {
+  private void releaseUnused() {
     long kept = KEPT_BYTES + pool.usedBytes() / KEPT_DIVISOR;
     for (Extent unused = pool.takeUnused(kept); unused != null; unused = pool.takeUnused(kept)) {
       SystemMemory.discard(unused.memory());

@@ -28,7 +28,7 @@ class BuddyAllocatorTest {
           () -> mayGrow);
 
   @Test
-  void restOfABlockIsUsedByOthers() {
+  void theRemainderOfABlockServesOtherAllocations() {
     Extent first = pool.allocate(13);
     Extent second = pool.allocate(2);
     assertThat(first.pages()).isEqualTo(13);
@@ -47,7 +47,7 @@ class BuddyAllocatorTest {
   }
 
   @Test
-  void whatWasFreedLastIsUsedFirst() {
+  void reusesTheMostRecentlyFreedExtentFirst() {
     pool.allocate(13);
     Extent freed = pool.allocate(13);
     pool.allocate(13);
@@ -56,7 +56,7 @@ class BuddyAllocatorTest {
   }
 
   @Test
-  void halvesBecomeWholeAgain() {
+  void freedBuddiesCoalesce() {
     List<Extent> all = new ArrayList<>();
     for (int i = 0; i < Slab.PAGES; i++) {
       all.add(pool.allocate(1));
@@ -71,7 +71,7 @@ class BuddyAllocatorTest {
 
   /** No page is allocated twice or leaked. */
   @Property(tries = 100)
-  void pagesBelongToOne(@ForAll long seed) {
+  void allocatedExtentsNeverOverlap(@ForAll long seed) {
     slabs = 0;
     BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {}, () -> true);
     Random random = new Random(seed);
@@ -102,7 +102,7 @@ class BuddyAllocatorTest {
   }
 
   @Test
-  void onlyWhatWasUnusedForAWhileIsGivenBack() {
+  void releasesOnlyExtentsThatStayedUnusedSinceTheLastCheck() {
     Extent one = pool.allocate(LARGEST);
     Extent other = pool.allocate(LARGEST);
     assertThat(pool.takeUnused(0)).isNull();
@@ -118,7 +118,7 @@ class BuddyAllocatorTest {
   }
 
   @Test
-  void growthIsToldOnceForEveryQuestion() {
+  void reportsGrowthOnceAfterEachMemoryQuery() {
     pool.allocate(1);
     pool.allocate(LARGEST);
     assertThat(told).isEqualTo(1);

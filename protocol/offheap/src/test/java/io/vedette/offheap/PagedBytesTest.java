@@ -32,7 +32,7 @@ class PagedBytesTest {
   }
 
   @Test
-  void itsOnlyOwnerMayChangeIt() {
+  void anUnsharedBufferCanBeModified() {
     Random random = new Random(3);
     int length = 100_000;
     byte[] expected = Arrays.copyOf(content, LENGTH);
@@ -55,7 +55,7 @@ class PagedBytesTest {
   }
 
   @Test
-  void theLastReleaseEndsIt() {
+  void cannotBeUsedAfterTheLastRelease() {
     PagedBytes bytes = PagedBytes.copyOf(content, 0, 100_000);
     bytes.retain();
     bytes.release();
@@ -67,7 +67,7 @@ class PagedBytesTest {
   }
 
   @Test
-  void whatIsForgottenIsFoundByTheCollector() {
+  void leakedPagesAreReclaimedAfterGarbageCollection() {
     BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {}, () -> true);
     PageLeakTracker claims = new PageLeakTracker(pool);
     fillAndForget(claims);

@@ -16,7 +16,7 @@ final class AnnotationLine {
   private AnnotationLine() {}
 
   /** Whether the line is a history or checksum annotation. */
-  static boolean isOurs(byte[] bytes, int at) {
+  static boolean isVedetteFormat(byte[] bytes, int at) {
     return begins(bytes, at, "#VH:") || begins(bytes, at, "#VC:");
   }
 
@@ -33,18 +33,18 @@ final class AnnotationLine {
   /**
    * Returns the line's length including its terminator, {@link #INCOMPLETE} or {@link #ENDLESS}.
    *
-   * @param inOurs whether Vedette wrote the file, so that only timestamps vary in length
+   * @param isVedetteFile whether Vedette wrote the file, so that only timestamps vary in length
    */
-  static int length(byte[] bytes, int at, int limit, boolean inOurs) {
+  static int length(byte[] bytes, int at, int limit, boolean isVedetteFile) {
     if (limit - at < WORD_BYTES) {
       return INCOMPLETE;
     }
-    if (isOurs(bytes, at)) {
+    if (isVedetteFormat(bytes, at)) {
       boolean checksum = bytes[at + 2] == 'C';
       int length = checksum ? AofAnnotation.CHECKSUM_BYTES : AofAnnotation.HISTORY_BYTES;
       return limit - at < length ? INCOMPLETE : length;
     }
-    int maximum = inOurs ? MAX_TIMESTAMP_BYTES : AofAnnotation.MAX_BYTES;
+    int maximum = isVedetteFile ? MAX_TIMESTAMP_BYTES : AofAnnotation.MAX_BYTES;
     for (int i = at; i < limit && i - at < maximum; i++) {
       if (bytes[i] == '\n') {
         return i + 1 - at;

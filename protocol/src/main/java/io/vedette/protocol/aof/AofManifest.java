@@ -68,7 +68,7 @@ public record AofManifest(
     return increments.isEmpty() ? Optional.empty() : Optional.of(increments.getLast());
   }
 
-  /** The base that the next rewrite writes, not yet part of the manifest. */
+  /** Returns the base file that the next rewrite writes, which is not yet part of the manifest. */
   public AofFile nextBase(String name) {
     long sequence = lastBaseSequence + 1;
     return new AofFile(name + "." + sequence + BASE_SUFFIX, sequence, AofFile.Kind.BASE);
@@ -87,13 +87,13 @@ public record AofManifest(
    * Returns a copy with a new base file, as at the end of a rewrite. The replaced files move to the
    * history.
    *
-   * @param incrementsThatStay how many of the newest incremental files follow the new base
+   * @param retainedIncrements how many of the newest incremental files follow the new base
    */
-  public AofManifest withBase(AofFile newBase, int incrementsThatStay) {
+  public AofManifest withBase(AofFile newBase, int retainedIncrements) {
     if (newBase.kind() != AofFile.Kind.BASE || newBase.sequence() <= lastBaseSequence) {
       throw new IllegalArgumentException("invalid new base file: " + newBase);
     }
-    int replaced = increments.size() - incrementsThatStay;
+    int replaced = increments.size() - retainedIncrements;
     List<AofFile> old = new ArrayList<>(history);
     base.map(AofFile::asHistory).ifPresent(old::add);
     increments.subList(0, replaced).stream().map(AofFile::asHistory).forEach(old::add);

@@ -21,7 +21,7 @@ public final class AofReader {
   public static AofScanResult read(
       AofSource source, AofScanner scanner, long from, LongConsumer progress)
       throws IOException, AofException {
-    boolean ours = from == 0 && isOurs(source);
+    boolean ours = from == 0 && isVedetteFormat(source);
     AofTail tail = ours ? AofTail.of(source) : new AofTail(source.sizeBytes(), AofTail.Kind.NONE);
     ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
     boolean more = true;
@@ -35,16 +35,16 @@ public final class AofReader {
       at += count;
       progress.accept(at);
     }
-    return judge(source, scanner.finish(), tail);
+    return classifyTail(source, scanner.finish(), tail);
   }
 
-  private static boolean isOurs(AofSource source) throws IOException {
+  private static boolean isVedetteFormat(AofSource source) throws IOException {
     ByteBuffer word = ByteBuffer.allocate(AnnotationLine.WORD_BYTES);
     while (word.hasRemaining() && source.read(word, word.position()) >= 0) {}
     return !word.hasRemaining() && AnnotationLine.begins(word.array(), 0, "#VH:");
   }
 
-  private static AofScanResult judge(AofSource source, AofScanResult end, AofTail tail)
+  private static AofScanResult classifyTail(AofSource source, AofScanResult end, AofTail tail)
       throws IOException {
     return switch (end) {
       case AofScanResult.Complete whole when tail.kind() == AofTail.Kind.ZEROS ->

@@ -115,7 +115,7 @@ public final class AofScanner {
     }
     scan();
     if (form == Form.PLAIN) {
-      handOut();
+      deliverParts();
     }
     return damage == null && !stopped;
   }
@@ -217,7 +217,7 @@ public final class AofScanner {
     int length = AnnotationLine.length(buffer, at, limit, form == Form.CHECKSUMMED);
     if (limit - at >= AnnotationLine.WORD_BYTES
         && form == Form.PLAIN
-        && AnnotationLine.isOurs(buffer, at)) {
+        && AnnotationLine.isVedetteFormat(buffer, at)) {
       damaged(base + at, "checksum or history annotation in a file that does not start with one");
       return false;
     }
@@ -302,17 +302,17 @@ public final class AofScanner {
     closedOffset = streamOffset;
     closedHold = hold;
     unitsSinceClosed = 0;
-    handOut();
+    deliverParts();
     stopped = isPastTimeLimit;
     return true;
   }
 
-  private void handOut() throws AofException {
+  private void deliverParts() throws AofException {
     int count = hold != null ? hold.part() : parts.size();
     if (count > 0) {
-      parts.handOut(count, buffer, base, visitor);
+      parts.deliverParts(count, buffer, base, visitor);
       if (hold != null) {
-        hold.handedOut(count);
+        hold.onPartsDelivered(count);
       }
     }
     stopped = stopped || isPastTimeLimit && form == Form.PLAIN;
@@ -370,10 +370,10 @@ public final class AofScanner {
     if (!holds && ended && keep == base + at) {
       return new AofScanResult.Complete(keep, keepOffset);
     }
-    return new AofScanResult.Torn(keep, closing, keepOffset, tornBecause(holds, ended));
+    return new AofScanResult.Torn(keep, closing, keepOffset, tornTailReason(holds, ended));
   }
 
-  private String tornBecause(boolean holds, boolean ended) {
+  private String tornTailReason(boolean holds, boolean ended) {
     if (holds && isPastTimeLimit) {
       return "the remaining commands are past the requested stop point";
     }

@@ -35,7 +35,7 @@ public record LostWritesHeader(
   public static final String SUFFIX = ".aof";
 
   /** The suffix of the companion file that records which writes have been replayed. */
-  public static final String PLAYED_SUFFIX = ".played";
+  public static final String REPLAYED_SUFFIX = ".played";
 
   /** The subdirectory of a shard copy's directory that holds the lost-writes files. */
   public static final String DIRECTORY = "lost-writes";

@@ -33,7 +33,7 @@ final class OpenTransactionStart {
     return part;
   }
 
-  void handedOut(int count) {
+  void onPartsDelivered(int count) {
     part -= count;
   }
 

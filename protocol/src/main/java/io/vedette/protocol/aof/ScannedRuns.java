@@ -49,8 +49,11 @@ final class ScannedRuns {
     isCommands[size++] = commands;
   }
 
-  /** Delivers and removes the first parts. {@code buffer[0]} is at file position {@code base}. */
-  void handOut(int count, byte[] buffer, long base, AofVisitor visitor) throws AofException {
+  /**
+   * Delivers and removes the first {@code count} queued runs and annotations. {@code buffer[0]} is
+   * at file position {@code base}.
+   */
+  void deliverParts(int count, byte[] buffer, long base, AofVisitor visitor) throws AofException {
     for (int i = 0; i < count; i++) {
       int at = (int) (starts[i] - base);
       int length = (int) (ends[i] - starts[i]);

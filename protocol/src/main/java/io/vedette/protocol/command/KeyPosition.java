@@ -34,7 +34,10 @@ public sealed interface KeyPosition {
       }
     }
 
-    /** The last key as {@code COMMAND} counts it in a specification: relative to the first. */
+    /**
+     * Returns the last key's index as in a {@code COMMAND} key specification: relative to the first
+     * key, unless it is negative.
+     */
     public int lastRelative() {
       return last >= 0 ? last - first : last;
     }

@@ -20,7 +20,7 @@ public enum ConfirmPolicy {
   DISK,
   /** The disks of a majority of the shard's copies, including the master's. */
   MAJORITY_DISK,
-  /** More than half of the voters, from which the sentinels exclude copies that do not answer. */
+  /** A majority of the voters. The sentinels exclude unresponsive copies from the voters. */
   IN_SYNC;
 
   /** Returns the policy with this name, ignoring case; empty if there is none. */

@@ -70,7 +70,7 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 }

@@ -73,7 +73,7 @@ public sealed interface Replconf {
   String TRANSACTIONS = "vedette-transactions";
 
   /** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */
-  String TELLS_EACH = "vedette-each";
+  String ACK_EACH_CAPABILITY = "vedette-each";
 
   /** The capability by which an archiver declares that it is not a replica. */
   String ARCHIVER = "vedette-archiver";

@@ -15,7 +15,7 @@ public enum RdbDialect {
   public static final int VALKEY_HASH = 0x116;
 
   private static final int VALKEY_TYPE = 0x100;
-  private static final int FIRST_TYPE_APART = 22;
+  private static final int FIRST_DIVERGENT_TYPE = 22;
 
   /** The dialect of a file that begins with these bytes. */
   static RdbDialect of(byte[] header) {
@@ -54,7 +54,7 @@ public enum RdbDialect {
 
   /** Maps a type byte to a type. Valkey-specific types are offset by {@code 0x100}. */
   public int type(int typeByte) {
-    return this == VALKEY && typeByte >= FIRST_TYPE_APART ? VALKEY_TYPE | typeByte : typeByte;
+    return this == VALKEY && typeByte >= FIRST_DIVERGENT_TYPE ? VALKEY_TYPE | typeByte : typeByte;
   }
 
   /** Translates a Redis type to the type byte of this dialect. */

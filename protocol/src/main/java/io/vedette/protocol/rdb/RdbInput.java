@@ -93,7 +93,7 @@ public final class RdbInput {
     skipped.add(what);
   }
 
-  /** Returns and forgets what was {@linkplain #markSkipped skipped}. */
+  /** Returns and clears the descriptions of the {@linkplain #markSkipped skipped} parts. */
   List<String> takeSkipped() {
     if (skipped.isEmpty()) {
       return Collections.emptyList();

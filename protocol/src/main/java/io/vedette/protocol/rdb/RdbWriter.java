@@ -13,16 +13,16 @@ import java.nio.charset.StandardCharsets;
  */
 public final class RdbWriter {
   /** The minimum length of a compressed string. Shorter ones do not benefit from compression. */
-  private static final int SHORTEST_COMPRESSED_BYTES = 21;
+  private static final int MIN_COMPRESSED_BYTES = 21;
 
   /**
    * The maximum length of a compressed string. Compressing longer ones would double their memory
    * and block the thread for too long.
    */
-  static final int LONGEST_COMPRESSED_BYTES = 16 << 20;
+  static final int MAX_COMPRESSED_BYTES = 16 << 20;
 
   /** The longest text of a 32-bit integer. */
-  private static final int LONGEST_INT_BYTES = 11;
+  private static final int MAX_INT_TEXT_BYTES = 11;
 
   private final RdbDraftSink drafts;
   private final boolean compress;
@@ -179,15 +179,15 @@ public final class RdbWriter {
 
   /** Whether a string is short enough to be compressed. */
   public static boolean mayCompress(int length) {
-    return length <= LONGEST_COMPRESSED_BYTES;
+    return length <= MAX_COMPRESSED_BYTES;
   }
 
   /** Writes a string in its shortest encoding: integer, compressed or raw. */
   public void writeString(byte[] bytes, int offset, int length) {
-    if (length <= LONGEST_INT_BYTES && integer(bytes, offset, length)) {
+    if (length <= MAX_INT_TEXT_BYTES && integer(bytes, offset, length)) {
       return;
     }
-    if (compress && length >= SHORTEST_COMPRESSED_BYTES && length <= LONGEST_COMPRESSED_BYTES) {
+    if (compress && length >= MIN_COMPRESSED_BYTES && length <= MAX_COMPRESSED_BYTES) {
       compressible(bytes, offset, length);
       return;
     }
@@ -214,7 +214,7 @@ public final class RdbWriter {
       RdbDraft pooled = draft;
       draft = new RdbDraft(needed);
       buffer = draft.bytes;
-      pointedOut(bytes, offset, length);
+      writeMarkedString(bytes, offset, length);
       draft.length = position;
       position = 0;
       drafts.submit(draft);
@@ -223,10 +223,10 @@ public final class RdbWriter {
       return;
     }
     ensureCapacity(needed);
-    pointedOut(bytes, offset, length);
+    writeMarkedString(bytes, offset, length);
   }
 
-  private void pointedOut(byte[] bytes, int offset, int length) {
+  private void writeMarkedString(byte[] bytes, int offset, int length) {
     draft.stringAt(position, length);
     length(length);
     System.arraycopy(bytes, offset, buffer, position, length);

@@ -72,7 +72,7 @@ public record ReadSettings(
   /**
    * Returns whether a client may read from the replicas that are voters. With {@code
    * confirm-reads}, reads must not see unconfirmed writes, so the policy must count a write as
-   * confirmed once the master and any one of them have it in memory.
+   * confirmed once the master and any one of these replicas have it in memory.
    *
    * @param clientPolicy the policy of the connection or its user; null for none
    */

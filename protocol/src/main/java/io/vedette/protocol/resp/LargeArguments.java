@@ -5,7 +5,7 @@ package io.vedette.protocol.resp;
  * values of commands such as {@code SET} that store them unchanged. Keys never qualify.
  */
 final class LargeArguments {
-  private static final int LONGEST_NAME = 6;
+  private static final int MAX_NAME_LENGTH = 6;
 
   // Command names packed into longs, in big-endian order.
   private static final long SET = 0x53_45_54L;
@@ -18,7 +18,7 @@ final class LargeArguments {
 
   /** Whether this argument of the named command may be received off-heap. */
   static boolean mayBeShared(byte[] bytes, int name, int length, int argument) {
-    if (length < 3 || length > LONGEST_NAME || argument < 2 || argument > 3) {
+    if (length < 3 || length > MAX_NAME_LENGTH || argument < 2 || argument > 3) {
       return false;
     }
     long word = word(bytes, name, length);

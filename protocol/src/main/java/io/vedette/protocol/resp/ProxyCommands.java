@@ -244,7 +244,7 @@ public final class ProxyCommands {
   /** Subcommand by which a proxy announces that it understands {@link #LOCKED}. */
   public static final String LOCKS = "LOCKS";
 
-  /** Subcommand that waits until keys are unlocked and keeps transactions off them. */
+  /** Subcommand that waits until keys are unlocked and keeps transactions from locking them. */
   public static final String RESERVE = "RESERVE";
 
   /** Subcommand that starts a generation of a write sequence and returns its recorded replies. */
@@ -276,8 +276,8 @@ public final class ProxyCommands {
 
   /**
    * Error prefix of a script, or a transaction with scripts, that needs {@linkplain
-   * UndeclaredKeysError keys of other shards}. Nothing of it was executed, nor will later commands
-   * of the connection be until the next accepted handshake.
+   * UndeclaredKeysError keys of other shards}. The request was not executed, and the connection's
+   * later commands are not executed until the next accepted handshake.
    */
   public static final String ELSEWHERE = "ELSEWHERE";
 

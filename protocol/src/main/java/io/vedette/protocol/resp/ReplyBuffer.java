@@ -43,7 +43,7 @@ public final class ReplyBuffer {
   private static final byte[] NULL_3 = ascii("_\r\n");
   private static final byte[] CRLF = ascii("\r\n");
   private static final byte[] COLON = {':'};
-  private static final int LONGEST_NUMBER = 20;
+  private static final int MAX_NUMBER_LENGTH = 20;
   private static final int FORMAT_LETTERS = 3;
 
   private final boolean isLimited;
@@ -189,7 +189,7 @@ public final class ReplyBuffer {
   }
 
   public void bulk(byte[] source, int offset, int length) {
-    if (ensure(length + LONGEST_NUMBER + 5)) {
+    if (ensure(length + MAX_NUMBER_LENGTH + 5)) {
       number('$', length);
       System.arraycopy(source, offset, bytes, size, length);
       size += length;
@@ -203,7 +203,7 @@ public final class ReplyBuffer {
 
   /** Starts a bulk string. Write its content with {@link #raw}, and then call {@link #endBulk}. */
   public void beginBulk(int length) {
-    if (ensure(length + LONGEST_NUMBER + 5)) {
+    if (ensure(length + MAX_NUMBER_LENGTH + 5)) {
       number('$', length);
     }
   }
@@ -244,7 +244,7 @@ public final class ReplyBuffer {
 
   /** Writes a number as a decimal bulk string. */
   public void bulkLong(long n) {
-    if (ensure(2 * LONGEST_NUMBER + 6)) {
+    if (ensure(2 * MAX_NUMBER_LENGTH + 6)) {
       number('$', Decimal.length(n));
       size = Decimal.write(n, bytes, size);
       crlf();
@@ -380,7 +380,7 @@ public final class ReplyBuffer {
   }
 
   private void number(char type, long n) {
-    if (!ensure(LONGEST_NUMBER + 3)) {
+    if (!ensure(MAX_NUMBER_LENGTH + 3)) {
       return;
     }
     bytes[size++] = (byte) type;

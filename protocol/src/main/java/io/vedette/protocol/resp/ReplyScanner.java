@@ -12,7 +12,7 @@ public final class ReplyScanner {
   /** The result of {@link #scan} while the reply is incomplete. */
   public static final int INCOMPLETE = -1;
 
-  private static final int LONGEST_COUNT = 20;
+  private static final int MAX_COUNT_LENGTH = 20;
 
   /** Bytes of the incomplete reply that need not be read again. */
   private int doneBytes;
@@ -50,7 +50,7 @@ public final class ReplyScanner {
   public static long bulkReplyBytes(byte[] bytes, int from, int to) {
     long length = 0;
     int at = from + 1;
-    while (at < to && bytes[at] >= '0' && bytes[at] <= '9' && at - from <= LONGEST_COUNT) {
+    while (at < to && bytes[at] >= '0' && bytes[at] <= '9' && at - from <= MAX_COUNT_LENGTH) {
       length = 10 * length + bytes[at++] - '0';
     }
     return bytes[from] == '$' && at < to && bytes[at] == '\r' ? at + 2 - from + length + 2 : 0;
@@ -116,7 +116,7 @@ public final class ReplyScanner {
     long n = 0;
     for (int i = from; i < to; i++) {
       int digit = bytes[i] - '0';
-      if (digit < 0 || digit > 9 || to - from > LONGEST_COUNT) {
+      if (digit < 0 || digit > 9 || to - from > MAX_COUNT_LENGTH) {
         throw new ProtocolException("malformed count in a reply");
       }
       n = n * 10 + digit;

@@ -11,7 +11,7 @@ import io.vedette.offheap.PagedBytes;
  * trust a declared length before the bytes arrive. Error messages match Redis 7.2.
  */
 public final class RequestParser {
-  private static final int LONGEST_LENGTH_LINE = 21;
+  private static final int MAX_LENGTH_LINE_BYTES = 21;
 
   private final InlineParser inline = new InlineParser();
 
@@ -92,7 +92,7 @@ public final class RequestParser {
     byte first = batch.bytes[batch.position];
     if (first != '$') {
       int end = endOfLine(batch, "too big bulk count string");
-      if (end < 0 && batch.limit - batch.position < LONGEST_LENGTH_LINE) {
+      if (end < 0 && batch.limit - batch.position < MAX_LENGTH_LINE_BYTES) {
         return false;
       }
       throw new ProtocolException(

@@ -79,7 +79,7 @@ public final class RespArrayBuilder {
 
     /** Skips the rest of the current array and enters the next; returns false at the end. */
     public boolean nextArray() {
-      while (hasWord()) {
+      while (hasNextElement()) {
         word();
       }
       if (position == bytes.length) {
@@ -90,7 +90,7 @@ public final class RespArrayBuilder {
     }
 
     /** Whether the current array has another element. */
-    public boolean hasWord() {
+    public boolean hasNextElement() {
       return remaining > 0;
     }
 

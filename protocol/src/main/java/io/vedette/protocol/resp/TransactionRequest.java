@@ -43,6 +43,6 @@ public record TransactionRequest(
         words.text(),
         words.integer(),
         words.flag(),
-        words.hasWord() && words.flag());
+        words.hasNextElement() && words.flag());
   }
 }

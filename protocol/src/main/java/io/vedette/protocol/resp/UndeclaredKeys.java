@@ -8,6 +8,9 @@ public enum UndeclaredKeys {
   NONE,
   ON_OTHER_SHARDS,
 
-  /** Only on the coordinator's shard, or among the keys that another client's commands name. */
+  /**
+   * Undeclared keys were used only on the coordinator's shard, or may be among the keys that
+   * another client's commands name.
+   */
   POSSIBLE
 }

@@ -50,15 +50,15 @@ public record LeavingNodes(Map<String, Long> incarnations) {
 
   /** Returns a copy with this incarnation, replacing any earlier one of the same node. */
   public LeavingNodes with(String name, long incarnation) {
-    Map<String, Long> now = new TreeMap<>(incarnations);
-    now.put(name, incarnation);
-    return new LeavingNodes(now);
+    Map<String, Long> updated = new TreeMap<>(incarnations);
+    updated.put(name, incarnation);
+    return new LeavingNodes(updated);
   }
 
   public LeavingNodes without(String name) {
-    Map<String, Long> now = new TreeMap<>(incarnations);
-    now.remove(name);
-    return new LeavingNodes(now);
+    Map<String, Long> updated = new TreeMap<>(incarnations);
+    updated.remove(name);
+    return new LeavingNodes(updated);
   }
 
   /** Returns the format that {@link #parse} reads. */

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param members in the order in which they joined
  * @param changes how often the voters have changed. After the first change, processes of a release
- *     that knows no group must take no part
+ *     without sentinel groups must not participate
  * @param changedAfter the last topology that had other voters
  * @param settings the database-wide values of the sentinels' configuration files, by directive
  */

@@ -117,7 +117,7 @@ public record Shard(
 
   /** Returns this shard with a master appointed in {@code newEpoch}. The master becomes a voter. */
   public Shard withMaster(String newMaster, long incarnation, long newEpoch) {
-    Voters now =
+    Voters updated =
         voters.isStaying(newMaster)
             ? voters
             : voters.changingTo(Set.of()).with(newMaster, incarnation);
@@ -128,7 +128,7 @@ public record Shard(
         newMaster,
         incarnation,
         copies,
-        now,
+        updated,
         retention,
         dataLoss,
         slotsEpoch,
@@ -141,10 +141,10 @@ public record Shard(
   }
 
   /** Returns this shard with a different set of slots. */
-  public Shard withSlots(SlotSet now) {
+  public Shard withSlots(SlotSet newSlots) {
     return new Shard(
         name,
-        now,
+        newSlots,
         epoch,
         master,
         masterIncarnation,
@@ -156,7 +156,7 @@ public record Shard(
         losslessSinceEpoch);
   }
 
-  public Shard withSlotsEpoch(long now) {
+  public Shard withSlotsEpoch(long newSlotsEpoch) {
     return new Shard(
         name,
         slots,
@@ -167,11 +167,11 @@ public record Shard(
         voters,
         retention,
         dataLoss,
-        now,
+        newSlotsEpoch,
         losslessSinceEpoch);
   }
 
-  public Shard withLosslessSinceEpoch(long now) {
+  public Shard withLosslessSinceEpoch(long newLosslessSinceEpoch) {
     return new Shard(
         name,
         slots,
@@ -183,11 +183,11 @@ public record Shard(
         retention,
         dataLoss,
         slotsEpoch,
-        now);
+        newLosslessSinceEpoch);
   }
 
-  public Shard withVoters(Voters now) {
-    return with(copies, now);
+  public Shard withVoters(Voters newVoters) {
+    return with(copies, newVoters);
   }
 
   /** Returns this shard with replicas that must catch up before an election counts them. */
@@ -201,12 +201,12 @@ public record Shard(
 
   /** Ends the change of the voters. The copies that are no longer members are removed. */
   public Shard withVotersChanged() {
-    List<CopyLocation> now =
+    List<CopyLocation> updated =
         copies.stream().filter(copy -> !voters.isRemoving(copy.node())).toList();
-    return with(now, voters.changed());
+    return with(updated, voters.changed());
   }
 
-  public Shard withRetention(Retention now) {
+  public Shard withRetention(Retention newRetention) {
     return new Shard(
         name,
         slots,
@@ -215,13 +215,13 @@ public record Shard(
         masterIncarnation,
         copies,
         voters,
-        now,
+        newRetention,
         dataLoss,
         slotsEpoch,
         losslessSinceEpoch);
   }
 
-  public Shard withDataLoss(String now) {
+  public Shard withDataLoss(String newDataLoss) {
     return new Shard(
         name,
         slots,
@@ -231,25 +231,25 @@ public record Shard(
         copies,
         voters,
         retention,
-        now,
+        newDataLoss,
         slotsEpoch,
         losslessSinceEpoch);
   }
 
   /** Returns this shard with {@code changed} in place of its node's copy, or as a new learner. */
   public Shard withCopy(CopyLocation changed) {
-    List<CopyLocation> now = new ArrayList<>(copies);
-    now.replaceAll(copy -> copy.node().equals(changed.node()) ? changed : copy);
+    List<CopyLocation> updated = new ArrayList<>(copies);
+    updated.replaceAll(copy -> copy.node().equals(changed.node()) ? changed : copy);
     if (copy(changed.node()).isEmpty()) {
-      now.add(changed);
+      updated.add(changed);
     }
-    return with(now, voters);
+    return with(updated, voters);
   }
 
   /** Returns this shard without the replica on {@code node}. */
   public Shard withoutCopy(String node) {
-    List<CopyLocation> now = copies.stream().filter(copy -> !copy.node().equals(node)).toList();
-    return with(now, voters.without(node));
+    List<CopyLocation> updated = copies.stream().filter(copy -> !copy.node().equals(node)).toList();
+    return with(updated, voters.without(node));
   }
 
   private Shard with(List<CopyLocation> newCopies, Voters newVoters) {

@@ -39,11 +39,11 @@ public record SlotMove(TopologyVersion since, SlotSet slots, String from, String
     }
   }
 
-  public SlotMove in(Phase now) {
-    return new SlotMove(since, slots, from, to, now);
+  public SlotMove in(Phase updated) {
+    return new SlotMove(since, slots, from, to, updated);
   }
 
-  public boolean concerns(String shard) {
+  public boolean involvesShard(String shard) {
     return from.equals(shard) || to.equals(shard);
   }
 

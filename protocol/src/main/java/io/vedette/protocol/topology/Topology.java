@@ -162,16 +162,16 @@ public record Topology(
 
   /** Returns a topology in which these shards replace the shards of the same names. */
   public Topology with(Shard... changed) {
-    List<Shard> now = new ArrayList<>(shards);
+    List<Shard> updated = new ArrayList<>(shards);
     for (Shard one : changed) {
-      now.replaceAll(shard -> shard.name().equals(one.name()) ? one : shard);
+      updated.replaceAll(shard -> shard.name().equals(one.name()) ? one : shard);
     }
-    return withShards(now);
+    return withShards(updated);
   }
 
   /** Returns this topology with a different list of shards. */
-  public Topology withShards(List<Shard> now) {
-    return new Topology(version, now, moves, handovers, databaseId, sentinels);
+  public Topology withShards(List<Shard> newShards) {
+    return new Topology(version, newShards, moves, handovers, databaseId, sentinels);
   }
 
   public Topology withDatabaseId(long id) {

@@ -6,7 +6,10 @@ package io.vedette.protocol.topology;
  * @param databaseId see {@link Topology#databaseId}
  */
 public record TopologyStamp(long databaseId, TopologyVersion version) {
-  /** Returns whether both are known to be of one database, and this topology is the later one. */
+  /**
+   * Returns whether both topologies are known to belong to the same database, and this one is
+   * newer.
+   */
   public boolean supersedes(TopologyStamp other) {
     return databaseId != Topology.NO_ID
         && databaseId == other.databaseId

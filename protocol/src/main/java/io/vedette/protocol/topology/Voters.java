@@ -105,7 +105,7 @@ public record Voters(Map<String, Long> current, Set<String> next, Set<String> ou
     return (current.size() + 1) / 2;
   }
 
-  /** Returns whether this process is the one that is recorded for the node's copy. */
+  /** Returns whether this incarnation matches the one recorded for the node's copy. */
   public boolean isRecorded(String node, long incarnation) {
     long recorded = current.getOrDefault(node, NO_PROCESS);
     return recorded == ANY_PROCESS || recorded != NO_PROCESS && recorded == incarnation;
@@ -113,16 +113,16 @@ public record Voters(Map<String, Long> current, Set<String> next, Set<String> ou
 
   /** Returns these voters with the node as one of them, and with this process recorded for it. */
   public Voters with(String node, long incarnation) {
-    Map<String, Long> now = new TreeMap<>(current);
-    now.put(node, incarnation);
-    return new Voters(now, next, contains(node) ? outOfSync : minus(outOfSync, Set.of(node)));
+    Map<String, Long> updated = new TreeMap<>(current);
+    updated.put(node, incarnation);
+    return new Voters(updated, next, contains(node) ? outOfSync : minus(outOfSync, Set.of(node)));
   }
 
   /** Returns these voters without the node. Any change in progress is canceled. */
   public Voters without(String node) {
-    Map<String, Long> now = new TreeMap<>(current);
-    now.remove(node);
-    return new Voters(now, Set.of(), minus(minus(outOfSync, nodes()), Set.of(node)));
+    Map<String, Long> updated = new TreeMap<>(current);
+    updated.remove(node);
+    return new Voters(updated, Set.of(), minus(minus(outOfSync, nodes()), Set.of(node)));
   }
 
   /** Starts a change to these nodes. An empty set cancels the change in progress. */
@@ -137,9 +137,9 @@ public record Voters(Map<String, Long> current, Set<String> next, Set<String> ou
 
   /** Returns the voters after the change in progress. */
   Voters changed() {
-    Map<String, Long> now = new TreeMap<>();
-    next.forEach(node -> now.put(node, current.getOrDefault(node, NO_PROCESS)));
-    return new Voters(now, Set.of(), minus(outOfSync, next));
+    Map<String, Long> updated = new TreeMap<>();
+    next.forEach(node -> updated.put(node, current.getOrDefault(node, NO_PROCESS)));
+    return new Voters(updated, Set.of(), minus(outOfSync, next));
   }
 
   private static Set<String> minus(Set<String> nodes, Set<String> others) {

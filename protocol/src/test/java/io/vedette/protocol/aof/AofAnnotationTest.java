@@ -25,7 +25,7 @@ class AofAnnotationTest {
   }
 
   @Test
-  void whatWasWrittenIsRead() {
+  void annotationsRoundTrip() {
     AofAnnotation[] lines = {
       new AofAnnotation.History(ID, Long.MAX_VALUE, ID, 12, Long.MAX_VALUE, 65535),
       new AofAnnotation.Checksum(0, -1),

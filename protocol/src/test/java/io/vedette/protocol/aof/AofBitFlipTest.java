@@ -12,7 +12,7 @@ class AofBitFlipTest {
   private static final int FLIPS = 10_000;
 
   @Test
-  void everyBitOfASmallFile() {
+  void noBitFlipInASmallFileYieldsWrongData() {
     TestIncrAof increment = TestIncrAof.random(new Random(4), 3, 120);
     byte[] file = increment.file();
     for (int bit = 0; bit < file.length * 8; bit++) {
@@ -21,7 +21,7 @@ class AofBitFlipTest {
   }
 
   @Test
-  void manyBitsOfLargerFiles() {
+  void randomBitFlipsInLargerFilesYieldNoWrongData() {
     long seed = Seeds.one();
     System.out.println("AofBitFlipTest: -Dvedette.seed=" + seed);
     Random random = new Random(seed);

@@ -33,7 +33,7 @@ class AofManifestTest {
   }
 
   @Test
-  void aRewriteReplacesWhatCameBefore() throws AofException {
+  void aRewriteReplacesTheEarlierFiles() throws AofException {
     AofManifest first = AofManifest.empty().withNextIncrement(NAME);
     assertThat(first.lastIncrement().orElseThrow().name()).isEqualTo("appendonly.aof.1.incr.aof");
     AofManifest based = first.withBase(first.nextBase(NAME), 1);
@@ -80,13 +80,13 @@ class AofManifestTest {
   }
 
   @Test
-  void newFilesTakeNoNameOfOneToBeDeleted() throws AofException {
+  void newFilesDoNotReuseTheNameOfAHistoryFile() throws AofException {
     AofManifest manifest = parse("file a.5.incr.aof seq 5 type h\n").withNextIncrement("a");
     assertThat(manifest.lastIncrement().orElseThrow().sequence()).isEqualTo(6);
   }
 
   @Test
-  void badManifestsSayWhatIsWrong() {
+  void rejectsInvalidManifestsWithASpecificError() {
     refused("", "empty");
     refused("# only a comment\n", "does not list any file");
     refused("file a seq 1 type b", "too long line 1");
@@ -105,7 +105,7 @@ class AofManifestTest {
   }
 
   @Test
-  void noBitMayFlip() throws AofException {
+  void aFlippedBitIsRejectedOrHarmless() throws AofException {
     AofManifest manifest = parse(BY_REDIS);
     byte[] text = manifest.toBytes();
     for (int bit = 0; bit < text.length * 8; bit++) {
@@ -120,7 +120,7 @@ class AofManifestTest {
   }
 
   @Test
-  void noTailMayBeMissing() throws AofException {
+  void rejectsATruncatedChecksumLine() throws AofException {
     byte[] text = parse(BY_REDIS).toBytes();
     int body = BY_REDIS.length();
     for (int size = body + 1; size < text.length; size++) {

@@ -11,7 +11,7 @@ class AofScannerTest {
   private static final String PAYLOAD = "v".repeat(100);
 
   @Test
-  void handsOutTheStreamWithItsOffsets() {
+  void emitsTheStreamWithItsOffsets() {
     TestIncrAof increment =
         TestIncrAof.checksummed(1000)
             .command("SELECT", "0")
@@ -28,7 +28,7 @@ class AofScannerTest {
   }
 
   @Test
-  void piecesOfAnySizeGiveTheSame() {
+  void givesTheSameResultForAnyChunkSize() {
     TestIncrAof increment = TestIncrAof.random(new Random(1), 10, 300);
     for (int piece = 1; piece < 700; piece += piece < 50 ? 1 : 97) {
       Scan scan = Scan.of(increment.file(), increment.file().length, piece);
@@ -38,7 +38,7 @@ class AofScannerTest {
   }
 
   @Test
-  void nothingIsHandedOutBeforeItsChecksum() {
+  void emitsNoCommandBeforeItsChecksum() {
     TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", "1");
     Scan scan = Scan.of(increment.file());
     assertThat(scan.handedOut()).isEmpty();
@@ -167,7 +167,7 @@ class AofScannerTest {
   }
 
   @Test
-  void offsetsMustFit() {
+  void aWrongReplicationOffsetIsCorruption() {
     TestIncrAof wrong = TestIncrAof.checksummed(0).command("PING");
     byte[] line = new byte[AofAnnotation.CHECKSUM_BYTES];
     byte[] file = wrong.file();
@@ -184,7 +184,7 @@ class AofScannerTest {
   }
 
   @Test
-  void commandsLaterThanWantedAreLeftOut() {
+  void omitsCommandsAfterTheTargetTimestamp() {
     TestIncrAof increment =
         TestIncrAof.checksummed(0)
             .timestamp(10)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RedisWrittenTest {
 
   @Test
-  void everyCompleteCommandCounts() {
+  void keepsEveryCompleteCommandBeforeATornTail() {
     TestIncrAof increment =
         TestIncrAof.plain()
             .command("SELECT", "0")
@@ -50,7 +50,7 @@ class RedisWrittenTest {
   }
 
   @Test
-  void anythingElseIsDamage() {
+  void malformedInputIsReportedAsCorruption() {
     for (String wrong :
         new String[] {
           "GET a\r\n",

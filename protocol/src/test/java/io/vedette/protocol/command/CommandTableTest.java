@@ -35,7 +35,7 @@ class CommandTableTest {
   }
 
   @Test
-  void charactersThatDifferFromLettersInTheCaseBitOnlyAreNotTakenForThem() {
+  void caseFoldingAppliesOnlyToLetters() {
     CommandSpec client = table.find("client");
     assertThat(find(client, "", "no-evict", "")).isNotNull();
     assertThat(find(client, "", "no\revict", "")).isNull();
@@ -43,7 +43,7 @@ class CommandTableTest {
   }
 
   @Test
-  void aNameLongerThanTwoWordsIsComparedByteForByte() {
+  void aLongNameIsComparedByteForByte() {
     CommandTable one = CommandTable.parse("averylongcommandname_ro  2  fast  1 RO  string  -\n");
     assertThat(one.find("AVERYLONGCOMMANDNAME_RO")).isNotNull();
     assertThat(one.find("averylonXcommandname_ro")).isNull();
@@ -64,7 +64,7 @@ class CommandTableTest {
   }
 
   @Test
-  void keysAreWhereTheTableSays() {
+  void keyPositionsMatchTheTable() {
     assertThat(table.find("ping").firstKey()).isZero();
     CommandSpec mset = table.find("mset");
     assertThat(mset.firstKey()).isEqualTo(1);

@@ -47,7 +47,7 @@ class KeyPositionTest {
         "sorted a STORE b by store STORE c get store store : 1,7",
         "sorted a limit store store desc store d : 1,7",
       })
-  void keysAreWhereTheArgumentsPutThem(String words, String indexes) throws ProtocolException {
+  void findsKeyPositionsFromTheArguments(String words, String indexes) throws ProtocolException {
     String[] command = words.strip().split(" ");
     CommandSpec spec = TABLE.find(command[0]);
     assertThat(found(spec, command, 0)).isEqualTo(indexes);

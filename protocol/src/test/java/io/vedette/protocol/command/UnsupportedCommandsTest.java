@@ -16,7 +16,7 @@ class UnsupportedCommandsTest {
         "cluster|nodes = ERR This instance has cluster support disabled",
         "readonly = ERR This instance has cluster support disabled",
       })
-  void theReasonIsTold(String name, String error) {
+  void theErrorGivesTheReason(String name, String error) {
     assertThat(UnsupportedCommands.errorMessage(CommandTable.standard().find(name)))
         .isEqualTo(error);
   }

@@ -13,7 +13,7 @@ class Crc64Test {
   }
 
   @Test
-  void isTheSameWhateverThePieces() {
+  void isTheSameForAnySplitOfTheInput() {
     byte[] bytes = new byte[1000];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) (i * 31);
@@ -26,7 +26,7 @@ class Crc64Test {
   }
 
   @Test
-  void everyLengthAndOffsetGivesWhatByteByByteGives() {
+  void matchesTheBytewiseCrcForEveryLengthAndOffset() {
     byte[] bytes = new byte[400];
     new java.util.Random(7).nextBytes(bytes);
     for (int offset = 0; offset < 9; offset++) {

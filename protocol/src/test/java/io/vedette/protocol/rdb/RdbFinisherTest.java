@@ -20,7 +20,7 @@ class RdbFinisherTest {
   }
 
   @Test
-  void withoutChecksumItIsZero() {
+  void writesAZeroChecksumWhenChecksumsAreDisabled() {
     byte[] bytes = throughDrafts(1, true, false);
     for (int i = bytes.length - RdbFormat.CHECKSUM_BYTES; i < bytes.length; i++) {
       assertThat(bytes[i]).isZero();

@@ -233,7 +233,7 @@ class RdbReaderTest {
     "REDIS0013, f3 01 002ca8b5 020500 00 0161 0162, 'Key ''a'' has data of module ''tags'', which'",
     "VALKEY080, f3 0161, during a Valkey slot import"
   })
-  void refusesWhatItCannotKeep(String header, String hex, String why) {
+  void rejectsUnsupportedTypesOpcodesAndModuleData(String header, String hex, String why) {
     assertThatThrownBy(() -> read(file(header, hex), 100))
         .isInstanceOf(RdbException.class)
         .hasMessageContaining(why);

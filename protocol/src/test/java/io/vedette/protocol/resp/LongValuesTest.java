@@ -76,7 +76,7 @@ class LongValuesTest {
   }
 
   @Test
-  void cutAtEveryEdge() throws ProtocolException {
+  void parsesInputSplitAtEveryBoundary() throws ProtocolException {
     for (int cut : edges()) {
       for (boolean inPlace : new boolean[] {true, false}) {
         read(inPlace, cut, STREAM.length);
@@ -86,7 +86,7 @@ class LongValuesTest {
   }
 
   @Test
-  void randomPieces() throws ProtocolException {
+  void parsesInputInRandomChunks() throws ProtocolException {
     for (int seed = 0; seed < 60; seed++) {
       var random = new Random(seed);
       var cuts = new TreeSet<>(List.of(STREAM.length));
@@ -167,7 +167,7 @@ class LongValuesTest {
   }
 
   @Test
-  void anAnnouncedValueTakesMemoryAsItComes() throws ProtocolException {
+  void allocatesMemoryForALargeValueOnlyAsItArrives() throws ProtocolException {
     CommandBatch batch = new CommandBatch().enableLargeValues();
     byte[] head =
         "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$100000000\r\nabc".getBytes(StandardCharsets.US_ASCII);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplyBufferTest {
   @Test
-  void aBulkStringOfAnyLengthSaysItsLength() {
+  void writesTheCorrectLengthPrefixForAnyBulkString() {
     for (int length = 0; length < 1100; length++) {
       ReplyBuffer reply = new ReplyBuffer();
       String value = "x".repeat(length);
@@ -31,7 +31,7 @@ class ReplyBufferTest {
   }
 
   @Test
-  void whatDoesNotFitIntoALimitedBufferIsLostWithItsReply() {
+  void aLimitedBufferOverflowsUntilTheOversizedReplyIsTruncated() {
     ReplyBuffer reply = ReplyBuffer.limited();
     reply.ok();
     int before = reply.size();
@@ -54,7 +54,7 @@ class ReplyBufferTest {
   }
 
   @Test
-  void theEndIsCopiedAcrossLargeValues() {
+  void copyLastSpansLargeValues() {
     byte[] value = "0123456789".repeat(10_000).getBytes(US_ASCII);
     PagedBytes pages = PagedBytes.copyOf(value, 0, value.length);
     ReplyBuffer reply = new ReplyBuffer().sharing();

@@ -33,7 +33,7 @@ class RequestParserTest {
   private final RequestParser parser = new RequestParser();
 
   @Test
-  void wholeStream() throws ProtocolException {
+  void parsesAWholeStreamAtOnce() throws ProtocolException {
     var batch = new CommandBatch();
     batch.append(ascii(STREAM), 0, STREAM.length());
     parser.parse(batch, RespLimits.AUTHENTICATED);
@@ -42,7 +42,7 @@ class RequestParserTest {
   }
 
   @Test
-  void splitAtEveryPositionIntoOneBatch() throws ProtocolException {
+  void parsesAStreamSplitAtEveryPosition() throws ProtocolException {
     for (int cut = 0; cut <= STREAM.length(); cut++) {
       var batch = new CommandBatch();
       batch.append(ascii(STREAM), 0, cut);
@@ -54,7 +54,7 @@ class RequestParserTest {
   }
 
   @Test
-  void randomPiecesWithTheUnfinishedCommandMovedOn() throws ProtocolException {
+  void parsesRandomChunksWhenPartialCommandsMoveToTheNextBatch() throws ProtocolException {
     for (int seed = 0; seed < 300; seed++) {
       var random = new Random(seed);
       var seen = new ArrayList<List<String>>();
@@ -98,7 +98,7 @@ class RequestParserTest {
         "set \"a\\r\\n|unbalanced quotes in request",
         "set \"a\"b\\r\\n|unbalanced quotes in request",
       })
-  void violations(String input, String text) {
+  void rejectsProtocolViolations(String input, String text) {
     var batch = new CommandBatch();
     String bytes = input.replace("\\r", "\r").replace("\\n", "\n");
     batch.append(ascii(bytes), 0, bytes.length());
@@ -118,7 +118,7 @@ class RequestParserTest {
   }
 
   @Test
-  void unauthenticatedClientsMayAnnounceLittle() {
+  void unauthenticatedClientsHaveLowerLengthLimits() {
     var many = new CommandBatch();
     many.append(ascii("*11\r\n"), 0, 5);
     assertThatThrownBy(() -> parser.parse(many, RespLimits.UNAUTHENTICATED))

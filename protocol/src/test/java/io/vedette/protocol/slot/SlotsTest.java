@@ -33,7 +33,7 @@ class SlotsTest {
   }
 
   @Test
-  void onlyTheGivenRangeCounts() {
+  void hashesOnlyTheGivenByteRange() {
     byte[] request = bytes("}xfoo{");
     assertThat(Slots.slotOf(request, 2, 3)).isEqualTo(12182);
   }

@@ -41,7 +41,7 @@ class TopologyTest {
   }
 
   @Test
-  void aRestartedProcessIsNotTheMasterItWas() {
+  void aRestartedProcessIsNoLongerTheMaster() {
     Shard shard = shard(0, 1);
     assertThat(shard.isMaster("node-1", 7)).isTrue();
     assertThat(shard.isMaster("node-1", 8)).isFalse();
@@ -68,7 +68,7 @@ class TopologyTest {
   }
 
   @Test
-  void aShardMayHaveNoSlotsButNoneMayHaveThoseOfAnother() {
+  void allowsAShardWithoutSlotsButRejectsOverlappingSlots() {
     Shard all = shard(0, 2).withSlots(SlotSet.even(0, 1));
     Topology topology =
         new Topology(new TopologyVersion(1, 1), List.of(all, shard(1, 2).withSlots(SlotSet.NONE)));
@@ -78,7 +78,7 @@ class TopologyTest {
   }
 
   @Test
-  void whatIsOnItsWayIsHiddenWhereItIsNotOwned() {
+  void migratingSlotsAreHiddenOnTheShardThatDoesNotOwnThem() {
     SlotMove move =
         new SlotMove(
             new TopologyVersion(1, 1), SlotSet.even(0, 9), "a", "b", SlotMove.Phase.COPYING);

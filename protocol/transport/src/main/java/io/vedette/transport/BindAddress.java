@@ -60,7 +60,7 @@ public record BindAddress(String host, boolean optional) {
         any = true;
         all |= address.host.equals(ANY_IPV6);
       } catch (IOException e) {
-        if (!address.optional || isHere(address.host)) {
+        if (!address.optional || isLocalAddress(address.host)) {
           throw e;
         }
       }
@@ -74,7 +74,7 @@ public record BindAddress(String host, boolean optional) {
    * Whether this machine has the address. The JDK reports a missing address and a busy port with
    * the same exception type and a localized message, so this tries another port.
    */
-  private static boolean isHere(String host) {
+  private static boolean isLocalAddress(String host) {
     try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.getByName(host))) {
       return true;
     } catch (IOException _) {

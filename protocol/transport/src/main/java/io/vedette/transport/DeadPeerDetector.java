@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * notice that a network partition has healed.
  */
 final class DeadPeerDetector implements Runnable {
-  private static final int LOOK_MS = 500;
+  private static final int CHECK_INTERVAL_MS = 500;
 
   /** The acknowledgment timeout, which allows about four TCP transmission attempts. */
   private static final int CUT_MS = 2_000;
@@ -33,15 +33,15 @@ final class DeadPeerDetector implements Runnable {
   /** Monitors a connection until it closes. Has an effect only with epoll and io_uring. */
   static void monitor(Channel channel) {
     if (channel instanceof EpollSocketChannel || channel instanceof IoUringSocketChannel) {
-      ScheduledFuture<?> looks =
+      ScheduledFuture<?> checkTask =
           channel
               .eventLoop()
               .scheduleWithFixedDelay(
                   new PeriodicTask("connection liveness check", new DeadPeerDetector(channel)),
-                  LOOK_MS,
-                  LOOK_MS,
+                  CHECK_INTERVAL_MS,
+                  CHECK_INTERVAL_MS,
                   TimeUnit.MILLISECONDS);
-      channel.closeFuture().addListener(closed -> looks.cancel(false));
+      channel.closeFuture().addListener(closed -> checkTask.cancel(false));
     }
   }
 

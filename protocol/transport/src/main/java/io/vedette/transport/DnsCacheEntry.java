@@ -23,9 +23,9 @@ final class DnsCacheEntry {
   static final int LIMIT_MS = 1_000;
 
   private Optional<InetAddress> last = Optional.empty();
-  private boolean isAsked;
-  private long askedMs;
-  private long askAgainMs = Long.MIN_VALUE;
+  private boolean isLookupPending;
+  private long lastRequestMs;
+  private long nextLookupMs = Long.MIN_VALUE;
 
   /** Returns the last successfully resolved address. */
   Optional<InetAddress> last() {
@@ -34,31 +34,31 @@ final class DnsCacheEntry {
 
   /** Returns whether a lookup is due. If so, the caller must perform it and report the result. */
   boolean tryBeginLookup(long nowMs) {
-    if (isAsked || nowMs < askAgainMs) {
+    if (isLookupPending || nowMs < nextLookupMs) {
       return false;
     }
-    isAsked = true;
-    askedMs = nowMs;
+    isLookupPending = true;
+    lastRequestMs = nowMs;
     return true;
   }
 
   /** Returns how long to wait for the pending lookup before falling back to {@link #last}. */
   long timeoutMs(long nowMs) {
-    if (!isAsked) {
+    if (!isLookupPending) {
       return 0;
     }
-    return last.isEmpty() ? LIMIT_MS : Math.max(0, askedMs + GRACE_MS - nowMs);
+    return last.isEmpty() ? LIMIT_MS : Math.max(0, lastRequestMs + GRACE_MS - nowMs);
   }
 
   void onFound(InetAddress address, long nowMs) {
     last = Optional.of(address);
-    isAsked = false;
-    askAgainMs = nowMs + FRESH_MS;
+    isLookupPending = false;
+    nextLookupMs = nowMs + FRESH_MS;
   }
 
   /** Records a failed lookup: the name is unknown, or no name server responded. */
   void onMissing(long nowMs) {
-    isAsked = false;
-    askAgainMs = nowMs + MISSING_MS;
+    isLookupPending = false;
+    nextLookupMs = nowMs + MISSING_MS;
   }
 }

@@ -59,7 +59,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     /** Whether the loop polls its sockets without blocking. */
     private boolean isPolling;
 
-    private boolean hasLastTurn;
+    private boolean isFinalIterationScheduled;
 
     Loop(EventLoopThreads group, Executor thread, IoHandlerFactory handlers) {
       super(group, thread, handlers);
@@ -72,8 +72,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
      */
     @Override
     protected boolean confirmShutdown() {
-      if (isShuttingDown() && !hasLastTurn) {
-        hasLastTurn = true;
+      if (isShuttingDown() && !isFinalIterationScheduled) {
+        isFinalIterationScheduled = true;
         execute(() -> {});
         return false;
       }
@@ -83,7 +83,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     @Override
     protected int runIo() {
       int done = gatherInput();
-      hasLastTurn = isShuttingDown();
+      isFinalIterationScheduled = isShuttingDown();
       return done;
     }
 

@@ -48,7 +48,7 @@ final class LoopTimer {
     return clock;
   }
 
-  /** Cancels the pending wake-up. Call it on the loop's thread, or after that has exited. */
+  /** Cancels the pending wake-up. Call it on the loop's thread, or after that thread has exited. */
   void stop() {
     Future<?> set = next;
     if (set != null) {

@@ -93,7 +93,7 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
   }
 
   private final class Buffers extends DelegatingHandle implements ExtendedHandle {
-    private boolean behindValue;
+    private boolean followsLargeValue;
 
     Buffers(ExtendedHandle usual) {
       super(usual);
@@ -102,12 +102,12 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
     @Override
     public ByteBuf allocate(ByteBufAllocator allocator) {
       PagedBytes value = incomplete.get();
-      boolean wasBehindValue = behindValue;
-      behindValue = value != null;
+      boolean followedLargeValue = followsLargeValue;
+      followsLargeValue = value != null;
       if (value != null) {
         return PagesBuf.toFill(allocator, value);
       }
-      return wasBehindValue ? allocator.directBuffer(HEAD_BYTES) : super.allocate(allocator);
+      return followedLargeValue ? allocator.directBuffer(HEAD_BYTES) : super.allocate(allocator);
     }
 
     @Override

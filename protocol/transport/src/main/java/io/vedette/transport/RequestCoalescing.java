@@ -32,7 +32,8 @@ public final class RequestCoalescing {
   private static final int INTERVAL_DIVISOR = 4;
 
   /**
-   * How many reads of a window may come at a shorter interval, because intervals vary by chance.
+   * How many reads per window may come from connections that do not tolerate the chosen pause,
+   * because request intervals vary by chance.
    */
   private static final int MAX_OUTLIERS = WINDOW / 16;
 
@@ -130,7 +131,8 @@ public final class RequestCoalescing {
   }
 
   /**
-   * Ends a turn. After a turn without input there is no pause, so an idle loop stays asleep.
+   * Ends a loop iteration. After an iteration without input there is no pause, so an idle loop
+   * stays asleep.
    *
    * @return how long to pause if the loop has no work; 0 for no pause
    */

@@ -6,11 +6,11 @@ package io.vedette.transport;
  * retransmission interval keeps doubling. Does no I/O.
  */
 final class TcpAckTimeout {
-  private long lookedMs;
+  private long lastCheckMs;
   private long silentMs;
 
   TcpAckTimeout(long nowMs) {
-    lookedMs = nowMs;
+    lastCheckMs = nowMs;
   }
 
   /**
@@ -21,8 +21,8 @@ final class TcpAckTimeout {
    * @return how long data has been observed to wait without any acknowledgment
    */
   long check(long segments, long lastAckMs, long nowMs) {
-    long sinceMs = nowMs - lookedMs;
-    lookedMs = nowMs;
+    long sinceMs = nowMs - lastCheckMs;
+    lastCheckMs = nowMs;
     silentMs = segments > 0 && lastAckMs >= sinceMs ? silentMs + sinceMs : 0;
     return silentMs;
   }

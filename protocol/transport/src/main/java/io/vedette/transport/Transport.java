@@ -142,7 +142,7 @@ public enum Transport {
     throw new IllegalStateException("unknown transport: " + name);
   }
 
-  /** Its name as INFO and configuration spell it. */
+  /** Returns the transport's name in INFO and in the configuration. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

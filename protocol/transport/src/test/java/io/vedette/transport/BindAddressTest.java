@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class BindAddressTest {
   @Test
-  void readsRedissWords() {
+  void parsesTheRedisBindSyntax() {
     assertThat(Stream.of("*", "-::*", "::1", "-10.0.0.1").map(BindAddress::parse))
         .containsExactly(
             new BindAddress("0.0.0.0", false),
@@ -59,7 +59,7 @@ class BindAddressTest {
   }
 
   @Test
-  void othersAreToldAnAddressThatTheyCanConnectTo() throws ConfigException {
+  void announcesAReachableAddress() throws ConfigException {
     assertThat(BindAddress.reachable(List.of("-10.0.0.1", "*"), "", "announce-host"))
         .isEqualTo("10.0.0.1");
     assertThat(BindAddress.reachable(List.of("*"), "db1", "announce-host")).isEqualTo("db1");

@@ -26,7 +26,7 @@ class CpuAffinityTest {
   }
 
   @Test
-  void oneThreadFollowsAnotherUntilItIsReleased() throws Exception {
+  void aFollowingThreadIsPinnedToOneCpuUntilReleased() throws Exception {
     BitSet all = allowed();
     CompletableFuture<CpuAffinity> made = new CompletableFuture<>();
     CompletableFuture<Void> moved = new CompletableFuture<>();
@@ -56,7 +56,7 @@ class CpuAffinityTest {
   }
 
   @Test
-  void refusesProcessorsThatAreNotThere() throws Exception {
+  void rejectsUnavailableCpus() throws Exception {
     BitSet none = new BitSet();
     none.set(CpuList.MAX - 1);
     assertThat(CpuAffinity.rejectionReason(new CpuList("1023", none)))

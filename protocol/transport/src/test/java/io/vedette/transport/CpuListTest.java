@@ -22,7 +22,7 @@ class CpuListTest {
         "1023;{1023}",
         "'';{}"
       })
-  void readsRedissLists(String text, String numbers) throws InvalidValueException {
+  void parsesTheRedisCpuListSyntax(String text, String numbers) throws InvalidValueException {
     CpuList processors = CpuList.TYPE.parse(List.of(text), CpuList.ANY);
 
     assertThat(processors.numbers()).hasToString(numbers);
@@ -31,7 +31,7 @@ class CpuListTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "-1", "3-1", "0-", "1024", "0-7:0", "1,,2", "0:2", "99999"})
-  void refusesWhatNamesNoProcessors(String text) {
+  void rejectsAnInvalidCpuList(String text) {
     assertThatThrownBy(() -> CpuList.TYPE.parse(List.of(text), CpuList.ANY))
         .isInstanceOf(InvalidValueException.class)
         .hasMessageContaining("CPU list");

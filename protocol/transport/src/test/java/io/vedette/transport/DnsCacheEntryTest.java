@@ -12,7 +12,7 @@ class DnsCacheEntryTest {
   private final DnsCacheEntry known = new DnsCacheEntry();
 
   @Test
-  void anAddressIsAskedForOnceASecondAndMayChange() {
+  void refreshesAnAddressAtMostOncePerSecond() {
     assertThat(known.tryBeginLookup(0)).isTrue();
     assertThat(known.tryBeginLookup(1)).as("while the answer is due").isFalse();
     known.onFound(FIRST, 2);
@@ -37,7 +37,7 @@ class DnsCacheEntryTest {
   }
 
   @Test
-  void aMissingNameIsAskedForAgainSoon() {
+  void retriesAFailedLookupSoon() {
     known.tryBeginLookup(0);
     assertThat(known.timeoutMs(0)).isEqualTo(DnsCacheEntry.LIMIT_MS);
     known.onMissing(1);

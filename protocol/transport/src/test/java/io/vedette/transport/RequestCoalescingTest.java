@@ -24,7 +24,7 @@ class RequestCoalescingTest {
   }
 
   @Test
-  void connectionsThatAskMoreOftenWaitLess() {
+  void pausesAreShorterWhenEachConnectionSendsMoreOften() {
     assertThat(pauseUs(10, request -> request % 30)).isEqualTo(50);
     assertThat(pauseUs(10, request -> request % 8)).isZero();
   }

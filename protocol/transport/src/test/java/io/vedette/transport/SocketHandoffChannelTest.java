@@ -81,7 +81,7 @@ class SocketHandoffChannelTest {
   }
 
   @Test
-  void nothingGoesToAnotherUsersProcess() throws Exception {
+  void refusesAHandoffToAnotherUsersProcess() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
     try (SocketHandoffChannel.Listener acceptor =
         SocketHandoffChannel.open(Transport.best()).orElseThrow()) {

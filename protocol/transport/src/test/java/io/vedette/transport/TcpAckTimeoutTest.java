@@ -23,7 +23,7 @@ class TcpAckTimeoutTest {
   }
 
   @Test
-  void aPeerThatReadsNothingAcknowledgesWhatItGot() {
+  void reportsNoDelayWhileNoSegmentIsUnacknowledged() {
     for (int i = 1; i <= 100; i++) {
       assertThat(path.check(0, 500L * i, 500L * i)).isZero();
     }

@@ -45,7 +45,7 @@ class TransportTest {
 
   @ParameterizedTest
   @EnumSource
-  void bytesGoThereAndBack(Transport transport) throws Exception {
+  void echoesALargePayloadUnchanged(Transport transport) throws Exception {
     assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     byte[] sent = new byte[5_000_000];
     new Random(1).nextBytes(sent);
@@ -70,7 +70,7 @@ class TransportTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLoopThatWaitsWakesForWhatIsScheduled(Transport transport) throws Exception {
+  void anIdleLoopWakesForAScheduledTask(Transport transport) throws Exception {
     assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
     var loops = transport.newEventLoops(1, "test");
     try {
@@ -102,7 +102,7 @@ class TransportTest {
 
   /** The clients send several times the buffer ring's capacity before the first read. */
   @Test
-  void aRingThatRunsEmptyLosesAndMixesNothing() throws Exception {
+  void anExhaustedBufferRingNeitherLosesNorMixesData() throws Exception {
     Transport transport = Transport.best();
     var loops = transport.newEventLoops(1, "test");
     try {

@@ -51,7 +51,10 @@ public final class BackupInventory {
   public static final String PARTIAL_PROBLEM =
       "was taken during an unfinished restore and may lack keys";
 
-  /** A backup that is further in the future was written with a wrong clock, or ours is wrong. */
+  /**
+   * A backup dated further in the future than this means that the writer's clock or the local clock
+   * is wrong.
+   */
   private static final long MAX_CLOCK_SKEW_MS = 60_000;
 
   /** The condition of a backup. */
@@ -87,7 +90,10 @@ public final class BackupInventory {
       return state == State.GOOD;
     }
 
-    /** Whether only the content shows if it is partial, as in a backup of an earlier release. */
+    /**
+     * Whether the manifest of a good backup does not record if it is partial, as in earlier
+     * releases. Only its content then shows that.
+     */
     public boolean mayBePartial() {
       return isGood() && backup.orElseThrow().manifest().partial().isEmpty();
     }
@@ -108,7 +114,10 @@ public final class BackupInventory {
   /** Older backups that were seen with a manifest, so that a listing needs few requests. */
   private final Map<String, Entry> known = new ConcurrentHashMap<>();
 
-  /** The paths of the marks that {@link #verify} has set. A full storage cannot record them. */
+  /**
+   * The paths of the marker files that {@link #verify} has set. They are kept in memory, because a
+   * full storage cannot record them.
+   */
   private final Set<String> marks = ConcurrentHashMap.newKeySet();
 
   public BackupInventory(BackupStorage destination) {
@@ -211,9 +220,9 @@ public final class BackupInventory {
   }
 
   /**
-   * Reads a good backup in constant memory, and returns whether it really is good. Otherwise it
-   * counts as damaged or partial from now on, also for other processes. A file that cannot be
-   * opened causes an exception and no mark, because it may return.
+   * Verifies a backup that is listed as good, in constant memory, and returns whether it passed. A
+   * backup that fails is marked as damaged or partial, also for other processes. A file that cannot
+   * be opened causes an exception and no mark, because it may become available again.
    */
   public boolean verify(Entry entry) throws IOException {
     StoredBackup backup = entry.backup.orElseThrow();
@@ -236,8 +245,8 @@ public final class BackupInventory {
   }
 
   /**
-   * Searches the bytes, because parsing needs memory for the largest value. A false match keeps an
-   * older backup for longer.
+   * Searches the raw bytes for the restore marker, because parsing needs memory for the largest
+   * value. A false match keeps an older backup for longer.
    */
   private static boolean hasRestoreMarker(InputStream rdb) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];

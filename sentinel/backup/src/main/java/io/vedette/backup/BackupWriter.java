@@ -45,10 +45,13 @@ public final class BackupWriter {
   private static final long RETRY_MS = 100;
   private static final int TIMEOUT_MS = 10_000;
 
-  /** The first attempts often exceed the time limit of a cut, because the JVM is still cold. */
+  /**
+   * The number of failed attempts that are not reported. The first attempts often exceed the time
+   * limit of a cut, because the JVM is still cold.
+   */
   private static final int QUIET_ATTEMPTS = 3;
 
-  /** Each transfer costs the masters a snapshot. */
+  /** Limits the transfer attempts, because each one costs the masters a snapshot. */
   private static final int MAX_TRANSFERS = 3;
 
   private final BackupStorage storage;
@@ -137,7 +140,7 @@ public final class BackupWriter {
       }
       return finish(Optional.of(Instant.ofEpochMilli(cut.timeMs())), files, attachments, isPartial);
     } catch (IOException | BackupException | InterruptedException e) {
-      // The next attempt may find other shards.
+      // Delete this attempt's files, because the next attempt may find different shards.
       for (BackupFile file : files) {
         storage.delete(file.name());
       }
@@ -208,7 +211,7 @@ public final class BackupWriter {
       throws IOException, BackupException {
     String name = (shard.equals(BackupFile.NONE) ? "dump" : shard) + ".rdb";
     try (BackupStorage.Upload upload = storage.create(name)) {
-      OutputStream out = SnapshotHeader.announcingTo(upload);
+      OutputStream out = SnapshotHeader.sizeHintingStream(upload);
       SnapshotFetch.Fetched fetched =
           isInBackground
               ? fetch.copyUnparsedTo(out)

@@ -30,7 +30,7 @@ final class CutCheck {
     };
   }
 
-  /** Accepts a backup whose manifest claims no cut. */
+  /** Checks that the files form one cut. Does nothing if the manifest records no cut. */
   void verify() throws BackupException {
     if (manifest.cutTime().isEmpty()) {
       return;

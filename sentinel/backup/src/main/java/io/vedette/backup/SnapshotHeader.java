@@ -38,7 +38,7 @@ public final class SnapshotHeader {
   }
 
   /** Returns a stream that writes an RDB file to an upload, and announces its approximate size. */
-  static OutputStream announcingTo(BackupStorage.Upload upload) {
+  static OutputStream sizeHintingStream(BackupStorage.Upload upload) {
     ByteArrayOutputStream header = new ByteArrayOutputStream();
     return new FilterOutputStream(upload) {
       @Override

@@ -29,7 +29,6 @@ public record StoredBackup(BackupStorage storage, BackupManifest manifest) {
 
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  /** Reads the manifest. */
   public static StoredBackup open(BackupStorage storage) throws IOException, BackupException {
     try {
       return new StoredBackup(storage, BackupManifest.parse(storage.read(BackupManifest.NAME)));

@@ -94,7 +94,7 @@ class BackupTest {
   }
 
   @Test
-  void keepsWhatTheServerSentAndWhereItStands() throws Exception {
+  void storesTheSnapshotAndItsReplicationOffset() throws Exception {
     byte[] rdb = rdb();
     BackupManifest made = backUp(answer("$" + rdb.length, rdb, ""));
     assertThat(made.files())
@@ -108,7 +108,7 @@ class BackupTest {
   }
 
   @Test
-  void aPayloadMayEndWithAMark() throws Exception {
+  void acceptsAPayloadWithAnEofMarker() throws Exception {
     backUp(answer("$EOF:" + MARK, rdb(), MARK));
     assertThat(directory.resolve("shard-0.rdb")).hasBinaryContent(rdb());
   }

@@ -21,7 +21,6 @@ public interface RedisSentinelBackend {
 
   void queryMasterNames(Consumer<List<String>> answer);
 
-  /** Requests the statistics for INFO. */
   void queryStats(Consumer<Figures> answer);
 
   /** Handles a hello message that another sentinel has published on this port. */

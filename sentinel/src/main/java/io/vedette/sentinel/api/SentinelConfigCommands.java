@@ -67,15 +67,15 @@ final class SentinelConfigCommands {
   }
 
   private void set(SentinelSession session, String[] args, ReplyBuffer out) {
-    boolean isOfSize = false;
-    boolean isOfBackups = false;
+    boolean hasSizeSetting = false;
+    boolean hasBackupSetting = false;
     for (int i = 2; i < args.length; i += 2) {
-      isOfSize |= DatabaseSize.NAMES.contains(args[i].toLowerCase(Locale.ROOT));
-      isOfBackups |= BackupQueries.isSetting(args[i]);
+      hasSizeSetting |= DatabaseSize.NAMES.contains(args[i].toLowerCase(Locale.ROOT));
+      hasBackupSetting |= BackupQueries.isSetting(args[i]);
     }
-    if (isOfBackups) {
+    if (hasBackupSetting) {
       setBackups(session, List.of(args).subList(2, args.length), out);
-    } else if (!isOfSize) {
+    } else if (!hasSizeSetting) {
       ask(session, toDatabase(args), reply -> broadcastAccepted(args, reply));
     } else if (args.length != FIRST_VALUE + 1) {
       out.error(

@@ -61,7 +61,7 @@ final class SentinelSubcommands {
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
     for (String name : UNSUPPORTED_SUBCOMMANDS) {
-      all.add(sub(name, (s, args, out) -> out.error(notHere(args[1]))));
+      all.add(sub(name, (s, args, out) -> out.error(unsupportedError(args[1]))));
     }
     return all;
   }
@@ -70,7 +70,7 @@ final class SentinelSubcommands {
     return ApiCommand.of("sentinel|" + name, handler);
   }
 
-  private static String notHere(String subcommand) {
+  private static String unsupportedError(String subcommand) {
     return "ERR SENTINEL "
         + SentinelCommands.clip(subcommand, 0).toUpperCase(Locale.ROOT)
         + " is not supported: masters and replicas are defined by the topology that the"

@@ -27,7 +27,7 @@ final class SentinelUsers {
   private final UserReplication shared;
   private final AccessGuard access;
   private final DefaultUserGuard defaultUserGuard;
-  private BiConsumer<String, String> outlet = (name, rules) -> {};
+  private BiConsumer<String, String> changePublisher = (name, rules) -> {};
 
   /**
    * Starts with only the user {@code default}.
@@ -41,7 +41,7 @@ final class SentinelUsers {
     defaultUserGuard = new DefaultUserGuard(authenticator, access);
     authenticator.password(password);
     // Replication starts after the password is set, so that the password stays local.
-    shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
+    shared = new UserReplication(users, (name, rules) -> changePublisher.accept(name, rules));
   }
 
   void setMaxDenials(long maximum) {
@@ -66,7 +66,7 @@ final class SentinelUsers {
 
   /** Sets the listener for local changes of users. */
   void setChangeListener(BiConsumer<String, String> others) {
-    outlet = others;
+    changePublisher = others;
   }
 
   /** Passes local changes to the change listener. */

@@ -170,7 +170,7 @@ final class TopologyReply {
     field("phase", view.move().phase().name().toLowerCase(Locale.ROOT));
     field("keys", view.keys());
     field("expected-keys", view.expectedKeys());
-    field("trouble", view.trouble());
+    field("trouble", view.problemReason());
   }
 
   private void copy(Shard shard, CopyLocation copy) {

@@ -67,7 +67,7 @@ public final class BackupConfig {
       return "ERR " + e.getMessage().replaceAll("\\p{Cntrl}", " ");
     }
     for (Directive<?> directive : BackupSettings.DIRECTIVES) {
-      if (checked.isGiven(directive)) {
+      if (checked.isExplicitlySet(directive)) {
         checked.matching(List.of(directive.name())).forEach(publisher);
       }
     }

@@ -36,7 +36,11 @@ public final class BackupSupervisor {
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
-  /** The peers' answers are a round old, and a new setting reaches them at different times. */
+  /**
+   * The number of consecutive rounds in which this sentinel must be chosen before it starts the
+   * job. The peers' answers are a round old, and a new setting reaches the peers at different
+   * times.
+   */
   private static final int START_ROUNDS = 3;
 
   private static final String NO_MAJORITY =
@@ -197,7 +201,7 @@ public final class BackupSupervisor {
     }
     if (next != State.RUNNING) {
       String error = next == State.INELIGIBLE ? NO_MAJORITY : "";
-      own = new Report(next, BackupStatus.unattended(wanted, error), 0);
+      own = new Report(next, BackupStatus.withoutRunner(wanted, error), 0);
       return;
     }
     if (job == null) {
@@ -225,7 +229,10 @@ public final class BackupSupervisor {
         && (others.isEmpty() || wire.settings().hasCompared());
   }
 
-  /** Returns the answers to earlier rounds, so that a silent sentinel delays nothing. */
+  /**
+   * Polls the peers and returns their answers from earlier rounds, so that an unresponsive sentinel
+   * causes no delay.
+   */
   private List<RunnerChoice.Peer> pollPeers(List<Endpoint> others) {
     for (Endpoint peer : others) {
       wire.queries()

@@ -55,9 +55,9 @@ public final class VoteLedger {
 
   /** Records an epoch seen in a message, and returns whether it is higher than all before. */
   public boolean observe(long epoch) {
-    boolean news = epoch > seenEpoch;
+    boolean isNewEpoch = epoch > seenEpoch;
     seenEpoch = Math.max(seenEpoch, epoch);
-    return news;
+    return isNewEpoch;
   }
 
   /** Marks events as durable. Until then, this sentinel's own vote or acceptance does not count. */

@@ -19,7 +19,7 @@ import java.util.Set;
 /** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
   private final SentinelViews views;
-  private final List<String> troubles = new ArrayList<>();
+  private final List<String> problemReasons = new ArrayList<>();
   private final Set<String> silentNodes = new HashSet<>();
 
   private ClusterStatsJson(SentinelViews views) {
@@ -29,28 +29,28 @@ public final class ClusterStatsJson {
   /** Returns the description as maps and lists. */
   public static Map<String, Object> of(SentinelViews views) {
     ClusterStatsJson stats = new ClusterStatsJson(views);
-    stats.troubles.addAll(SentinelMetrics.troubles(views));
+    stats.problemReasons.addAll(SentinelMetrics.problemReasons(views));
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("epoch", views.topology().version().epoch());
     json.put("processes", views.processes().stream().map(stats::process).toList());
     json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
     json.put("replicas", views.replicas());
     json.put("moves", views.moves().stream().map(stats::move).toList());
-    stats.troubles.addAll(views.zones().warnings());
-    json.put("troubles", stats.troubles);
+    stats.problemReasons.addAll(views.zones().warnings());
+    json.put("troubles", stats.problemReasons);
     return json;
   }
 
   private Map<String, Object> process(ProcessView process) {
     String role = process.role().name().toLowerCase(Locale.ROOT);
     if (!process.alive()) {
-      troubles.add(
+      problemReasons.add(
           role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
       if (process.role() == Role.NODE) {
         silentNodes.add(process.name());
       }
-    } else if (!process.trouble().isEmpty()) {
-      troubles.add(role + " " + process.name() + ": " + process.trouble());
+    } else if (!process.problemReason().isEmpty()) {
+      problemReasons.add(role + " " + process.name() + ": " + process.problemReason());
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("role", role);
@@ -65,8 +65,9 @@ public final class ClusterStatsJson {
   }
 
   private Map<String, Object> move(MoveView view) {
-    if (!view.trouble().isEmpty()) {
-      troubles.add("migration of slots " + view.move().slots() + " is stalled: " + view.trouble());
+    if (!view.problemReason().isEmpty()) {
+      problemReasons.add(
+          "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("slots", view.move().slots().toString());
@@ -91,34 +92,34 @@ public final class ClusterStatsJson {
     json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
     views
         .checkQuorum(shard.name())
-        .filter(text -> text.startsWith("NOQUORUM") && !troubles.contains(text))
-        .ifPresent(troubles::add);
+        .filter(text -> text.startsWith("NOQUORUM") && !problemReasons.contains(text))
+        .ifPresent(problemReasons::add);
     return json;
   }
 
   private Map<String, Object> copy(Shard shard, CopyView copy, long written) {
     boolean isMaster = copy.node().equals(shard.master());
-    String trouble =
-        copy.report().map(report -> trouble(isMaster, report)).orElse("no health report yet");
+    String problemReason =
+        copy.report().map(report -> problemReason(isMaster, report)).orElse("no health report yet");
     if (copy.down() && (isMaster || !silentNodes.contains(copy.node()))) {
-      troubles.add(
+      problemReasons.add(
           shard.name()
               + (isMaster ? ": the master on " : ": the replica on ")
               + copy.node()
               + " is down");
-    } else if (!copy.down() && !trouble.isEmpty()) {
-      troubles.add(shard.name() + " on " + copy.node() + ": " + trouble);
+    } else if (!copy.down() && !problemReason.isEmpty()) {
+      problemReasons.add(shard.name() + " on " + copy.node() + ": " + problemReason);
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("node", copy.node());
     json.put("down", copy.down());
-    json.put("trouble", trouble);
+    json.put("trouble", problemReason);
     json.put("offset", offset(copy));
     json.put("lag", Math.max(0, written - offset(copy)));
     return json;
   }
 
-  private static String trouble(boolean isMaster, HealthReport report) {
+  private static String problemReason(boolean isMaster, HealthReport report) {
     if (isMaster) {
       return report.leaseHeld() ? "" : "rejecting writes: no lease";
     }

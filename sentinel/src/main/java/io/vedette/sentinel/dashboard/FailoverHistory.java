@@ -16,7 +16,7 @@ public final class FailoverHistory {
   static final int MAX_STEPS = 40;
 
   /** Events of a shard that are further apart belong to different failovers. */
-  private static final long APART_MS = 20_000;
+  private static final long MAX_EVENT_GAP_MS = 20_000;
 
   private static final String TURN = "+switch-master";
 
@@ -68,7 +68,7 @@ public final class FailoverHistory {
   }
 
   private final String database;
-  private final Deque<Course> courses = new ArrayDeque<>();
+  private final Deque<Course> failoverRecords = new ArrayDeque<>();
 
   /**
    * @param database the database name, which in events refers to the proxy and not to a shard
@@ -87,34 +87,35 @@ public final class FailoverHistory {
     if (shard.equals(database)) {
       return;
     }
-    Course course = course(shard, nowMs);
-    course.lastMs = nowMs;
-    if (course.steps.size() < MAX_STEPS) {
-      course.steps.add(new Step(nowMs - course.atMs, text, event.name().equals(TURN)));
+    Course failoverRecord = failoverRecord(shard, nowMs);
+    failoverRecord.lastMs = nowMs;
+    if (failoverRecord.steps.size() < MAX_STEPS) {
+      failoverRecord.steps.add(
+          new Step(nowMs - failoverRecord.atMs, text, event.name().equals(TURN)));
     }
     if (event.name().equals(TURN)) {
-      course.title =
+      failoverRecord.title =
           shard + ": from " + words[1] + ":" + words[2] + " to " + words[3] + ":" + words[4];
-    } else if (event.name().startsWith("-failover") && course.title == null) {
-      course.title = shard + ": failover attempt";
+    } else if (event.name().startsWith("-failover") && failoverRecord.title == null) {
+      failoverRecord.title = shard + ": failover attempt";
     }
   }
 
-  private Course course(String shard, long nowMs) {
-    for (Course course : courses) {
-      if (course.shard.equals(shard)) {
-        if (nowMs - course.lastMs < APART_MS) {
-          return course;
+  private Course failoverRecord(String shard, long nowMs) {
+    for (Course failoverRecord : failoverRecords) {
+      if (failoverRecord.shard.equals(shard)) {
+        if (nowMs - failoverRecord.lastMs < MAX_EVENT_GAP_MS) {
+          return failoverRecord;
         }
         break;
       }
     }
-    Course course = new Course(shard, nowMs);
-    courses.addFirst(course);
-    if (courses.size() > 2 * MAX_ENTRIES) {
-      courses.removeLast();
+    Course failoverRecord = new Course(shard, nowMs);
+    failoverRecords.addFirst(failoverRecord);
+    if (failoverRecords.size() > 2 * MAX_ENTRIES) {
+      failoverRecords.removeLast();
     }
-    return course;
+    return failoverRecord;
   }
 
   private static String shard(String event, String[] words) {
@@ -131,10 +132,13 @@ public final class FailoverHistory {
 
   /** Returns the completed and attempted failovers, newest first. */
   public synchronized List<Failover> latest() {
-    return courses.stream()
-        .filter(course -> course.title != null)
+    return failoverRecords.stream()
+        .filter(failoverRecord -> failoverRecord.title != null)
         .limit(MAX_ENTRIES)
-        .map(course -> new Failover(course.title, course.atMs, List.copyOf(course.steps)))
+        .map(
+            failoverRecord ->
+                new Failover(
+                    failoverRecord.title, failoverRecord.atMs, List.copyOf(failoverRecord.steps)))
         .toList();
   }
 }

@@ -26,22 +26,22 @@ public final class NodeStatsCache {
 
   private static final class Node {
     private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
-    private long askedMs;
+    private long lastRequestMs;
     private long respondedMs;
     private String response;
   }
 
-  private final Function<Endpoint, CompletableFuture<String>> question;
+  private final Function<Endpoint, CompletableFuture<String>> statsQuery;
   private final LongSupplier clockMs;
   private final Map<String, Node> nodes = new HashMap<>();
 
   /**
-   * @param question requests JSON statistics from a control address
+   * @param statsQuery requests JSON statistics from a control address
    * @param clockMs a monotonic clock
    */
   public NodeStatsCache(
-      Function<Endpoint, CompletableFuture<String>> question, LongSupplier clockMs) {
-    this.question = question;
+      Function<Endpoint, CompletableFuture<String>> statsQuery, LongSupplier clockMs) {
+    this.statsQuery = statsQuery;
     this.clockMs = clockMs;
   }
 
@@ -69,12 +69,12 @@ public final class NodeStatsCache {
     if (node == null) {
       node = new Node();
       nodes.put(name, node);
-    } else if (!node.asking.isDone() || clockMs.getAsLong() - node.askedMs < FRESH_MS) {
+    } else if (!node.asking.isDone() || clockMs.getAsLong() - node.lastRequestMs < FRESH_MS) {
       return node.asking;
     }
     Node asked = node;
-    asked.askedMs = clockMs.getAsLong();
-    asked.asking = question.apply(control).handle((text, _) -> storeResponse(asked, text));
+    asked.lastRequestMs = clockMs.getAsLong();
+    asked.asking = statsQuery.apply(control).handle((text, _) -> storeResponse(asked, text));
     return asked.asking;
   }
 

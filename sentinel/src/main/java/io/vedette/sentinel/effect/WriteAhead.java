@@ -31,12 +31,12 @@ public final class WriteAhead {
 
   private final Deque<Held> held = new ArrayDeque<>();
   private final Map<Class<?>, LedgerEvent> next = new LinkedHashMap<>();
-  private List<LedgerEvent> underWay = List.of();
+  private List<LedgerEvent> inFlight = List.of();
   private long writes;
   private long waitingSinceMs = -1;
   private long nextSinceMs = -1;
   private boolean stalled;
-  private String trouble = "";
+  private String problemReason = "";
 
   /** Takes new effects and returns those that can be executed now. */
   public List<Effect> pass(List<Effect> effects, long nowMs) {
@@ -65,7 +65,7 @@ public final class WriteAhead {
   }
 
   private boolean isWriting() {
-    return !underWay.isEmpty() || !next.isEmpty();
+    return !inFlight.isEmpty() || !next.isEmpty();
   }
 
   private void hold(Effect.Send send, long nowMs) {
@@ -76,19 +76,19 @@ public final class WriteAhead {
   }
 
   private void write(List<Effect> ready) {
-    if (underWay.isEmpty() && !next.isEmpty()) {
-      underWay = List.copyOf(next.values());
+    if (inFlight.isEmpty() && !next.isEmpty()) {
+      inFlight = List.copyOf(next.values());
       next.clear();
       waitingSinceMs = nextSinceMs;
       writes++;
-      ready.add(new Effect.Persist(underWay));
+      ready.add(new Effect.Persist(inFlight));
     }
   }
 
   /** Marks the last {@link Effect.Persist} as complete and returns its events. */
   public List<LedgerEvent> onPersisted() {
-    List<LedgerEvent> written = underWay;
-    underWay = List.of();
+    List<LedgerEvent> written = inFlight;
+    inFlight = List.of();
     waitingSinceMs = -1;
     stalled = false;
     return written;
@@ -115,8 +115,8 @@ public final class WriteAhead {
    *
    * @param reason the error message; empty if the disk works again
    */
-  public void onTrouble(String reason) {
-    trouble = reason;
+  public void setDiskError(String reason) {
+    problemReason = reason;
   }
 
   /**
@@ -138,7 +138,7 @@ public final class WriteAhead {
         ? "a disk write has been pending for "
             + (nowMs - waitingSinceMs) / 1_000
             + " s"
-            + (trouble.isEmpty() ? "" : ": " + trouble)
+            + (problemReason.isEmpty() ? "" : ": " + problemReason)
         : "";
   }
 }

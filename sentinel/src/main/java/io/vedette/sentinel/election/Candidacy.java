@@ -17,15 +17,15 @@ public final class Candidacy {
   /** How long to wait for votes in flight after a rival candidate has appeared. */
   private static final int SPLIT_MS = 20;
 
-  private static final int ASK_AGAIN_MS = 20;
+  private static final int RESEND_INTERVAL_MS = 20;
 
   private final RequestVote request;
   private final VoteTally tally;
   private final long timeoutMs;
-  private final Set<Endpoint> rivals = new HashSet<>();
+  private final Set<Endpoint> competingCandidates = new HashSet<>();
   private final Set<Endpoint> refused = new HashSet<>();
-  private long rivalledMs;
-  private long askedMs;
+  private long contestedSinceMs;
+  private long lastRequestMs;
   private long candidateSinceMs = -1;
 
   /**
@@ -36,7 +36,7 @@ public final class Candidacy {
     this.request = request;
     this.tally = new VoteTally(voters);
     this.timeoutMs = timeoutMs;
-    this.askedMs = nowMs;
+    this.lastRequestMs = nowMs;
   }
 
   RequestVote request() {
@@ -59,19 +59,19 @@ public final class Candidacy {
    * Returns whether to resend the request now, and if so restarts the interval. Retrying helps
    * because a rejection can be temporary.
    */
-  boolean takeTurnToAsk(long nowMs) {
-    if (nowMs - askedMs < ASK_AGAIN_MS) {
+  boolean tryStartResend(long nowMs) {
+    if (nowMs - lastRequestMs < RESEND_INTERVAL_MS) {
       return false;
     }
-    askedMs = nowMs;
+    lastRequestMs = nowMs;
     return true;
   }
 
-  void onRival(Endpoint rival, long nowMs) {
-    if (rivals.isEmpty()) {
-      rivalledMs = nowMs;
+  void onCompetingCandidate(Endpoint rival, long nowMs) {
+    if (competingCandidates.isEmpty()) {
+      contestedSinceMs = nowMs;
     }
-    rivals.add(rival);
+    competingCandidates.add(rival);
   }
 
   void onRefusal(Endpoint sentinel) {
@@ -80,18 +80,18 @@ public final class Candidacy {
 
   /** Returns whether the vote is split and this sentinel should run again in the next epoch. */
   boolean isSplit(long nowMs) {
-    return !rivals.isEmpty()
-        && nowMs - rivalledMs >= SPLIT_MS
-        && rivals.containsAll(refused)
-        && rivals.stream().allMatch(rival -> request.from().compareTo(rival) < 0);
+    return !competingCandidates.isEmpty()
+        && nowMs - contestedSinceMs >= SPLIT_MS
+        && competingCandidates.containsAll(refused)
+        && competingCandidates.stream().allMatch(rival -> request.from().compareTo(rival) < 0);
   }
 
   /** Returns whether a sentinel with a lower address ran in the same epoch. */
   boolean hasLowerAddressRival() {
-    return rivals.stream().anyMatch(rival -> rival.compareTo(request.from()) < 0);
+    return competingCandidates.stream().anyMatch(rival -> rival.compareTo(request.from()) < 0);
   }
 
-  boolean isOver(long nowMs) {
+  boolean hasTimedOut(long nowMs) {
     return candidateSinceMs >= 0 && nowMs - candidateSinceMs >= timeoutMs;
   }
 }

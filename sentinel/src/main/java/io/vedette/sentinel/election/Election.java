@@ -67,13 +67,13 @@ public final class Election {
   private static final int YIELD_MS = 500;
 
   /** The maximum time that a voter waits for a live leader to finish its work. */
-  private static final int LONGEST_YIELD_MS = 2_000;
+  private static final int MAX_YIELD_MS = 2_000;
 
   /** A leader counts as lost after this much silence. Sentinels send two heartbeats per second. */
   private static final int SILENT_LEADER_MS = 750;
 
   /** How long a sentinel defers to a rival with a lower address after a contested epoch. */
-  private static final int GIVE_WAY_MS = 300;
+  private static final int CONTESTED_BACKOFF_MS = 300;
 
   /**
    * How long a voter suspends lease grants to the masters that are to be replaced. This exceeds the
@@ -126,21 +126,22 @@ public final class Election {
    * @param shards the shards whose masters are to be replaced
    * @param own whether the work was requested from this sentinel, which then skips the backoff and
    *     the rank delay
-   * @param circumstances a value that stays equal as long as nothing relevant to an election
+   * @param electionConditions a value that stays equal as long as nothing relevant to an election
    *     changes
    */
   public void consider(
       boolean needed,
       List<String> shards,
       boolean own,
-      Object circumstances,
+      Object electionConditions,
       long nowMs,
       Outbox out) {
-    backoff.watch(ledger.epoch(), ledger.committed().version().epoch(), circumstances, nowMs);
+    backoff.watch(ledger.epoch(), ledger.committed().version().epoch(), electionConditions, nowMs);
     switch (state) {
       case Following(long holdUntilMs) -> {
         if (!ledger.isVoteDurable(ledger.state().votedEpoch())) {
-          // The vote is not sent until it is on disk, so the candidate's time starts only then.
+          // The vote is not sent until it is on disk, so the time allowed for the candidate starts
+          // only then.
           transitionTo(new Following(Math.max(holdUntilMs, nowMs + YIELD_MS)));
         } else if (needed && nowMs >= holdUntilMs && (own || mayRunForElection(nowMs))) {
           transitionTo(new Waiting(nowMs + (own ? 0 : rankDelayMs(shards, nowMs))));
@@ -151,7 +152,7 @@ public final class Election {
       case Candidate candidate -> {
         winWithMajority(nowMs, out);
         if (state == candidate) {
-          insist(candidate, needed, shards, nowMs, out);
+          retryVoteRequests(candidate, needed, shards, nowMs, out);
         }
       }
       case Leading(long epoch) -> {
@@ -163,25 +164,25 @@ public final class Election {
   }
 
   private boolean mayRunForElection(long nowMs) {
-    return backoff.mayTry(nowMs) && !isLeaderAtWork(nowMs);
+    return backoff.mayTry(nowMs) && !isLeaderActive(nowMs);
   }
 
   /** Returns whether the sentinel last voted for is alive and still has time to finish. */
-  private boolean isLeaderAtWork(long nowMs) {
+  private boolean isLeaderActive(long nowMs) {
     long epoch = ledger.state().votedEpoch();
     return epoch == ledger.epoch()
         && epoch > ledger.committed().version().epoch()
-        && nowMs - votedMs < LONGEST_YIELD_MS
+        && nowMs - votedMs < MAX_YIELD_MS
         && monitor.peers().stream()
             .filter(peer -> ledger.state().votedFor().equals(Optional.of(peer.control())))
             .anyMatch(peer -> nowMs - peer.lastSeenMs() < SILENT_LEADER_MS);
   }
 
-  private void insist(
+  private void retryVoteRequests(
       Candidate candidate, boolean needed, List<String> shards, long nowMs, Outbox out) {
     boolean outdated = candidate.epoch() < ledger.epoch();
     boolean split = !outdated && candidate.candidacy().isSplit(nowMs);
-    if (outdated || split || candidate.candidacy().isOver(nowMs)) {
+    if (outdated || split || candidate.candidacy().hasTimedOut(nowMs)) {
       for (String shard : candidate.shards()) {
         ledger
             .committed()
@@ -189,15 +190,15 @@ public final class Election {
             .ifPresent(s -> out.emit("-failover-abort-not-elected", MemberNames.master(s)));
       }
       failedCandidacies++;
-      int pauseMs = candidate.candidacy().hasLowerAddressRival() ? GIVE_WAY_MS : 0;
-      pauseMs += split ? 0 : random.nextInt(patient(RETRY_MS));
+      int pauseMs = candidate.candidacy().hasLowerAddressRival() ? CONTESTED_BACKOFF_MS : 0;
+      pauseMs += split ? 0 : random.nextInt(withBackoff(RETRY_MS));
       transitionTo(new Following(nowMs + pauseMs));
       if (split) {
         transitionTo(new Waiting(nowMs));
         runForElectionWhenDue(needed, shards, nowMs, out);
       }
     } else if (shards.containsAll(candidate.shards())
-        && candidate.candidacy().takeTurnToAsk(nowMs)) {
+        && candidate.candidacy().tryStartResend(nowMs)) {
       // Skipped if a master has recovered, because each vote would suspend its lease grants.
       ask(candidate, out);
     }
@@ -210,7 +211,7 @@ public final class Election {
     if (!needed) {
       transitionTo(new Following(nowMs));
     } else if (nowMs >= standMs) {
-      stand(shards, nowMs, out);
+      startCandidacy(shards, nowMs, out);
     }
   }
 
@@ -229,7 +230,7 @@ public final class Election {
             .map(PeerObservation::control)
             .toList();
     int rank = new CandidateOrder(suspectHosts, inSuspectZones).rank(config.control(), present);
-    return rank == 0 ? 0 : rank * patient(RANK_DELAY_MS) + random.nextInt(10);
+    return rank == 0 ? 0 : rank * withBackoff(RANK_DELAY_MS) + random.nextInt(10);
   }
 
   private List<Endpoint> sentinelsIn(String zone) {
@@ -245,7 +246,7 @@ public final class Election {
     return found;
   }
 
-  private void stand(List<String> shards, long nowMs, Outbox out) {
+  private void startCandidacy(List<String> shards, long nowMs, Outbox out) {
     long epoch = ledger.epoch() + 1;
     TopologyVersion accepted = monitor.electorate().newest().version();
     out.persist(ledger.vote(epoch, config.control(), accepted));
@@ -263,7 +264,7 @@ public final class Election {
             new Candidacy(
                 new RequestVote(config.control(), epoch, accepted, shards),
                 monitor.electorate().voters(),
-                patient(CANDIDACY_MS) + random.nextInt(patient(RETRY_MS)),
+                withBackoff(CANDIDACY_MS) + random.nextInt(withBackoff(RETRY_MS)),
                 nowMs));
     transitionTo(candidate);
     ask(candidate, out);
@@ -282,7 +283,7 @@ public final class Election {
     }
   }
 
-  private int patient(int durationMs) {
+  private int withBackoff(int durationMs) {
     return durationMs << Math.min(failedCandidacies, MAX_DOUBLINGS);
   }
 
@@ -313,15 +314,15 @@ public final class Election {
       RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Optional<VoteRejection> rejection = unfit.or(() -> rejection(request, nowMs));
     if (state instanceof Candidate candidate && candidate.epoch() == request.epoch()) {
-      candidate.candidacy().onRival(request.from(), nowMs);
+      candidate.candidacy().onCompetingCandidate(request.from(), nowMs);
     }
     rejections.explain("vote in epoch " + request.epoch(), request.from(), rejection, out);
     if (rejection.isEmpty()) {
-      boolean news = request.epoch() > ledger.state().votedEpoch();
+      boolean isNewEpoch = request.epoch() > ledger.state().votedEpoch();
       out.persist(ledger.vote(request.epoch(), request.from(), request.accepted()));
       holdOff(request.shards(), request.epoch(), nowMs);
       votedMs = nowMs;
-      if (news) {
+      if (isNewEpoch) {
         out.emit("+new-epoch", Long.toString(request.epoch()));
         out.emit("+vote-for-leader", idOf(request) + " " + request.epoch());
       }
@@ -330,7 +331,7 @@ public final class Election {
     if (rejection.equals(Optional.of(VoteRejection.VOTED))
         && state instanceof Following(long holdUntilMs)
         && request.from().compareTo(config.control()) < 0) {
-      transitionTo(new Following(Math.max(holdUntilMs, nowMs + GIVE_WAY_MS)));
+      transitionTo(new Following(Math.max(holdUntilMs, nowMs + CONTESTED_BACKOFF_MS)));
     }
     out.toSentinel(
         request.from(),
@@ -358,7 +359,8 @@ public final class Election {
         && monitor.sentinels().hasOldRelease(request.from())) {
       return Optional.of(VoteRejection.OLD_RELEASE);
     }
-    // Skip this check for a candidate without a topology. It is checked when it proposes one.
+    // Skip this check for a candidate without a topology. Such a candidate is checked when it
+    // proposes a topology.
     TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());
     if (request.accepted().epoch() > 0 && monitor.members().hasNewerTopologyThan(candidate)) {
       return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);
@@ -406,9 +408,9 @@ public final class Election {
   }
 
   /** Holds off from elections because a leader is active, unless this sentinel is that leader. */
-  public void onLeaderAtWork(long epoch, long nowMs) {
-    boolean ownLead = state instanceof Leading(long own) && own >= epoch;
-    if (!ownLead) {
+  public void onLeaderActive(long epoch, long nowMs) {
+    boolean isOwnLeadership = state instanceof Leading(long own) && own >= epoch;
+    if (!isOwnLeadership) {
       transitionTo(new Following(nowMs + YIELD_MS + random.nextInt(YIELD_MS / 2)));
     }
   }

@@ -12,10 +12,10 @@ final class ElectionBackoff {
   private static final int FREE_TRIES = 3;
 
   private static final int FIRST_PAUSE_MS = 250;
-  private static final int LONGEST_PAUSE_MS = 5_000;
+  private static final int MAX_PAUSE_MS = 5_000;
   private static final int MAX_DOUBLINGS = 5;
 
-  private Object circumstances = "";
+  private Object electionConditions = "";
   private long settledEpoch;
   private long epoch = -1;
   private long triedMs;
@@ -23,15 +23,16 @@ final class ElectionBackoff {
   /**
    * @param present the highest epoch seen
    * @param committed the epoch of the committed topology
-   * @param now the conditions that affect an election; a change resets the backoff
+   * @param newElectionConditions the conditions that affect an election; a change resets the
+   *     backoff
    */
-  void watch(long present, long committed, Object now, long nowMs) {
+  void watch(long present, long committed, Object newElectionConditions, long nowMs) {
     if (present != epoch) {
       epoch = present;
       triedMs = nowMs;
     }
-    if (!now.equals(circumstances)) {
-      circumstances = now;
+    if (!newElectionConditions.equals(electionConditions)) {
+      electionConditions = newElectionConditions;
       settledEpoch = present;
     }
     settledEpoch = Math.max(settledEpoch, committed);
@@ -41,6 +42,6 @@ final class ElectionBackoff {
     long paused = epoch - settledEpoch - FREE_TRIES;
     return paused < 0
         || nowMs - triedMs
-            >= Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(paused, MAX_DOUBLINGS));
+            >= Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS << Math.min(paused, MAX_DOUBLINGS));
   }
 }

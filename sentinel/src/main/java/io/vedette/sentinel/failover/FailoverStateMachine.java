@@ -60,7 +60,7 @@ public final class FailoverStateMachine {
   }
 
   /** How long after the first reply to keep waiting for more copies, if enough have replied. */
-  static final int LATECOMERS_MS = 300;
+  static final int LATE_ACK_WAIT_MS = 300;
 
   private static final int REFENCE_MS = 20;
   private static final int GIVE_UP_MS = 1_500;
@@ -125,14 +125,14 @@ public final class FailoverStateMachine {
 
   private void sendFences(Outbox out) {
     for (CopyLocation copy : shard.copies()) {
-      if (isAsked(copy)) {
+      if (shouldFence(copy)) {
         out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, isPlanned()));
       }
     }
   }
 
   /** Returns whether to fence this copy. Only the failed master process is left out. */
-  private boolean isAsked(CopyLocation copy) {
+  private boolean shouldFence(CopyLocation copy) {
     if (reason != Reason.FAILOVER || !copy.node().equals(shard.master())) {
       return true;
     }
@@ -192,7 +192,7 @@ public final class FailoverStateMachine {
   private void decideFailover(Fencing fencing, long nowMs, Outbox out) {
     MasterSelection selection = selection(fencing.answers().values(), nowMs);
     FenceQuorum.Verdict verdict = selection.verdict();
-    if (verdict != FenceQuorum.Verdict.ALL_COPIES && awaitsLatecomers(fencing, nowMs)) {
+    if (verdict != FenceQuorum.Verdict.ALL_COPIES && awaitsLateFenceAcks(fencing, nowMs)) {
       return;
     }
     Optional<Selected> next =
@@ -209,7 +209,7 @@ public final class FailoverStateMachine {
    * replicas cannot catch up with it.
    */
   private void decideIsolation(Fencing fencing, long nowMs, Outbox out) {
-    if (awaitsLatecomers(fencing, nowMs)) {
+    if (awaitsLateFenceAcks(fencing, nowMs)) {
       return;
     }
     selection(replicaAnswers(fencing), nowMs)
@@ -224,10 +224,10 @@ public final class FailoverStateMachine {
   }
 
   /** Returns whether a running voter, which may have more unconfirmed writes, is about to reply. */
-  private boolean awaitsLatecomers(Fencing fencing, long nowMs) {
-    return nowMs - fencing.firstAnswerMs() < LATECOMERS_MS
+  private boolean awaitsLateFenceAcks(Fencing fencing, long nowMs) {
+    return nowMs - fencing.firstAnswerMs() < LATE_ACK_WAIT_MS
         && shard.copies().stream()
-            .filter(copy -> isAsked(copy) && shard.voters().contains(copy.node()))
+            .filter(copy -> shouldFence(copy) && shard.voters().contains(copy.node()))
             .filter(copy -> !fencing.answers().containsKey(copy.node()))
             .flatMap(copy -> monitor.copy(shard.name(), copy.node()).stream())
             .anyMatch(copy -> !copy.isDown());

@@ -33,7 +33,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
 
     /** The copies that answered hold everything that still exists. */
     ALL_COPIES,
-    /** An absent copy may hold more, but the shard is not to wait any longer. */
+    /** An absent copy may hold newer data, but the wait for it has timed out. */
     TIMED_OUT,
     WAIT;
 
@@ -51,7 +51,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     }
   }
 
-  public Verdict judge(List<Answer> answers, long nowMs) {
+  public Verdict evaluateAnswers(List<Answer> answers, long nowMs) {
     if (trusted(answers) >= shard.voters().half() && !lacksSoloWrites(answers)) {
       return Verdict.TRUSTED_HALF;
     }
@@ -74,7 +74,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     if (trustsFiles
         && areAllDown
         && isDownFor(majorityElectionAfterMs, nowMs)
-        && isMajorityBack(readyFor(majorityElectionAfterMs, answers, nowMs))) {
+        && hasMajorityRecovered(readyFor(majorityElectionAfterMs, answers, nowMs))) {
       return Verdict.TIMED_OUT;
     }
     boolean mayGiveUp =
@@ -85,7 +85,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     return areAllDown && mayGiveUp ? Verdict.TIMED_OUT : Verdict.WAIT;
   }
 
-  /** Returns whether the policy waits for fsyncs, and these answers include one of each write. */
+  /**
+   * Returns whether the policy waits for fsyncs, and each confirmed write is on the disk of a voter
+   * that answered.
+   */
   private boolean areConfirmedWritesFsynced(List<Answer> answers, boolean trustsFiles) {
     int voters = shard.voters().nodes().size();
     return 2 * withOwnData(answers) > voters
@@ -101,7 +104,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
                     });
   }
 
-  /** Returns whether only an excluded copy could show that the only voter's directory is old. */
+  /**
+   * Returns whether the master is the only voter and its fsynced position is unknown. Only an
+   * excluded copy could then show that the master's data directory is outdated.
+   */
   private boolean hasUnverifiedLoneVoter() {
     return shard.voters().isMasterAlone()
         && monitor
@@ -114,7 +120,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
    * Returns whether these answers come from a majority of the voters or of the members, and at most
    * the unsynced writes are missing from them.
    */
-  public boolean isMajorityBack(List<Answer> answers) {
+  public boolean hasMajorityRecovered(List<Answer> answers) {
     Voters voters = shard.voters();
     long members = answers.stream().filter(it -> voters.isMember(it.node)).count();
     return 2 * withOwnData(answers) > voters.nodes().size()
@@ -132,7 +138,10 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
         .toList();
   }
 
-  /** Returns whether one of these voters had each confirmed write when it stopped. */
+  /**
+   * Returns whether each confirmed write was on at least one of these voters when that voter
+   * stopped.
+   */
   boolean hasOwnDataOfHalf(List<Answer> answers) {
     return withOwnData(answers) >= shard.voters().half();
   }
@@ -200,7 +209,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
 
   /**
    * Returns whether every answering copy lacks writes that the master acknowledged while it was cut
-   * off from its replicas. Its disk then holds more than a failover may lose.
+   * off from its replicas. The master's disk then holds writes that a failover must not lose.
    */
   private boolean lacksSoloWrites(List<Answer> answers) {
     long soloOffset = lastMasterCondition().map(CopyCondition::soloOffset).orElse(0L);

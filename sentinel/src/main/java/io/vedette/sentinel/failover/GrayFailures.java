@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Finds the masters that answer the sentinels but cannot do their work. A master is replaced only
- * by a copy that is known not to have the same problem, so a fault of all copies moves nothing.
+ * by a copy that is known not to have the same problem, so a fault that affects all copies causes
+ * no failover.
  */
 final class GrayFailures {
   /** How long isolation must last. Outlasts stale reports after a master or replica was paused. */
@@ -25,9 +26,9 @@ final class GrayFailures {
   private static final int RETRY_MS = 5_000;
 
   /**
-   * The wait for a replica that ran through the last election, but has never reached the new
-   * master. It is longer, because a network that separates all nodes moves the master at this
-   * interval.
+   * How long to wait for a replica that kept running during the last election but has never reached
+   * the new master. It exceeds {@code ISOLATED_MS}, because a partition that separates all nodes
+   * causes a failover at this interval.
    */
   private static final int NEVER_FOLLOWED_MS = 8_000;
 
@@ -82,8 +83,8 @@ final class GrayFailures {
   }
 
   /**
-   * Returns whether the master is cut off from replicas that could elect another one. A master that
-   * the proxies reach stays if it may continue alone.
+   * Returns whether the master is cut off from replicas that could elect a new master. Returns
+   * false if the proxies reach the master and it may continue without replicas.
    */
   private boolean isIsolated(Shard shard, HealthReport master, long nowMs) {
     CopyCondition condition = master.condition().filter(CopyCondition::isolated).orElse(null);
@@ -108,12 +109,12 @@ final class GrayFailures {
 
   private boolean canElect(Shard shard, List<HealthReport> replicas, long nowMs) {
     FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
-    if (quorum.judge(FenceQuorum.Answer.allOf(replicas), nowMs).isLossless()) {
+    if (quorum.evaluateAnswers(FenceQuorum.Answer.allOf(replicas), nowMs).isLossless()) {
       return true;
     }
     int waitMs = quorum.majorityElectionAfterMs();
     return waitMs > 0
-        && quorum.isMajorityBack(
+        && quorum.hasMajorityRecovered(
             FenceQuorum.Answer.allOf(
                 monitor.replicas().disconnectedSuccessors(shard, waitMs, nowMs)));
   }

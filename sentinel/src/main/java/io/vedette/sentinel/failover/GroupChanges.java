@@ -163,7 +163,7 @@ public final class GroupChanges {
     Stream<SentinelGroup> admissions =
         monitor.sentinels().running(nowMs).stream()
             .filter(peer -> !group.contains(peer.from()) && !isStarting(nowMs))
-            .filter(peer -> peer.standing().filter(DownVotes.Standing::asksToJoin).isPresent())
+            .filter(peer -> peer.standing().filter(DownVotes.Standing::requestsToJoin).isPresent())
             .flatMap(peer -> admit(group, peer, nowMs).stream());
     return Stream.concat(leaving.stream().map(member -> without(group, member)), admissions)
         .filter(next -> obstacle(next, nowMs).isEmpty())
@@ -177,15 +177,15 @@ public final class GroupChanges {
   }
 
   private Optional<SentinelGroup> admit(SentinelGroup group, DownVotes peer, long nowMs) {
-    List<Member> namesakes = group.find(peer.name());
-    if (namesakes.isEmpty()) {
+    List<Member> membersWithSameName = group.find(peer.name());
+    if (membersWithSameName.isEmpty()) {
       List<Member> members = new ArrayList<>(group.members());
       members.add(new Member(peer.from(), peer.name()));
       return Optional.of(changed(group, members));
     }
-    return monitor.sentinels().isRunning(namesakes.getFirst().control(), nowMs)
+    return monitor.sentinels().isRunning(membersWithSameName.getFirst().control(), nowMs)
         ? Optional.empty()
-        : Optional.of(without(group, namesakes.getFirst()));
+        : Optional.of(without(group, membersWithSameName.getFirst()));
   }
 
   private SentinelGroup without(SentinelGroup group, Member member) {

@@ -90,16 +90,16 @@ public final class Leader {
   /** Returns whether no work is in progress and none can be started in this epoch. */
   public boolean isIdle(LeaderPlan plan) {
     return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
-        && awaitsNoAnswer()
+        && hasNoPendingRequests()
         && !hasStartable(plan);
   }
 
-  private boolean awaitsNoAnswer() {
-    boolean machinesRest =
+  private boolean hasNoPendingRequests() {
+    boolean areStateMachinesIdle =
         machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Fencing);
-    boolean slotsRest = slotHandovers.stream().noneMatch(SlotHandover::isActive);
+    boolean areSlotHandoversIdle = slotHandovers.stream().noneMatch(SlotHandover::isActive);
 
-    return proposal.isEmpty() && machinesRest && slotsRest;
+    return proposal.isEmpty() && areStateMachinesIdle && areSlotHandoversIdle;
   }
 
   private boolean hasStartable(LeaderPlan plan) {
@@ -145,7 +145,7 @@ public final class Leader {
   /** Advances all work as far as possible. Returns a topology if one has just been committed. */
   public Optional<Topology> advance(LeaderPlan plan, long nowMs, Outbox out) {
     // Give up when blocked for longer than any lease lasts. A new epoch can restart all the work.
-    if (!awaitsNoAnswer()) {
+    if (!hasNoPendingRequests()) {
       workedMs = nowMs;
     } else if (nowMs - workedMs >= config.downAfterMs() + 2L * GIVE_UP_MS) {
       failed = true;
@@ -184,7 +184,7 @@ public final class Leader {
       }
     }
     handOverSlots(plan, nowMs, out);
-    return proposeWhatIsReady(plan, nowMs, out);
+    return proposeReadyChanges(plan, nowMs, out);
   }
 
   private void handOverSlots(LeaderPlan plan, long nowMs, Outbox out) {
@@ -220,7 +220,7 @@ public final class Leader {
     }
   }
 
-  private Optional<Topology> proposeWhatIsReady(LeaderPlan plan, long nowMs, Outbox out) {
+  private Optional<Topology> proposeReadyChanges(LeaderPlan plan, long nowMs, Outbox out) {
     Topology base = ledger.committed();
     if (base.isNone()) {
       return plan.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
@@ -313,7 +313,8 @@ public final class Leader {
           monitor
               .copy(shard.name(), node)
               .flatMap(CopyFailureDetector::report)
-              // A restarted copy that has not synced passes on the record of its predecessor.
+              // A restarted copy that has not resynced keeps the incarnation recorded for its
+              // previous process.
               .filter(report -> report.progress().intact())
               .filter(report -> report.progress().isTrusted(before, node, report.incarnation()));
       if (trusted.isPresent()) {
@@ -325,7 +326,10 @@ public final class Leader {
     return shard.withVoters(voters);
   }
 
-  /** Records the running processes in a new shard, which saves a change once they are in sync. */
+  /**
+   * Records the incarnations of the running processes in a new shard. This avoids another topology
+   * change once the copies are in sync.
+   */
   private Shard withAnnouncedProcesses(Shard shard) {
     Voters voters = shard.voters();
     for (String node : shard.voters().nodes()) {
@@ -337,8 +341,8 @@ public final class Leader {
   }
 
   /**
-   * Returns whether a failover has only just sent its fences. Masters that fail together are
-   * replaced in one commit, because all but the first would otherwise wait for two.
+   * Returns whether a failover has only just sent its fence requests. Masters that fail together
+   * are replaced in one commit, because otherwise all but the first would wait for two commits.
    */
   private boolean isCollectingFailovers(long nowMs) {
     return machines.values().stream()
@@ -460,7 +464,7 @@ public final class Leader {
     for (Shard shard : plan.failovers()) {
       if (shard.epoch() < epoch
           && topology.shard(shard.name()).equals(Optional.of(shard))
-          && slotHandovers.stream().noneMatch(it -> it.move().concerns(shard.name()))) {
+          && slotHandovers.stream().noneMatch(it -> it.move().involvesShard(shard.name()))) {
         Optional<Shard> moved = reconciler.resharding().relocate(next, shard, epoch, nowMs);
         next = moved.filter(it -> !acceptor.isBlocked(it, nowMs)).map(next::with).orElse(next);
       }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** Selects the next master from the answers to a fence, when the old master cannot hand over. */
 record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long epoch, long nowMs) {
   FenceQuorum.Verdict verdict() {
-    return quorum.judge(asAnswers(), nowMs);
+    return quorum.evaluateAnswers(asAnswers(), nowMs);
   }
 
   /**
@@ -42,7 +42,8 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     if (verdict.isLossless()) {
       return select(verdict);
     }
-    boolean isMajority = quorum.majorityElectionAfterMs() > 0 && quorum.isMajorityBack(asAnswers());
+    boolean isMajority =
+        quorum.majorityElectionAfterMs() > 0 && quorum.hasMajorityRecovered(asAnswers());
     return isMajority ? select(FenceQuorum.Verdict.TIMED_OUT) : Optional.empty();
   }
 
@@ -94,7 +95,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     return lossOfSlots(best);
   }
 
-  /** The sentinels forget offsets when they restart, but the topology remembers a reshard. */
+  /**
+   * Describes the data loss if the copy's data predates the shard's newest slots; otherwise empty.
+   * The sentinels forget offsets when they restart, but the topology records a reshard.
+   */
   private String lossOfSlots(FenceAck best) {
     boolean isFromBeforeReshard =
         best.progress().appliedOffset() > 0

@@ -32,10 +32,13 @@ public final class Reconciler {
   private static final int UNFINISHED_MS = 1_000;
 
   /** How often to look for changes of copies and voters. */
-  private static final int PLACE_MS = 200;
+  private static final int PLACEMENT_INTERVAL_MS = 200;
 
-  /** The same interval while writes may be waiting for the exclusion of a voter. */
-  private static final int URGENT_PLACE_MS = 40;
+  /**
+   * Replaces {@code PLACEMENT_INTERVAL_MS} while writes may be waiting for the exclusion of a
+   * voter.
+   */
+  private static final int URGENT_PLACEMENT_INTERVAL_MS = 40;
 
   /**
    * A requested handover.
@@ -100,7 +103,7 @@ public final class Reconciler {
   }
 
   /** Returns whether an operator or a node has requested a change from this sentinel. */
-  public boolean isAsked() {
+  public boolean hasPendingRequest() {
     return !handovers.isEmpty()
         || reshardRequests.isRequested()
         || recoveryRequests.hasPromotions()
@@ -175,7 +178,7 @@ public final class Reconciler {
           || handovers.containsKey(shard.name())
           || placementSuccessor(shard).isPresent()) {
         planned.add(shard);
-      } else if (isLeftFenced(shard, nowMs)) {
+      } else if (isStuckFenced(shard, nowMs)) {
         reappointments.add(shard);
       }
     }
@@ -199,8 +202,8 @@ public final class Reconciler {
   private void planCopyChanges(Topology committed, long nowMs) {
     long passedMs = nowMs - placedAtMs;
     if (committed == placedIn
-        && passedMs < PLACE_MS
-        && (passedMs < URGENT_PLACE_MS
+        && passedMs < PLACEMENT_INTERVAL_MS
+        && (passedMs < URGENT_PLACEMENT_INTERVAL_MS
             || committed.shards().stream().noneMatch(monitor.replicas()::lacksInSyncMajority))) {
       return;
     }
@@ -224,8 +227,9 @@ public final class Reconciler {
   }
 
   /**
-   * Records the voters that have restarted and caught up. The files that their predecessors left in
-   * a clean shutdown then no longer count, should they return from a backup.
+   * Records the new incarnations of voters that have restarted and caught up. Files from the clean
+   * shutdown of an earlier incarnation are then no longer trusted, even if they are restored from a
+   * backup.
    */
   private Shard recordProcesses(Shard shard, long nowMs) {
     if (shard.voters().isChanging() || monitor.servingMaster(shard).isEmpty()) {
@@ -267,7 +271,7 @@ public final class Reconciler {
    * Returns the conditions that affect an election for this plan. While they stay equal, a retry
    * would have the same outcome.
    */
-  public Object circumstances(LeaderPlan plan, long nowMs) {
+  public Object electionConditions(LeaderPlan plan, long nowMs) {
     if (plan.isEmpty()) {
       return plan;
     }
@@ -301,7 +305,7 @@ public final class Reconciler {
         && monitor.members().availableNodes(nowMs).size() >= config.nodes();
   }
 
-  private boolean isLeftFenced(Shard shard, long nowMs) {
+  private boolean isStuckFenced(Shard shard, long nowMs) {
     boolean fenced = false;
     boolean masterUp = false;
     for (CopyLocation copy : shard.copies()) {
@@ -326,8 +330,8 @@ public final class Reconciler {
       if (member != null
           && member.isFresh(nowMs)
           && !monitor.members().isForeign(member.announce())) {
-        CopyLocation now = InitialPlacement.copyOn(member.announce(), k);
-        next = now.equals(copy) ? next : next.withCopy(now);
+        CopyLocation current = InitialPlacement.copyOn(member.announce(), k);
+        next = current.equals(copy) ? next : next.withCopy(current);
       }
     }
     return next;

@@ -40,7 +40,7 @@ public final class ReplicaResyncTracker {
   }
 
   /** Whether this shard's replicas are still switching to the new master. */
-  public boolean isUnderWay(String shard) {
+  public boolean isInProgress(String shard) {
     return shards.containsKey(shard);
   }
 
@@ -60,8 +60,8 @@ public final class ReplicaResyncTracker {
   public void tick(Topology committed, HealthMonitor monitor, long nowMs, Outbox out) {
     for (Iterator<Progress> all = shards.values().iterator(); all.hasNext(); ) {
       Progress progress = all.next();
-      Optional<Shard> now = committed.shard(progress.shard.name());
-      if (now.isEmpty() || now.get().epoch() != progress.shard.epoch()) {
+      Optional<Shard> current = committed.shard(progress.shard.name());
+      if (current.isEmpty() || current.get().epoch() != progress.shard.epoch()) {
         all.remove();
       } else if (follow(progress, monitor, out)) {
         out.emit("+failover-end", MemberNames.master(progress.shard));
@@ -82,11 +82,13 @@ public final class ReplicaResyncTracker {
         continue;
       }
       Optional<HealthReport> report = seen.get().report();
-      boolean obeys = report.isPresent() && report.get().epoch() >= shard.epoch();
-      if (obeys && progress.connecting.add(replica.node())) {
+      boolean hasAdoptedEpoch = report.isPresent() && report.get().epoch() >= shard.epoch();
+      if (hasAdoptedEpoch && progress.connecting.add(replica.node())) {
         out.emit("+slave-reconf-inprog", MemberNames.replica(shard, replica));
       }
-      if (obeys && report.get().linkUp() && report.get().progress().dataEpoch() >= shard.epoch()) {
+      if (hasAdoptedEpoch
+          && report.get().linkUp()
+          && report.get().progress().dataEpoch() >= shard.epoch()) {
         progress.done.add(replica.node());
         out.emit("+slave-reconf-done", MemberNames.replica(shard, replica));
       } else {

@@ -19,7 +19,7 @@ public final class ReshardRequests {
   private static final int REQUEST_MS = 10_000;
 
   private static final int FIRST_PAUSE_MS = 1_000;
-  private static final int LONGEST_PAUSE_MS = 30_000;
+  private static final int MAX_PAUSE_MS = 30_000;
 
   private static final int NOTHING = -2;
 
@@ -83,7 +83,7 @@ public final class ReshardRequests {
         move.since(),
         new Pause(FIRST_PAUSE_MS, nowMs + FIRST_PAUSE_MS),
         (before, first) -> {
-          long lengthMs = Math.min(LONGEST_PAUSE_MS, before.lengthMs * 2);
+          long lengthMs = Math.min(MAX_PAUSE_MS, before.lengthMs * 2);
           return new Pause(lengthMs, nowMs + lengthMs);
         });
   }

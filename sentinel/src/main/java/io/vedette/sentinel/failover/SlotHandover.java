@@ -48,7 +48,7 @@ final class SlotHandover {
     }
   }
 
-  private static final int ASK_AGAIN_MS = 20;
+  private static final int RESEND_INTERVAL_MS = 20;
   private static final int GIVE_UP_MS = 500;
 
   private final SentinelConfig config;
@@ -59,7 +59,7 @@ final class SlotHandover {
   private final long sinceMs;
   private State state = State.FENCING;
   private ReplicationProgress fencedAt;
-  private long askedMs;
+  private long lastRequestMs;
 
   /**
    * @param from the source shard, as committed
@@ -101,7 +101,7 @@ final class SlotHandover {
   }
 
   private void ask(long nowMs, Outbox out) {
-    askedMs = nowMs;
+    lastRequestMs = nowMs;
     if (state == State.FENCING) {
       out.toNode(
           from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true, true));
@@ -146,7 +146,7 @@ final class SlotHandover {
     if (nowMs - sinceMs >= GIVE_UP_MS) {
       transitionTo(State.RELEASING);
       out.emit("-slots-handover-timeout", text());
-    } else if (nowMs - askedMs >= ASK_AGAIN_MS) {
+    } else if (nowMs - lastRequestMs >= RESEND_INTERVAL_MS) {
       ask(nowMs, out);
     }
   }
@@ -157,25 +157,26 @@ final class SlotHandover {
    * migration and does not have the data.
    */
   Topology decide(Topology base) {
-    Shard giver = base.shard(from.name()).orElseThrow();
+    Shard sourceShard = base.shard(from.name()).orElseThrow();
     if (state == State.READY && !isUnchanged(base)) {
       transitionTo(State.RELEASING);
     }
-    if (giver.epoch() == epoch) {
+    if (sourceShard.epoch() == epoch) {
       transitionTo(State.DONE);
       return base;
     }
-    Shard released = giver.withMaster(giver.master(), giver.masterIncarnation(), epoch);
+    Shard released =
+        sourceShard.withMaster(sourceShard.master(), sourceShard.masterIncarnation(), epoch);
     if (state == State.RELEASING) {
       return base.with(released);
     }
-    Shard taker = base.shard(to.name()).orElseThrow();
+    Shard targetShard = base.shard(to.name()).orElseThrow();
     Topology next =
         base.with(
-            released.withSlots(giver.slots().without(move.slots())),
-            taker
-                .withMaster(taker.master(), taker.masterIncarnation(), epoch)
-                .withSlots(taker.slots().with(move.slots()))
+            released.withSlots(sourceShard.slots().without(move.slots())),
+            targetShard
+                .withMaster(targetShard.master(), targetShard.masterIncarnation(), epoch)
+                .withSlots(targetShard.slots().with(move.slots()))
                 .withSlotsEpoch(epoch));
     return new Topology(
         next.version(),

@@ -113,11 +113,11 @@ public final class TopologyRecovery {
     if (!ledger.accepted().isNone() || fromPeers.isNone()) {
       return Optional.empty();
     }
-    List<DownVotes> heard = peers.overlappingEveryMajority();
-    if (newestPossible.isEmpty() && !heard.isEmpty()) {
-      newestPossible = heard.stream().map(DownVotes::accepted).max(Comparator.naturalOrder());
+    List<DownVotes> peerReports = peers.overlappingEveryMajority();
+    if (newestPossible.isEmpty() && !peerReports.isEmpty()) {
+      newestPossible = peerReports.stream().map(DownVotes::accepted).max(Comparator.naturalOrder());
       // The lost journal may have had a vote in any epoch that a candidate has reached.
-      long epoch = heard.stream().mapToLong(DownVotes::votedEpoch).max().orElseThrow();
+      long epoch = peerReports.stream().mapToLong(DownVotes::votedEpoch).max().orElseThrow();
       if (epoch > ledger.state().epoch()) {
         out.persist(ledger.vote(epoch, config.control(), TopologyVersion.NONE));
       }
@@ -162,7 +162,10 @@ public final class TopologyRecovery {
         && isRecoveryEpoch(ledger.epoch() + 1, ledger.accepted().version());
   }
 
-  /** Returns whether the leader of this epoch does without the journals of a majority. */
+  /**
+   * Returns whether this epoch recovers the topology without the journals of a majority of the
+   * sentinels.
+   */
   static boolean isRecoveryEpoch(long epoch, TopologyVersion base) {
     return epoch > base.epoch() + SKIPPED_EPOCHS;
   }

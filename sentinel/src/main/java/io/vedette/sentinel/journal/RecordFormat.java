@@ -98,7 +98,7 @@ final class RecordFormat {
         || !marked
         || length < BODY_FRAME_BYTES
         || length > MAX_BODY_BYTES) {
-      return unsound(file, position, file.length, "bad length");
+      return classifyInvalid(file, position, file.length, "bad length");
     }
     int bodyCrc = in.getInt();
     if (length > rest - RECORD_HEADER_BYTES) {
@@ -107,12 +107,12 @@ final class RecordFormat {
     int body = position + RECORD_HEADER_BYTES;
     int end = body + length;
     if (bodyCrc != crc(file, body, length)) {
-      return unsound(file, position, end, "bad checksum");
+      return classifyInvalid(file, position, end, "bad checksum");
     }
-    return sound(in, length, end);
+    return decodeValid(in, length, end);
   }
 
-  private static Read sound(ByteBuffer in, int length, int end) {
+  private static Read decodeValid(ByteBuffer in, int length, int end) {
     byte code = in.get();
     long sequenceNr = in.getLong();
     byte[] payload = new byte[length - BODY_FRAME_BYTES];
@@ -129,7 +129,7 @@ final class RecordFormat {
    * Classifies an invalid record. It counts as torn only if it is the last one and has a zeroed
    * sector.
    */
-  private static Read unsound(byte[] file, int start, int end, String reason) {
+  private static Read classifyInvalid(byte[] file, int start, int end, String reason) {
     if (end == file.length && hasZeroSector(file, start, end)) {
       return new Read.Torn();
     }

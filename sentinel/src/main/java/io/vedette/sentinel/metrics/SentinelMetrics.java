@@ -57,18 +57,18 @@ public final class SentinelMetrics {
   }
 
   /** Returns why this sentinel cannot take part in a failover; empty if it can. */
-  public static List<String> troubles(SentinelViews views) {
-    List<String> troubles = new ArrayList<>();
+  public static List<String> problemReasons(SentinelViews views) {
+    List<String> problemReasons = new ArrayList<>();
     if (views.topology().isNone()) {
-      troubles.add("the sentinel has no topology yet");
+      problemReasons.add("the sentinel has no topology yet");
     }
     if (views.tiltMs() >= 0) {
-      troubles.add("the sentinel is in TILT mode");
+      problemReasons.add("the sentinel is in TILT mode");
     }
     if (!views.diskStall().isEmpty()) {
-      troubles.add(views.diskStall());
+      problemReasons.add(views.diskStall());
     }
-    return troubles;
+    return problemReasons;
   }
 
   private void collect(SentinelViews views) {
@@ -96,7 +96,7 @@ public final class SentinelMetrics {
       out.gauge(
           "vedette_process_hangs",
           "1 if the process reports a stuck thread",
-          process.trouble().isEmpty() ? 0 : 1,
+          process.problemReason().isEmpty() ? 0 : 1,
           "role",
           process.role().name().toLowerCase(Locale.ROOT),
           "name",
@@ -125,10 +125,10 @@ public final class SentinelMetrics {
       "master_name", name, "master_address", shard.masterCopy().endpoint().toString()
     };
     String flags = views.master(name).map(master -> master.get("flags")).orElse(DOWN);
-    boolean isWell = !flags.contains("_down");
+    boolean isHealthy = !flags.contains("_down");
     List<Map<String, String>> replicas = new ArrayList<>();
     views.replicas(name).ifPresent(replicas::addAll);
-    long well =
+    long healthyCount =
         replicas.stream()
             .filter(
                 replica ->
@@ -138,18 +138,18 @@ public final class SentinelMetrics {
     out.gauge(
         "redis_sentinel_master_status",
         "1 if the master is up, 0 if it is down",
-        isWell ? 1 : 0,
+        isHealthy ? 1 : 0,
         "master_name",
         name,
         "master_address",
         labels[3],
         "master_status",
-        isWell ? "ok" : "down");
+        isHealthy ? "ok" : "down");
     out.gauge("redis_sentinel_master_slaves", "Number of replicas", replicas.size(), labels);
     out.gauge(
         "redis_sentinel_master_ok_slaves",
         "Number of replicas that are up and connected to the master",
-        well,
+        healthyCount,
         labels);
     out.gauge(
         "redis_sentinel_master_ckquorum_status",

@@ -24,7 +24,8 @@ final class AdvertisedProxy {
    * has left, so that clients find a master that is down instead of an unknown name.
    */
   Optional<Member> member(Members members) {
-    return selected.map(last -> members.proxy(last.announce().name()).orElseGet(last::asLeft));
+    return selected.map(
+        last -> members.proxy(last.announce().name()).orElseGet(last::withLeftStatus));
   }
 
   void tick(Members members, long nowMs, Outbox out) {
@@ -35,9 +36,9 @@ final class AdvertisedProxy {
             .filter(proxy -> proxy.isFresh(nowMs))
             .or(() -> members.proxies().stream().filter(proxy -> proxy.isFresh(nowMs)).findFirst())
             .or(() -> current);
-    Optional<Endpoint> now = selected.map(proxy -> address(proxy.announce()));
-    if (before.isPresent() && !now.equals(before)) {
-      out.emit("+switch-master", MemberNames.move(database, before.get(), now.orElseThrow()));
+    Optional<Endpoint> after = selected.map(proxy -> address(proxy.announce()));
+    if (before.isPresent() && !after.equals(before)) {
+      out.emit("+switch-master", MemberNames.move(database, before.get(), after.orElseThrow()));
     }
   }
 

@@ -50,12 +50,12 @@ public final class CopyFailureDetector {
   private long refusedAtSeq;
   private long downSinceMs = -1;
   private int eagerChecks = EAGER_CHECKS;
-  private long appointedIn;
+  private long masterSinceEpoch;
   private TopologyVersion converting = TopologyVersion.NONE;
   private Optional<CopyWeight> weight = Optional.empty();
 
   /** Size and load reports that were made under an older topology than this are ignored. */
-  private TopologyVersion weighedSince = TopologyVersion.NONE;
+  private TopologyVersion minWeightTopology = TopologyVersion.NONE;
 
   private SlotSet slots = SlotSet.NONE;
 
@@ -75,10 +75,10 @@ public final class CopyFailureDetector {
   }
 
   /** Records the shard's slots in a newly committed topology. */
-  void updateSlots(SlotSet now, TopologyVersion since) {
-    if (!now.equals(slots)) {
-      slots = now;
-      weighedSince = since;
+  void updateSlots(SlotSet newSlots, TopologyVersion since) {
+    if (!newSlots.equals(slots)) {
+      slots = newSlots;
+      minWeightTopology = since;
       weight = Optional.empty();
     }
   }
@@ -105,7 +105,7 @@ public final class CopyFailureDetector {
   }
 
   /** Whether the copy is a master with a lease or a connected replica, and has missed no check. */
-  boolean isWell(int intervalMs, long nowMs) {
+  boolean isHealthy(int intervalMs, long nowMs) {
     return !isDown()
         && nowMs - Math.max(reportedMs, skippedMs) < intervalMs + intervalMs / 2
         && report.isPresent()
@@ -142,7 +142,7 @@ public final class CopyFailureDetector {
    * compute.
    */
   boolean isWeightDue() {
-    return HealthCheck.asksForWeight(seq + 1);
+    return HealthCheck.requestsWeight(seq + 1);
   }
 
   long revision() {
@@ -156,8 +156,8 @@ public final class CopyFailureDetector {
 
   /** Records the epoch in which this copy is master, and returns whether it has changed. */
   boolean isReappointed(long epoch) {
-    boolean isNew = epoch != appointedIn;
-    appointedIn = epoch;
+    boolean isNew = epoch != masterSinceEpoch;
+    masterSinceEpoch = epoch;
     return isNew;
   }
 
@@ -169,58 +169,62 @@ public final class CopyFailureDetector {
    * Returns false for a report that answers none of this sentinel's checks, is older than the last
    * one, or was sent by a process that has died since.
    */
-  boolean onReport(HealthReport news, long awakeMs, long nowMs) {
-    if (news.seq() > seq) {
+  boolean onReport(HealthReport newReport, long awakeMs, long nowMs) {
+    if (newReport.seq() > seq) {
       return false;
     }
-    if (report.isPresent() && news.seq() < report.get().seq()) {
+    if (report.isPresent() && newReport.seq() < report.get().seq()) {
       // Keep the size and load from this outdated report. A busy copy sends them after its node has
       // replied to later checks.
-      if (news.incarnation() == report.get().incarnation()) {
-        recordWeight(news);
+      if (newReport.incarnation() == report.get().incarnation()) {
+        recordWeight(newReport);
       }
       return false;
     }
     boolean wasReady =
-        isRunning() && !isLoading() && report.get().incarnation() == news.incarnation();
+        isRunning() && !isLoading() && report.get().incarnation() == newReport.incarnation();
     if (refused) {
-      boolean sameProcess = report.isPresent() && report.get().incarnation() == news.incarnation();
-      if (sameProcess && news.seq() <= refusedAtSeq) {
+      boolean sameProcess =
+          report.isPresent() && report.get().incarnation() == newReport.incarnation();
+      if (sameProcess && newReport.seq() <= refusedAtSeq) {
         return false;
       }
       refused = false;
     }
-    if (report.isEmpty() || report.get().role() != news.role()) {
+    if (report.isEmpty() || report.get().role() != newReport.role()) {
       roleSinceMs = nowMs;
     }
     isReplicating =
         report.isPresent()
-            && report.get().progress().appliedOffset() != news.progress().appliedOffset();
+            && report.get().progress().appliedOffset() != newReport.progress().appliedOffset();
     seenAlive = true;
-    if (news.role() == CopyRole.MASTER) {
-      conditionAsMaster = news.condition();
+    if (newReport.role() == CopyRole.MASTER) {
+      conditionAsMaster = newReport.condition();
     }
-    report = Optional.of(news);
+    report = Optional.of(newReport);
     readySinceMs = wasReady ? readySinceMs : nowMs;
-    ReplicationProgress progress = news.progress();
+    ReplicationProgress progress = newReport.progress();
     if (progress.intact() && progress.fsyncedOffset() > 0) {
       recordFsynced(
           new FsyncedPosition(shard, copy.node(), progress.dataEpoch(), progress.fsyncedOffset()));
     }
-    recordWeight(news);
+    recordWeight(newReport);
     reportedMs = nowMs;
     lastSeenAwakeMs = awakeMs;
     return true;
   }
 
-  /** Records what this or another sentinel has seen on the copy's disk. */
+  /**
+   * Records the copy's fsynced position as seen by this or another sentinel, unless a later one is
+   * known.
+   */
   public void recordFsynced(FsyncedPosition seen) {
     if (fsynced.filter(known -> !seen.isAheadOf(known)).isEmpty()) {
       fsynced = Optional.of(seen);
     }
   }
 
-  /** Returns the least that the copy's own directory holds; empty if nothing is known. */
+  /** Returns the latest position that the copy is known to have fsynced; empty if none is known. */
   public Optional<FsyncedPosition> fsynced() {
     return fsynced;
   }
@@ -243,9 +247,9 @@ public final class CopyFailureDetector {
     return isRunning() && !isLoading() && nowMs - readySinceMs >= durationMs;
   }
 
-  private void recordWeight(HealthReport news) {
-    if (news.weight().isPresent() && !weighedSince.isNewerThan(news.known())) {
-      weight = news.weight();
+  private void recordWeight(HealthReport newReport) {
+    if (newReport.weight().isPresent() && !minWeightTopology.isNewerThan(newReport.known())) {
+      weight = newReport.weight();
     }
   }
 
@@ -366,7 +370,7 @@ public final class CopyFailureDetector {
   }
 
   /** Sets the SDOWN state, and returns whether it changed. */
-  boolean judge(boolean down, long nowMs) {
+  boolean updateDownState(boolean down, long nowMs) {
     if (down == isDown()) {
       return false;
     }

@@ -26,7 +26,7 @@ public final class DownQuorum {
   static int agreeing(Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
     int count = ownVote ? 1 : 0;
     for (PeerObservation peer : peers) {
-      count += peer.findsDown(shard, shard.master(), nowMs) ? 1 : 0;
+      count += peer.reportsDown(shard, shard.master(), nowMs) ? 1 : 0;
     }
     return count;
   }

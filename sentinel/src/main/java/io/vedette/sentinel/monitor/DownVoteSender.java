@@ -46,12 +46,12 @@ final class DownVoteSender {
   void send(
       Collection<Map<String, CopyFailureDetector>> copies,
       SentinelPeers peers,
-      boolean asksToJoin,
+      boolean requestsToJoin,
       long nowMs,
       Outbox out) {
     List<DownVote> down = down(copies);
-    // A sentinel that has missed the first proposal cannot vote until it hears that this one has
-    // it.
+    // A sentinel that has missed the first proposal cannot vote until it learns that this sentinel
+    // has accepted it.
     boolean hasFirstTopology = isEmpty && !ledger.accepted().isNone();
     if (nowMs < dueMs && down.equals(sent) && !hasFirstTopology) {
       return;
@@ -80,7 +80,7 @@ final class DownVoteSender {
             Optional.of(
                 new DownVotes.Standing(
                     ledger.committed().databaseId(),
-                    asksToJoin,
+                    requestsToJoin,
                     AgreedSetting.allOf(config),
                     config.sentinels(),
                     ledger.accepted().version(),

@@ -31,7 +31,7 @@ final class HealthCheckSender {
   /** Limits the size of a reply in which every report has changed. */
   private static final int MAX_HEARTBEAT_ENTRIES = 128;
 
-  /** The number of shards up to which all copies get single checks in every round. */
+  /** With up to this many shards, every copy gets its own health check in every round. */
   private static final int MAX_SHARDS_PER_TURN = 12;
 
   /**
@@ -82,12 +82,14 @@ final class HealthCheckSender {
         if (!copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
           continue;
         }
-        boolean isItsTurn = !isIdle && (copy.seq() + i) % turns == 0;
+        boolean isScheduledNow = !isIdle && (copy.seq() + i) % turns == 0;
         boolean isMaster = copy.copy().node().equals(shard.master());
-        if (!isIdle && !isItsTurn && !isMaster && copy.report().isEmpty()) {
+        if (!isIdle && !isScheduledNow && !isMaster && copy.report().isEmpty()) {
           // A copy gets no heartbeats before its first report, and only a master needs a lease.
           copy.skipCheck(nowMs);
-        } else if (isItsTurn || copy.revision() == HealthReport.NO_REVISION || copy.isWeightDue()) {
+        } else if (isScheduledNow
+            || copy.revision() == HealthReport.NO_REVISION
+            || copy.isWeightDue()) {
           send(shard, copy, nowMs, out);
         } else if (!isIdle
             || includesAllNodes

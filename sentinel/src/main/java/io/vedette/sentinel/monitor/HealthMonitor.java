@@ -36,14 +36,14 @@ import java.util.stream.Stream;
  * only observes and reports; the election and failover code acts on the results.
  */
 public final class HealthMonitor {
-  private static final int TELL_AGAIN_MS = 100;
+  private static final int RESEND_INTERVAL_MS = 100;
   private static final int MIN_GRANTING_MS = 1_000;
   private static final int INVITATION_INTERVAL_MS = 2_000;
 
   /** The topology version last sent to an outdated node, and when it was sent. */
   private record Told(TopologyVersion version, long atMs) {}
 
-  private final Map<Endpoint, Told> told = new HashMap<>();
+  private final Map<Endpoint, Told> lastSent = new HashMap<>();
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final LeaseGrants leaseGrants;
@@ -91,14 +91,13 @@ public final class HealthMonitor {
 
   /** Returns whether a node is being removed from the database or is shutting down. */
   public boolean isLeaving(String node) {
-    Optional<Announce> told = members.node(node).map(Member::announce);
-    return told.map(Announce::leaving).orElse(false)
+    Optional<Announce> lastSent = members.node(node).map(Member::announce);
+    return lastSent.map(Announce::leaving).orElse(false)
         || desiredState
             .leaving()
-            .has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+            .has(node, lastSent.map(Announce::incarnation).orElse(LeavingNodes.ANY));
   }
 
-  /** Returns the state that the database settings require. */
   public DesiredState desiredState() {
     return desiredState;
   }
@@ -166,8 +165,8 @@ public final class HealthMonitor {
   }
 
   /**
-   * Returns whether a sentinel or a running node has a release that does not know voters. A silent
-   * sentinel counts, because it may return and lead an election.
+   * Returns whether a sentinel or a running node has a release that does not support shard voters.
+   * A silent sentinel counts, because it may return and lead an election.
    */
   public boolean isUpgradeInProgress(long nowMs) {
     return peers().stream()
@@ -208,12 +207,14 @@ public final class HealthMonitor {
    * Sends the committed topology, rate-limited because every copy of an outdated node reports it.
    */
   private void sendTopology(Endpoint node, long nowMs, Outbox out) {
-    Told before = told.get(node);
-    TopologyVersion now = ledger.committed().version();
+    Told before = lastSent.get(node);
+    TopologyVersion current = ledger.committed().version();
     boolean isDue =
-        before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS;
+        before == null
+            || !before.version.equals(current)
+            || nowMs - before.atMs >= RESEND_INTERVAL_MS;
     if (isDue && electorate.isMember()) {
-      told.put(node, new Told(now, nowMs));
+      lastSent.put(node, new Told(current, nowMs));
       out.toNode(node, new TopologyUpdate(config.control(), ledger.committed()));
     }
   }
@@ -270,23 +271,23 @@ public final class HealthMonitor {
     }
   }
 
-  public void onDownVotes(DownVotes news, long nowMs, Outbox out) {
-    PeerObservation peer = peers.of(news).orElse(null);
+  public void onDownVotes(DownVotes newReport, long nowMs, Outbox out) {
+    PeerObservation peer = peers.of(newReport).orElse(null);
     if (peer == null) {
       return;
     }
     boolean first = peer.last().isEmpty();
-    if (first || peer.last().get().incarnation() != news.incarnation()) {
+    if (first || peer.last().get().incarnation() != newReport.incarnation()) {
       downVoteSender.sendSoon();
     }
-    peer.onDownVotes(news, awake.at(nowMs), nowMs);
+    peer.onDownVotes(newReport, awake.at(nowMs), nowMs);
     if (first) {
       for (Shard shard : ledger.committed().shards()) {
-        out.emit("+sentinel", MemberNames.sentinel(shard, news));
+        out.emit("+sentinel", MemberNames.sentinel(shard, newReport));
       }
     }
-    if (isOutdated(news.committed()) && peers.isKnown(news.from())) {
-      out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));
+    if (isOutdated(newReport.committed()) && peers.isKnown(newReport.from())) {
+      out.toSentinel(newReport.from(), new TopologyUpdate(config.control(), ledger.committed()));
     }
   }
 
@@ -296,11 +297,11 @@ public final class HealthMonitor {
 
   /** Records a refused connection, and returns whether that changes the state of any copy. */
   public boolean onLivenessConnectionRefused(Endpoint endpoint) {
-    boolean isNews = false;
+    boolean hasNewInformation = false;
     for (CopyFailureDetector copy : at(endpoint)) {
-      isNews |= copy.onRefused();
+      hasNewInformation |= copy.onRefused();
     }
-    return isNews;
+    return hasNewInformation;
   }
 
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
@@ -384,16 +385,17 @@ public final class HealthMonitor {
       Topology topology = ledger.committed();
       members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);
     }
-    boolean areWell = true;
+    boolean areAllHealthy = true;
     for (Map<String, CopyFailureDetector> byNode : copies.values()) {
       for (CopyFailureDetector copy : byNode.values()) {
-        areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
+        areAllHealthy &= copy.isHealthy(config.checkIntervalMs(), nowMs);
       }
     }
-    areWell =
-        areWell && ledger.committed().shards().stream().noneMatch(replicas::lacksInSyncMajority);
-    checks.sendRound(copies, isIdle && areWell, nowMs, out);
-    return areWell;
+    areAllHealthy =
+        areAllHealthy
+            && ledger.committed().shards().stream().noneMatch(replicas::lacksInSyncMajority);
+    checks.sendRound(copies, isIdle && areAllHealthy, nowMs, out);
+    return areAllHealthy;
   }
 
   /** Reevaluates which copies and sentinels are down, and sends the down votes to the peers. */
@@ -401,7 +403,7 @@ public final class HealthMonitor {
     if (!tilted) {
       for (Shard shard : ledger.committed().shards()) {
         for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
-          if (copy.judge(looksDown(shard, copy), nowMs)) {
+          if (copy.updateDownState(looksDown(shard, copy), nowMs)) {
             out.emit(copy.isDown() ? "+sdown" : "-sdown", MemberNames.copy(shard, copy.copy()));
             if (!copy.isDown()) {
               renewLivenessConnection(copy.copy().endpoint(), out);
@@ -412,18 +414,18 @@ public final class HealthMonitor {
             copy(shard.name(), shard.master()).map(CopyFailureDetector::isDown).orElse(false);
         detector.assess(shard, own, peers(), nowMs, out);
       }
-      judgePeers(out);
+      updatePeerDownStates(out);
       downDeadMembers(out);
       inviteSilentNodes(nowMs, out);
     }
-    downVoteSender.send(copies.values(), peers, asksToJoin(nowMs), nowMs, out);
+    downVoteSender.send(copies.values(), peers, requestsToJoin(nowMs), nowMs, out);
   }
 
   /**
    * Returns whether this sentinel is ready to become a voter. A new voter raises the majority, so
    * it must already be granting leases to all masters.
    */
-  private boolean asksToJoin(long nowMs) {
+  private boolean requestsToJoin(long nowMs) {
     if (electorate.isMember()
         || ledger.committed().isNone()
         || ledger.committed().shards().stream().anyMatch(this::lacksGrant)) {
@@ -464,9 +466,9 @@ public final class HealthMonitor {
     out.add(new Effect.OpenLivenessConnection(endpoint));
   }
 
-  private void judgePeers(Outbox out) {
+  private void updatePeerDownStates(Outbox out) {
     for (PeerObservation peer : peers()) {
-      if (peer.judge(config.downAfterMs(), awake.ms())) {
+      if (peer.updateDownState(config.downAfterMs(), awake.ms())) {
         for (Shard shard : ledger.committed().shards()) {
           out.emit(
               peer.isDown() ? "+sdown" : "-sdown",

@@ -32,11 +32,11 @@ public final class LeaseGrants {
   /** Expired grants are not purged until the map has more entries than this. */
   private static final int FEW = 1_000;
 
-  private int tidyAbove = FEW;
+  private int pruneThreshold = FEW;
   private final long startupUntilMs;
   private final Map<Master, Long> untilMs = new HashMap<>();
   private final Map<String, HoldOff> heldOff = new HashMap<>();
-  private final Map<Master, HoldOff> lapsing = new HashMap<>();
+  private final Map<Master, HoldOff> expiringHoldOffs = new HashMap<>();
 
   public LeaseGrants(long nowMs, int leaseMs) {
     startupUntilMs = nowMs + leaseMs;
@@ -45,9 +45,9 @@ public final class LeaseGrants {
   /** Records a grant that is being sent to the master of this shard. */
   public void recordGrant(Shard shard, long until, long nowMs) {
     untilMs.merge(Master.of(shard), until, Math::max);
-    if (untilMs.size() > tidyAbove) {
+    if (untilMs.size() > pruneThreshold) {
       untilMs.values().removeIf(end -> end <= nowMs);
-      tidyAbove = Math.max(FEW, 2 * untilMs.size());
+      pruneThreshold = Math.max(FEW, 2 * untilMs.size());
     }
   }
 
@@ -80,9 +80,9 @@ public final class LeaseGrants {
    * immediately.
    */
   public void suspendRenewal(Shard shard, long until, long nowMs) {
-    lapsing.values().removeIf(held -> held.untilMs <= nowMs);
+    expiringHoldOffs.values().removeIf(held -> held.untilMs <= nowMs);
     Master master = Master.of(shard);
-    lapsing.put(master, new HoldOff(Optional.of(master), shard.epoch() + 1, until));
+    expiringHoldOffs.put(master, new HoldOff(Optional.of(master), shard.epoch() + 1, until));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class LeaseGrants {
    */
   public boolean mayGrant(Shard shard, long committedEpoch, long nowMs) {
     return mayGrant(heldOff.get(shard.name()), shard, committedEpoch, nowMs)
-        && mayGrant(lapsing.get(Master.of(shard)), shard, committedEpoch, nowMs);
+        && mayGrant(expiringHoldOffs.get(Master.of(shard)), shard, committedEpoch, nowMs);
   }
 
   private static boolean mayGrant(HoldOff held, Shard shard, long committedEpoch, long nowMs) {

@@ -45,7 +45,7 @@ public final class Members {
       return !hasLeft && nowMs - lastSeenMs < FRESH_MS;
     }
 
-    Member asLeft() {
+    Member withLeftStatus() {
       return new Member(announce, firstSeenMs, lastSeenMs, true);
     }
   }
@@ -77,7 +77,7 @@ public final class Members {
 
   private void onChanged(KnownMember changed) {
     KnownMember known = membership.get(changed.control());
-    if (known != null && isSameStay(known, changed)) {
+    if (known != null && isSameMembership(known, changed)) {
       if (known.state() == MemberState.LEFT) {
         return; // Gossip lags behind the announcement of a shutdown.
       }
@@ -89,7 +89,7 @@ public final class Members {
     membership.putLast(member.control(), member);
     if (member.state() == MemberState.LEFT) {
       for (TreeMap<String, Member> byName : List.of(nodes, proxies)) {
-        byName.replaceAll((_, it) -> member.matches(it.announce()) ? it.asLeft() : it);
+        byName.replaceAll((_, it) -> member.matches(it.announce()) ? it.withLeftStatus() : it);
       }
     }
     List<KnownMember> removed =
@@ -103,7 +103,7 @@ public final class Members {
    * Whether both events concern the same member. The uid is not enough, because all processes that
    * stop before they have joined report 0.
    */
-  private static boolean isSameStay(KnownMember known, KnownMember changed) {
+  private static boolean isSameMembership(KnownMember known, KnownMember changed) {
     return known.uid() == changed.uid()
         && (known.uid() != 0 || known.attributes().equals(changed.attributes()));
   }

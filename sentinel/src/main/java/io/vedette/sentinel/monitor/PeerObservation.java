@@ -59,7 +59,7 @@ public final class PeerObservation {
   }
 
   /** Whether this peer has recently reported the node's copy as down in the shard's epoch. */
-  public boolean findsDown(Shard shard, String node, long nowMs) {
+  public boolean reportsDown(Shard shard, String node, long nowMs) {
 
     if (last.isEmpty() || areVotesStale || !isFresh(nowMs)) {
       return false;
@@ -73,7 +73,7 @@ public final class PeerObservation {
   }
 
   /** Reevaluates whether the peer itself is down, and returns whether that changed. */
-  boolean judge(int downAfterMs, long awakeMs) {
+  boolean updateDownState(int downAfterMs, long awakeMs) {
     boolean silent = awakeMs - lastSeenAwakeMs >= Math.max(downAfterMs, FRESH_MS);
     if (last.isEmpty() || silent == down) {
       return false;

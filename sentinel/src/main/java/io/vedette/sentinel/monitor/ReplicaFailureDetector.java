@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells the replicas that have failed from those that are only slow. A master that waits for a
- * replica proves nothing, because the replica may be busy or receiving. A failure needs a second
- * witness: the sentinels, or the replica itself. The same goes for a master that proxies wait for.
+ * Distinguishes failed replicas from slow ones. A master's wait for a replica does not prove a
+ * failure, because the replica may be busy or receiving data. The sentinels or the replica itself
+ * must confirm the failure. Likewise, a proxy's wait for a master does not prove that the master
+ * has failed.
  */
 public final class ReplicaFailureDetector {
   /** Why a replica cannot confirm writes. */
@@ -27,7 +28,7 @@ public final class ReplicaFailureDetector {
     /** The replica confirms writes, perhaps slowly. */
     NONE,
 
-    /** Its process has stopped, or a quorum of sentinels gets no answer from it. */
+    /** The replica's process has stopped, or a quorum of sentinels gets no answer from it. */
     DOWN,
 
     /** Its disk hangs or fails, and cross-shard commits would wait for it. */
@@ -36,7 +37,7 @@ public final class ReplicaFailureDetector {
     /** It has restarted or missed a failover, and does not follow the master yet. */
     OUTDATED,
 
-    /** It runs and has nothing to do, but the link to its master carries nothing. */
+    /** The replica is running and idle, but its replication link carries no data. */
     DISCONNECTED
   }
 
@@ -46,7 +47,10 @@ public final class ReplicaFailureDetector {
    */
   public static final int CONFIRM_MS = 3_000;
 
-  /** The most time that one evaluation counts, so that a pause of this sentinel is no evidence. */
+  /**
+   * The maximum time that one evaluation adds, so that a pause of this sentinel does not count as
+   * failure time.
+   */
   private static final int MAX_STEP_MS = 700;
 
   /** Identifies the link from a master to a replica, or to the proxies if the node is empty. */
@@ -61,7 +65,7 @@ public final class ReplicaFailureDetector {
     this.monitor = monitor;
   }
 
-  /** Adds the elapsed time to the failures that last. Time does not count while a copy is busy. */
+  /** Adds the elapsed time to each ongoing failure. Time does not count while a copy is busy. */
   public void evaluate(Topology topology, long nowMs) {
     long stepMs = Math.clamp(nowMs - evaluatedMs, 0, MAX_STEP_MS);
     evaluatedMs = nowMs;
@@ -112,7 +116,7 @@ public final class ReplicaFailureDetector {
     if (own.filter(it -> it.disk() == DiskHealth.FAILED).isPresent()) {
       return Failure.DISK;
     }
-    if (master.hears(node)) {
+    if (master.receivesAcksFrom(node)) {
       return Failure.NONE;
     }
     if (copy.isDown()) {
@@ -131,14 +135,15 @@ public final class ReplicaFailureDetector {
       return Failure.OUTDATED;
     }
 
-    // A replica that streams acknowledges once a second, so its master must hear it.
-    boolean isUnheard = report.linkUp() && !master.followers().contains(node);
+    // A streaming replica acknowledges once a second, so its master must be receiving
+    // acknowledgments.
+    boolean isUnknownToMaster = report.linkUp() && !master.followers().contains(node);
     boolean isReplicating = own.filter(it -> it.activity() == CopyActivity.REPLICATING).isPresent();
-    return isReplicating && !isUnheard ? Failure.NONE : Failure.DISCONNECTED;
+    return isReplicating && !isUnknownToMaster ? Failure.NONE : Failure.DISCONNECTED;
   }
 
   private boolean isDownForQuorum(Shard shard, String node, long nowMs) {
-    long others = monitor.peers().stream().filter(it -> it.findsDown(shard, node, nowMs)).count();
+    long others = monitor.peers().stream().filter(it -> it.reportsDown(shard, node, nowMs)).count();
     return 1 + others >= monitor.electorate().quorum();
   }
 

@@ -61,8 +61,8 @@ public final class SentinelPeers {
   }
 
   /**
-   * Describes why the configured sentinels cannot become the first group; empty if they can. Files
-   * with different lists could each find a majority for their own.
+   * Describes why the configured sentinels cannot become the first group; empty if they can. If
+   * configuration files list different sentinels, each list could get its own majority.
    */
   public Optional<String> configurationConflict(long nowMs) {
     Set<Endpoint> own = Set.copyOf(config.sentinels());
@@ -94,12 +94,14 @@ public final class SentinelPeers {
    * committed topology.
    */
   public List<DownVotes> overlappingEveryMajority() {
-    List<DownVotes> heard =
+    List<DownVotes> peerReports =
         voters().stream()
             .flatMap(peer -> peer.last().stream())
             .filter(peer -> !peer.accepted().equals(TopologyVersion.NONE))
             .toList();
-    return heard.size() > electorate.voters().size() - electorate.majority() ? heard : List.of();
+    return peerReports.size() > electorate.voters().size() - electorate.majority()
+        ? peerReports
+        : List.of();
   }
 
   public boolean isMajorityRunning(List<Endpoint> sentinels, long nowMs) {
@@ -125,13 +127,13 @@ public final class SentinelPeers {
   /** Returns the observation of the sender; empty if it belongs to another database. */
   Optional<PeerObservation> of(DownVotes message) {
     TopologyStamp own = ledger.committed().stamp();
-    boolean isOfThisDatabase =
+    boolean isSameDatabase =
         electorate.voters().contains(message.from())
             || message
                 .standing()
                 .filter(it -> !own.isForeignTo(new TopologyStamp(it.databaseId(), own.version())))
                 .isPresent();
-    return isOfThisDatabase && message.database().equals(config.database())
+    return isSameDatabase && message.database().equals(config.database())
         ? Optional.of(observed.computeIfAbsent(message.from(), PeerObservation::new))
         : Optional.empty();
   }

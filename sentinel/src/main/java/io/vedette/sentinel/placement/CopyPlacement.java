@@ -40,7 +40,7 @@ public final class CopyPlacement {
   public record HandOver(String shard, String successor) {}
 
   /** How long after a rebalance request new nodes may receive copies without the usual delay. */
-  private static final int ASKED_MS = 60_000;
+  private static final int REBALANCE_WINDOW_MS = 60_000;
 
   private final HealthMonitor monitor;
 
@@ -52,7 +52,7 @@ public final class CopyPlacement {
   /** Whether rebalancing has begun, after which it continues without a further delay. */
   private boolean isSpreading;
 
-  private long askedUntilMs = Long.MIN_VALUE;
+  private long rebalanceRequestedUntilMs = Long.MIN_VALUE;
 
   public CopyPlacement(HealthMonitor monitor) {
 
@@ -61,7 +61,7 @@ public final class CopyPlacement {
 
   /** Rebalances copies onto the nodes that have joined, without a delay. */
   public void spread(long nowMs) {
-    askedUntilMs = nowMs + ASKED_MS;
+    rebalanceRequestedUntilMs = nowMs + REBALANCE_WINDOW_MS;
   }
 
   /**
@@ -78,12 +78,12 @@ public final class CopyPlacement {
     if (monitor.isUpgradeInProgress(nowMs)) {
       return Optional.of(UPGRADE_IN_PROGRESS);
     }
-    Evaluation now = new Evaluation(topology, nowMs);
+    Evaluation current = new Evaluation(topology, nowMs);
     for (Shard shard : topology.shardsOn(name)) {
       long others =
-          now.copies.staying(shard).stream().filter(it -> !it.node().equals(name)).count();
-      if (others < now.copies.wanted()
-          && now.home(shard, node -> !node.name().equals(name)).isEmpty()) {
+          current.copies.staying(shard).stream().filter(it -> !it.node().equals(name)).count();
+      if (others < current.copies.wanted()
+          && current.home(shard, node -> !node.name().equals(name)).isEmpty()) {
         return Optional.of(
             "ERR removing "
                 + name
@@ -245,19 +245,22 @@ public final class CopyPlacement {
     private Optional<Shard> spreading() {
       boolean isDue = nowMs - stableSinceMs >= spreadAfterMs();
       Optional<Shard> step =
-          isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
+          isDue || isSpreading || nowMs < rebalanceRequestedUntilMs ? uneven() : Optional.empty();
       isSpreading = step.isPresent();
       return step;
     }
 
-    /** Adds a copy in a better place. Does nothing while slots migrate or rebalancing is off. */
+    /**
+     * Adds a copy on a node that improves the balance. Does nothing while slots migrate or
+     * rebalancing is off.
+     */
     private Optional<Shard> uneven() {
       if (spreadAfterMs() == 0 || !topology.moves().isEmpty()) {
         return Optional.empty();
       }
       List<Announce> targets =
           nodes.stream()
-              .filter(node -> node.trouble().isEmpty())
+              .filter(node -> node.problemReason().isEmpty())
               .filter(node -> monitor.members().isAdmitted(node.name(), nowMs))
               .toList();
       return spread.nextMove(targets).map(move -> move.shard().withCopy(move.to()));

@@ -117,11 +117,11 @@ final class CopySpread {
           Crowding after = Crowding.of(to, others);
           int zoneGain = before.inZone - after.inZone;
           int toCopies = copiesOn(to.node());
-          // A node without a label may really be in the zone of another copy.
+          // A node without a zone label may in fact be in the zone of another copy.
           boolean losesLabel = !from.zone().isEmpty() && to.zone().isEmpty();
-          boolean evensNodes =
+          boolean balancesNodes =
               !losesLabel && after.compareTo(before) <= 0 && fromCopies >= toCopies + 2;
-          if ((zoneGain > 0 || evensNodes) && shard.copy(to.node()).isEmpty()) {
+          if ((zoneGain > 0 || balancesNodes) && shard.copy(to.node()).isEmpty()) {
             Candidate next = new Candidate(new Move(shard, to), zoneGain, fromCopies, toCopies);
             best = best == null || BENEFIT.compare(next, best) > 0 ? next : best;
           }

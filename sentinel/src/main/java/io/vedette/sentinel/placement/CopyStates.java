@@ -11,13 +11,13 @@ import java.util.List;
 record CopyStates(HealthMonitor monitor, long nowMs) {
   /** Returns whether the copy is neither lost nor on a node that an operator is removing. */
   boolean isStaying(Shard shard, String node) {
-    return !isAskedToLeave(node) && !isLost(shard, node);
+    return !isBeingRemoved(node) && !isLost(shard, node);
   }
 
   /**
    * Whether an operator is removing the node. A node that is only shutting down keeps its copies.
    */
-  private boolean isAskedToLeave(String node) {
+  private boolean isBeingRemoved(String node) {
     return monitor.desiredState().leaving().incarnations().containsKey(node)
         && monitor.isLeaving(node);
   }

@@ -36,7 +36,7 @@ public final class InitialPlacement {
     for (int k = 0; k < shards; k++) {
       copiesByNode.merge(ring.get(k % ring.size()).name(), 1, Integer::sum);
     }
-    // Ring order alone fills the nodes evenly only if the zones are equally large.
+    // Round-robin placement alone fills the nodes evenly only if the zones are equally large.
     ToIntFunction<CopyLocation> load =
         copy -> hasZones ? copiesByNode.getOrDefault(copy.node(), 0) : 0;
     List<Shard> placed = new ArrayList<>(shards);

@@ -60,7 +60,7 @@ public final class MasterBalance {
     MasterBalance balance = new MasterBalance(topology, mayTake);
     return balance.masters.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .flatMap(place -> balance.relieve(place.getKey(), place.getValue()).stream())
+        .flatMap(place -> balance.findOffloadMove(place.getKey(), place.getValue()).stream())
         .findFirst()
         .or(balance::evenZones);
   }
@@ -84,7 +84,7 @@ public final class MasterBalance {
   }
 
   /** Searches for the shortest chain to a host or node with at least two fewer masters. */
-  private Optional<Move> relieve(String full, int count) {
+  private Optional<Move> findOffloadMove(String full, int count) {
     Map<String, Move> seen = new TreeMap<>();
     ArrayDeque<String> places = new ArrayDeque<>(List.of(full));
     while (!places.isEmpty()) {

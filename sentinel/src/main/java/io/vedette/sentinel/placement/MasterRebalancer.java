@@ -29,7 +29,7 @@ public final class MasterRebalancer {
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
   private Topology known = Topology.none();
-  private long lookedMs;
+  private long lastCheckMs;
   private long dueMs;
 
   /** The last requested handover, while it may still be in progress. */
@@ -43,7 +43,7 @@ public final class MasterRebalancer {
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
-    this.lookedMs = nowMs;
+    this.lastCheckMs = nowMs;
     this.dueMs = nowMs + spreadAfterMs();
   }
 
@@ -53,19 +53,21 @@ public final class MasterRebalancer {
    * @param isBusy whether other leader work is pending
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
-    if (spreadAfterMs() == 0 || !stable.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
+    if (spreadAfterMs() == 0
+        || !stable.isFirst()
+        || nowMs - lastCheckMs < StabilityCheck.CHECK_INTERVAL_MS) {
       return Optional.empty();
     }
-    lookedMs = nowMs;
+    lastCheckMs = nowMs;
     Topology topology = ledger.committed();
-    boolean isWell = stable.check(topology, nowMs) && !isBusy;
+    boolean isHealthy = stable.check(topology, nowMs) && !isBusy;
     if (move.isPresent()) {
-      settle(topology, isWell, nowMs);
-    } else if (!isWell || !topology.equals(known)) {
+      settle(topology, isHealthy, nowMs);
+    } else if (!isHealthy || !topology.equals(known)) {
       dueMs = nowMs + spreadAfterMs();
     }
     known = topology;
-    if (!isWell || nowMs < dueMs) {
+    if (!isHealthy || nowMs < dueMs) {
       return Optional.empty();
     }
     move = MasterBalance.next(topology, this::mayTake);
@@ -74,10 +76,11 @@ public final class MasterRebalancer {
   }
 
   /** Checks the last handover's outcome. After a success, the next one may follow soon. */
-  private void settle(Topology topology, boolean isWell, long nowMs) {
-    if (isWell && nowMs - movedMs >= StabilityCheck.LOOK_MS || nowMs - movedMs >= SETTLE_MS) {
+  private void settle(Topology topology, boolean isHealthy, long nowMs) {
+    if (isHealthy && nowMs - movedMs >= StabilityCheck.CHECK_INTERVAL_MS
+        || nowMs - movedMs >= SETTLE_MS) {
       boolean isDone =
-          isWell
+          isHealthy
               && topology
                   .shard(move.get().shard().name())
                   .filter(shard -> shard.master().equals(move.get().to().node()))
@@ -85,7 +88,7 @@ public final class MasterRebalancer {
       dueMs = nowMs + (isDone ? Math.min(NEXT_MS, spreadAfterMs()) : spreadAfterMs());
       move = Optional.empty();
     } else {
-      dueMs = nowMs + StabilityCheck.LOOK_MS;
+      dueMs = nowMs + StabilityCheck.CHECK_INTERVAL_MS;
     }
   }
 

@@ -116,7 +116,9 @@ public final class Resharding {
     if (shards != SAME && plan.hasEmptyShard()) {
       plan = new SlotPlan(next, SlotWeights.EQUAL, Math.min(shards, there));
     }
-    return shards == SAME && !plan.isWorthIt() ? topology : next.with(plan.moves(epoch));
+    return shards == SAME && !plan.improvesBalanceEnough()
+        ? topology
+        : next.with(plan.moves(epoch));
   }
 
   /** Returns a shard without slots on another node, if none of its voters is running. */
@@ -188,7 +190,7 @@ public final class Resharding {
     }
     List<SlotMove> moves = new ArrayList<>();
     for (SlotMove move : topology.moves()) {
-      if (!isOver(topology, move)) {
+      if (!isFinished(topology, move)) {
         moves.add(move);
       }
     }
@@ -213,7 +215,7 @@ public final class Resharding {
     return moves.equals(topology.moves()) ? topology : withoutEmptyShards(topology.with(moves));
   }
 
-  private boolean isOver(Topology topology, SlotMove move) {
+  private boolean isFinished(Topology topology, SlotMove move) {
     return switch (move.phase()) {
       case PLANNED, COPYING -> false;
       case CLEANING ->
@@ -247,7 +249,7 @@ public final class Resharding {
     List<Shard> shards = new ArrayList<>(topology.shards());
     while (shards.size() > 1
         && shards.getLast().slots().isEmpty()
-        && topology.moves().stream().noneMatch(m -> m.concerns(shards.getLast().name()))) {
+        && topology.moves().stream().noneMatch(m -> m.involvesShard(shards.getLast().name()))) {
       shards.removeLast();
     }
     return shards.size() == topology.shards().size() ? topology : topology.withShards(shards);
@@ -259,11 +261,11 @@ public final class Resharding {
         .filter(move -> move.phase() == Phase.COPYING)
         .filter(
             move -> isMasterHealthy(topology, move.from()) && isMasterHealthy(topology, move.to()))
-        .filter(move -> hasNearlyAll(topology, move))
+        .filter(move -> isNearlyCaughtUp(topology, move))
         .toList();
   }
 
-  private boolean hasNearlyAll(Topology topology, SlotMove move) {
+  private boolean isNearlyCaughtUp(Topology topology, SlotMove move) {
     long written =
         report(topology, move.from()).map(told -> told.progress().appliedOffset()).orElse(0L);
     return progress(topology, move, move.to())

@@ -40,7 +40,7 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
       return part == 0 ? 1 : has / part;
     }
 
-    private boolean isTooMuch(long minimum) {
+    private boolean exceedsBound(long minimum) {
       return times() > BOUND && has - part >= minimum;
     }
   }
@@ -64,7 +64,8 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
 
   /** Whether the imbalance justifies automatic rebalancing. */
   boolean isTooLarge() {
-    return isKnown && (data.isTooMuch(MIN_BYTES) || commands.isTooMuch(MIN_COMMANDS_PER_SECOND));
+    return isKnown
+        && (data.exceedsBound(MIN_BYTES) || commands.exceedsBound(MIN_COMMANDS_PER_SECOND));
   }
 
   /** Returns a human-readable description. */

@@ -38,7 +38,10 @@ final class SlotPlan {
   /** The importance of slot counts relative to data and load. */
   private static final double SLOT_COUNT_FACTOR = 0.05;
 
-  /** Lower slots must beat the gain of higher ones by this factor, which limits fragmentation. */
+  /**
+   * Lower-numbered slots are moved instead of higher-numbered ones only if they improve the balance
+   * this many times more. This limits fragmentation.
+   */
   private static final double BETTER = 2;
 
   /** Slots that fit nowhere are assigned in batches of a fair share divided by this number. */
@@ -63,7 +66,7 @@ final class SlotPlan {
   private final Map<Pair, SlotSet> moved = new LinkedHashMap<>();
 
   /** The index of the shard that is currently being filled. */
-  private int taker;
+  private int targetShard;
 
   /**
    * @param shards how many of the topology's first shards should own slots
@@ -106,7 +109,7 @@ final class SlotPlan {
     List<Piece> released = new ArrayList<>();
     List<Piece> own = weights.pieces(slots[from]);
     double enough = weights.areEqual() ? 0 : TOLERANCE * part(from);
-    while (mostOver(from) > enough) {
+    while (maxExcess(from) > enough) {
       double[] over = has[from].clone();
       for (int kind = 0; kind < over.length; kind++) {
         over[kind] -= part(from);
@@ -136,7 +139,7 @@ final class SlotPlan {
     return released;
   }
 
-  private double mostOver(int shard) {
+  private double maxExcess(int shard) {
     double maximum = 0;
     for (int kind = 0; kind < counts.length; kind++) {
       maximum = Math.max(maximum, counts[kind] == 1 ? has[shard][kind] - part(shard) : 0);
@@ -145,13 +148,16 @@ final class SlotPlan {
   }
 
   /** Returns how many slots to assign at once to a shard without headroom; at least one. */
-  private long helping(Piece piece, int shard) {
+  private long assignmentBatchSize(Piece piece, int shard) {
     return weights.areEqual()
         ? piece.size()
         : Math.max(1, headroom(piece, shard, 0) / BATCHES_PER_SHARE);
   }
 
-  /** Returns how many such slots a shard can take before any weight exceeds its fair share. */
+  /**
+   * Returns how many slots of this piece's weight a shard can take before any of its weights
+   * exceeds its fair share.
+   */
   private long headroom(Piece piece, int shard, double share) {
     double headroom = Double.MAX_VALUE;
     for (int kind = 0; kind < counts.length; kind++) {
@@ -164,21 +170,24 @@ final class SlotPlan {
 
   private void give(int from, Piece piece) {
     while (piece.size() > 0) {
-      if (headroom(piece, taker, 1) == 0) {
-        taker = neediest(piece);
+      if (headroom(piece, targetShard, 1) == 0) {
+        targetShard = leastLoadedShard(piece);
       }
-      long headroom = headroom(piece, taker, 1);
-      int count = (int) Math.min(piece.size(), headroom == 0 ? helping(piece, taker) : headroom);
-      add(taker, piece.each, count);
+      long headroom = headroom(piece, targetShard, 1);
+      int count =
+          (int)
+              Math.min(
+                  piece.size(), headroom == 0 ? assignmentBatchSize(piece, targetShard) : headroom);
+      add(targetShard, piece.each, count);
       SlotSet some = piece.take(count);
-      if (taker != from) {
-        moved.merge(new Pair(from, taker), some, SlotSet::with);
+      if (targetShard != from) {
+        moved.merge(new Pair(from, targetShard), some, SlotSet::with);
       }
     }
   }
 
   /** Returns the shard that is lightest in the kinds of weight that these slots carry. */
-  private int neediest(Piece piece) {
+  private int leastLoadedShard(Piece piece) {
     int best = 0;
     for (int i = 1; i < shards; i++) {
       if (product(has[i], piece.each) < product(has[best], piece.each)) {
@@ -223,7 +232,7 @@ final class SlotPlan {
   }
 
   /** Whether the plan relieves the heaviest shards enough. One heavy slot can prevent that. */
-  boolean isWorthIt() {
+  boolean improvesBalanceEnough() {
     double sum = Arrays.stream(before).sum();
     return Arrays.stream(before).anyMatch(over -> over >= UNEVEN)
         && sum - Arrays.stream(over()).sum() >= sum * MIN_GAIN;

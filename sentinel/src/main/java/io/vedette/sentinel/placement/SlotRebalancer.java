@@ -20,7 +20,7 @@ public final class SlotRebalancer {
   private final HealthMonitor monitor;
   private final StabilityCheck stable;
   private Topology known = Topology.none();
-  private long lookedMs;
+  private long lastCheckMs;
   private long dueMs;
 
   public SlotRebalancer(
@@ -29,7 +29,7 @@ public final class SlotRebalancer {
     this.ledger = ledger;
     this.monitor = monitor;
     this.stable = new StabilityCheck(config, monitor);
-    this.lookedMs = nowMs;
+    this.lastCheckMs = nowMs;
     this.dueMs = nowMs + balanceAfterMs();
   }
 
@@ -42,14 +42,14 @@ public final class SlotRebalancer {
     Topology topology = ledger.committed();
     if (balanceAfterMs() == 0
         || !topology.hasMoved()
-        || nowMs - lookedMs < StabilityCheck.LOOK_MS
+        || nowMs - lastCheckMs < StabilityCheck.CHECK_INTERVAL_MS
         || !stable.isFirst()) {
       return false;
     }
-    lookedMs = nowMs;
-    boolean isWell = stable.check(topology, nowMs) && !isBusy && topology.moves().isEmpty();
+    lastCheckMs = nowMs;
+    boolean isHealthy = stable.check(topology, nowMs) && !isBusy && topology.moves().isEmpty();
     boolean lasts =
-        isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
+        isHealthy && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
     known = topology;
     boolean isDue = lasts && nowMs >= dueMs;
     if (!lasts || isDue) {

@@ -47,14 +47,15 @@ final class SlotWeights {
   /**
    * Computes the weights from the masters' reports.
    *
-   * @param told returns the weight that a shard's master has reported
+   * @param reportedWeight returns the weight that a shard's master has reported
    * @return empty if a report is missing
    */
-  static Optional<SlotWeights> of(Topology topology, Function<Shard, Optional<CopyWeight>> told) {
+  static Optional<SlotWeights> of(
+      Topology topology, Function<Shard, Optional<CopyWeight>> reportedWeight) {
     SlotWeights weights = new SlotWeights();
     for (Shard shard : topology.shards()) {
       if (!shard.slots().isEmpty()) {
-        Optional<CopyWeight> weight = told.apply(shard).filter(w -> !w.bands().isEmpty());
+        Optional<CopyWeight> weight = reportedWeight.apply(shard).filter(w -> !w.bands().isEmpty());
         if (weight.isEmpty()) {
           return Optional.empty();
         }
@@ -158,7 +159,7 @@ final class SlotWeights {
     int[] piece = {-1, -1};
     slots.forEach(
         slot -> {
-          if (piece[0] >= 0 && !weighTheSame(piece[0], slot)) {
+          if (piece[0] >= 0 && !haveEqualWeights(piece[0], slot)) {
             pieces.add(piece(slots, piece[0], piece[1]));
             piece[0] = -1;
           }
@@ -171,7 +172,7 @@ final class SlotWeights {
     return pieces;
   }
 
-  private boolean weighTheSame(int one, int other) {
+  private boolean haveEqualWeights(int one, int other) {
     for (double[] weights : ofSlot) {
       if (weights[one] != weights[other]) {
         return false;

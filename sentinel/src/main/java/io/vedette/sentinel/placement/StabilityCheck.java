@@ -24,7 +24,7 @@ final class StabilityCheck {
   /**
    * The check interval. A replica in sync has reached its master's offset of the previous check.
    */
-  static final int LOOK_MS = 1_000;
+  static final int CHECK_INTERVAL_MS = 1_000;
 
   private final SentinelConfig config;
   private final HealthMonitor monitor;
@@ -47,9 +47,9 @@ final class StabilityCheck {
 
   /** Returns whether all sentinels are reachable and all copies in sync. Call once per interval. */
   boolean check(Topology topology, long nowMs) {
-    boolean areHeard =
+    boolean haveReported =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
-    return areCopiesInSync(topology) && areHeard;
+    return areCopiesInSync(topology) && haveReported;
   }
 
   private boolean areCopiesInSync(Topology topology) {
@@ -82,7 +82,7 @@ final class StabilityCheck {
         .copy(shard.name(), copy.node())
         .flatMap(CopyFailureDetector::liveReport)
         .filter(told -> told.epoch() == shard.epoch())
-        // Rebalancing must not move a master back to the disk that it has just left.
+        // Rebalancing must not move a master back to a copy whose disk is unhealthy.
         .filter(told -> told.condition().filter(it -> it.disk() != DiskHealth.OK).isEmpty());
   }
 }

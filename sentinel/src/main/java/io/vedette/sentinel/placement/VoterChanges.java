@@ -43,7 +43,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     Voters voters = shard.voters();
     if (voters.isChanging()) {
       if (voters.nodes().stream()
-          .anyMatch(node -> voters.outOfSync().contains(node) && isHeard(shard, master, node))) {
+          .anyMatch(
+              node -> voters.outOfSync().contains(node) && isAcknowledging(shard, master, node))) {
         return shard.withVoters(voters.changingTo(Set.of()));
       }
       if (master.known().equals(known)
@@ -68,13 +69,13 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     }
     Set<String> members = target(shard);
     for (CopyLocation copy : shard.replicas()) {
-      if (!voters.contains(copy.node()) && isNeedless(shard, copy.node(), members)) {
+      if (!voters.contains(copy.node()) && isRedundant(shard, copy.node(), members)) {
         return shard.withoutCopy(copy.node());
       }
     }
     Set<String> next = new TreeSet<>(members);
     voters.outOfSync().stream()
-        .filter(node -> !inSync.caughtUp().contains(node) || !isHeard(shard, master, node))
+        .filter(node -> !inSync.caughtUp().contains(node) || !isAcknowledging(shard, master, node))
         .forEach(next::remove);
     return next.equals(voters.nodes()) || !hasMajority(shard, master, next)
         ? shard
@@ -86,8 +87,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   }
 
   /**
-   * Returns the voters that stay. A failure must last for a while, unless it is certain and blocks
-   * writes.
+   * Returns the voters that are not to be excluded. A failed voter is excluded only after a delay,
+   * unless its failure is certain and blocks writes.
    */
   private Set<String> available(Shard shard) {
     ReplicaFailureDetector detector = copies.monitor().replicas();
@@ -119,11 +120,12 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         && !detector.isReachedByProxies(shard, nowMs);
   }
 
-  private boolean isHeard(Shard shard, HealthReport master, String node) {
-    return master.condition().filter(it -> it.hears(node)).isPresent() && isUsable(shard, node);
+  private boolean isAcknowledging(Shard shard, HealthReport master, String node) {
+    return master.condition().filter(it -> it.receivesAcksFrom(node)).isPresent()
+        && isUsable(shard, node);
   }
 
-  private boolean isNeedless(Shard shard, String learner, Set<String> target) {
+  private boolean isRedundant(Shard shard, String learner, Set<String> target) {
     if (shard.voters().isMember(learner)) {
       // Remove a member only after its replacement votes. Otherwise "confirm-writes majority" would
       // count fewer copies.
@@ -161,9 +163,12 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     return candidates.copies().stream().map(CopyLocation::node).collect(Collectors.toSet());
   }
 
-  /** Chooses a replica to remove; empty while a resync makes a good copy look like a bad one. */
+  /**
+   * Chooses a replica to remove. A healthy replica is not chosen while a copy is syncing, because a
+   * resync makes a good copy look like a bad one.
+   */
   private Optional<CopyLocation> surplus(Shard shard) {
-    Comparator<CopyLocation> uselessness =
+    Comparator<CopyLocation> removalOrder =
         Comparator.comparing((CopyLocation copy) -> !copies.isStaying(shard, copy.node()))
             .thenComparing(copy -> copies.isDown(shard, copy.node()));
     return shard.replicas().stream()
@@ -172,13 +177,13 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
                 !copies.isStaying(shard, copy.node())
                     || copies.isDown(shard, copy.node())
                     || shard.voters().outOfSync().contains(copy.node()))
-        .max(uselessness)
+        .max(removalOrder)
         .or(() -> copies.hasSyncingCopy(shard) ? Optional.empty() : spread.surplus(shard));
   }
 
   /** Returns whether the master and enough of these nodes can receive and persist writes now. */
   private boolean hasMajority(Shard shard, HealthReport master, Set<String> nodes) {
-    long replicas = nodes.stream().filter(node -> isHeard(shard, master, node)).count();
+    long replicas = nodes.stream().filter(node -> isAcknowledging(shard, master, node)).count();
 
     return (isUsable(shard, shard.master()) || shard.voters().changingTo(nodes).isReadmitting())
         && replicas >= nodes.size() / 2;

@@ -28,7 +28,7 @@ final class NotificationScripts {
   private static final int MAX_ATTEMPTS = 10;
 
   /** The exit status with which a script requests a retry. */
-  private static final int AGAIN = 1;
+  private static final int RETRY_EXIT_STATUS = 1;
 
   private static final class Job {
     final List<String> command;
@@ -45,7 +45,7 @@ final class NotificationScripts {
     }
   }
 
-  private final File folder;
+  private final File workingDirectory;
   private final ToLongFunction<SentinelInterval> periodsMs;
 
   /**
@@ -58,21 +58,23 @@ final class NotificationScripts {
   private final List<Job> running = new ArrayList<>();
 
   /**
-   * @param folder the working directory of the scripts
+   * @param workingDirectory the working directory of the scripts
    */
-  NotificationScripts(File folder, ToLongFunction<SentinelInterval> periodsMs) {
-    this.folder = folder;
+  NotificationScripts(File workingDirectory, ToLongFunction<SentinelInterval> periodsMs) {
+    this.workingDirectory = workingDirectory;
     this.periodsMs = periodsMs;
   }
 
   /** Returns whether a path (one char per byte), resolved in a directory, is an executable file. */
-  static boolean canRun(File folder, String path) {
-    File program = locate(folder, text(path));
+  static boolean canRun(File workingDirectory, String path) {
+    File program = locate(workingDirectory, text(path));
     return program.isFile() && program.canExecute();
   }
 
-  private static File locate(File folder, String path) {
-    return path.startsWith("/") ? new File(path) : new File(folder.getAbsoluteFile(), path);
+  private static File locate(File workingDirectory, String path) {
+    return path.startsWith("/")
+        ? new File(path)
+        : new File(workingDirectory.getAbsoluteFile(), path);
   }
 
   static String text(String bytes) {
@@ -93,7 +95,10 @@ final class NotificationScripts {
           "The script queue is full ({} scripts); dropping {}", MAX_QUEUED, queued.peek().command);
       queued.remove();
     }
-    String path = canRun(folder, program) ? locate(folder, text(program)).getPath() : text(program);
+    String path =
+        canRun(workingDirectory, program)
+            ? locate(workingDirectory, text(program)).getPath()
+            : text(program);
     List<String> command =
         Stream.concat(Stream.of(path), arguments.stream().map(NotificationScripts::text)).toList();
     queued.add(new Job(command));
@@ -131,7 +136,7 @@ final class NotificationScripts {
     try {
       job.process =
           new ProcessBuilder(job.command)
-              .directory(folder)
+              .directory(workingDirectory)
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
@@ -144,7 +149,7 @@ final class NotificationScripts {
 
   private void ended(Job job, long nowMs) {
     int status = job.process.exitValue();
-    if (status == AGAIN && job.attempts < MAX_ATTEMPTS && queued.size() < MAX_QUEUED) {
+    if (status == RETRY_EXIT_STATUS && job.attempts < MAX_ATTEMPTS && queued.size() < MAX_QUEUED) {
       job.atMs =
           nowMs + (periodsMs.applyAsLong(SentinelInterval.SCRIPT_RETRY_DELAY) << job.attempts - 1);
       queued.add(job);

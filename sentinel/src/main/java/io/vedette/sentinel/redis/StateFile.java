@@ -67,10 +67,10 @@ final class StateFile {
         lines.add(text);
         continue;
       }
-      List<String> said = words.subList(1, words.size());
-      StateLine now = missing.remove(StateLine.subject(said));
-      if (now != null) {
-        lines.add(now.words().equals(said) ? text : text(now));
+      List<String> lineArguments = words.subList(1, words.size());
+      StateLine current = missing.remove(StateLine.subject(lineArguments));
+      if (current != null) {
+        lines.add(current.words().equals(lineArguments) ? text : text(current));
       }
     }
     missing.values().stream()

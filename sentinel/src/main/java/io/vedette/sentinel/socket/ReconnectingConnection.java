@@ -65,7 +65,7 @@ public final class ReconnectingConnection {
   private int openings;
   private boolean isEager;
   private boolean backsOff;
-  private boolean wasBrief;
+  private boolean wasShortLived;
   private boolean isEnded;
 
   /**
@@ -118,7 +118,7 @@ public final class ReconnectingConnection {
   }
 
   public void reconnect() {
-    loop.execute(this::hangUp);
+    loop.execute(this::closeConnection);
   }
 
   /** Closes the connection permanently. The listener receives no further events. */
@@ -126,11 +126,11 @@ public final class ReconnectingConnection {
     loop.execute(
         () -> {
           isEnded = true;
-          hangUp();
+          closeConnection();
         });
   }
 
-  private void hangUp() {
+  private void closeConnection() {
     if (channel != null) {
       channel.close();
     }
@@ -140,7 +140,7 @@ public final class ReconnectingConnection {
     if (isEnded) {
       return;
     }
-    long begunNanos = System.nanoTime();
+    long startedNanos = System.nanoTime();
     transport
         .connector(loop)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
@@ -153,15 +153,15 @@ public final class ReconnectingConnection {
               }
             })
         .connect(endpoint.host(), endpoint.port())
-        .addListener(attempt -> connected((ChannelFuture) attempt, begunNanos));
+        .addListener(attempt -> connected((ChannelFuture) attempt, startedNanos));
   }
 
-  private void connected(ChannelFuture attempt, long begunNanos) {
+  private void connected(ChannelFuture attempt, long startedNanos) {
     if (isEnded) {
       attempt.channel().close();
     } else if (!attempt.isSuccess()) {
       retryLater();
-      if (isRefusal(attempt.cause(), System.nanoTime() - begunNanos)) {
+      if (isRefusal(attempt.cause(), System.nanoTime() - startedNanos)) {
         listener.refused();
       }
     } else if (isConnectedToItself(attempt.channel())) {
@@ -193,10 +193,11 @@ public final class ReconnectingConnection {
     listener.closed();
     // Back off if connections keep closing at once, as at a client limit. The first time, retry
     // immediately: a dying process may close its listener just after its connections.
-    boolean isBrief = System.nanoTime() - openedNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
-    boolean isRepeatedlyBrief = isBrief && wasBrief;
-    wasBrief = isBrief;
-    if (isRepeatedlyBrief) {
+    boolean isShortLived =
+        System.nanoTime() - openedNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
+    boolean isFlapping = isShortLived && wasShortLived;
+    wasShortLived = isShortLived;
+    if (isFlapping) {
       loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
     } else {
       connect();

@@ -150,7 +150,7 @@ public final class CoreViews implements SentinelViews {
         case FailoverState.Promoted _, FailoverState.Aborted _ -> {}
       }
     }
-    return resyncTracker.isUnderWay(shard) ? Optional.of("reconf_slaves") : Optional.empty();
+    return resyncTracker.isInProgress(shard) ? Optional.of("reconf_slaves") : Optional.empty();
   }
 
   private int knownPeers() {
@@ -326,7 +326,8 @@ public final class CoreViews implements SentinelViews {
    */
   public LeavingNodes leavingWith(String node) {
     Optional<Member> known = monitor.members().node(node);
-    Optional<Announce> told = known.filter(member -> member.isFresh(nowMs)).map(Member::announce);
+    Optional<Announce> freshAnnounce =
+        known.filter(member -> member.isFresh(nowMs)).map(Member::announce);
     if (known.isEmpty() && topology().shardsOn(node).isEmpty()) {
       throw new IllegalArgumentException("ERR no such node: " + node);
     }
@@ -337,7 +338,7 @@ public final class CoreViews implements SentinelViews {
             reason -> {
               throw new IllegalArgumentException(reason);
             });
-    return leaving().with(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+    return leaving().with(node, freshAnnounce.map(Announce::incarnation).orElse(LeavingNodes.ANY));
   }
 
   @Override
@@ -350,15 +351,18 @@ public final class CoreViews implements SentinelViews {
     Optional<SlotMoveProgress> progress =
         reconciler.resharding().progress(topology(), move, acting);
     // The target may still be persisting the keys while the source deletes them.
-    String trouble =
+    String problemReason =
         progress
-            .filter(told -> !told.trouble().isEmpty())
+            .filter(freshAnnounce -> !freshAnnounce.problemReason().isEmpty())
             .or(() -> reconciler.resharding().progress(topology(), move, move.to()))
-            .map(SlotMoveProgress::trouble)
+            .map(SlotMoveProgress::problemReason)
             .orElse("");
     return progress
-        .map(told -> new MoveView(move, told.keys(), told.expectedKeys(), trouble))
-        .orElse(new MoveView(move, 0, 0, trouble));
+        .map(
+            freshAnnounce ->
+                new MoveView(
+                    move, freshAnnounce.keys(), freshAnnounce.expectedKeys(), problemReason))
+        .orElse(new MoveView(move, 0, 0, problemReason));
   }
 
   @Override
@@ -440,7 +444,7 @@ public final class CoreViews implements SentinelViews {
         announce.from(),
         endpoint(announce),
         member.isFresh(nowMs),
-        announce.trouble(),
+        announce.problemReason(),
         monitor.members().membership(member),
         announce.zone(),
         announce.notices());

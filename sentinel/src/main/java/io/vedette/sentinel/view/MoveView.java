@@ -7,6 +7,6 @@ import io.vedette.protocol.topology.SlotMove;
  *
  * @param keys keys copied so far, or keys still to be deleted
  * @param expectedKeys total number of keys to copy, as far as known
- * @param trouble why the migration is stalled; empty if it is not
+ * @param problemReason why the migration is stalled; empty if it is not
  */
-public record MoveView(SlotMove move, long keys, long expectedKeys, String trouble) {}
+public record MoveView(SlotMove move, long keys, long expectedKeys, String problemReason) {}

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param endpoint a node's host and port-base, a proxy's client port, or a sentinel's API address
  * @param alive whether a message arrived from it within the last three seconds
- * @param trouble its reported reason for not serving; empty if there is none
+ * @param problemReason its reported reason for not serving; empty if there is none
  * @param member its membership; empty until it has joined
  * @param zone its {@code availability-zone}; empty if not set
  * @param notices only the release for a sentinel, which reports the rest itself
@@ -23,7 +23,7 @@ public record ProcessView(
     Endpoint control,
     Endpoint endpoint,
     boolean alive,
-    String trouble,
+    String problemReason,
     Optional<KnownMember> member,
     String zone,
     Notices notices) {

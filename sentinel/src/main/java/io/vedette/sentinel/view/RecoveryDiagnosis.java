@@ -98,12 +98,12 @@ final class RecoveryDiagnosis {
               + String.join(" or ", shard.voters().nodes())
               + ", or "
               + RECOVER);
-    } else if (quorum.judge(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
+    } else if (quorum.evaluateAnswers(answers, nowMs) == FenceQuorum.Verdict.WAIT) {
       boolean isLoading = absent.stream().allMatch(CopyFailureDetector::isRunning);
       int waitMs = quorum.majorityElectionAfterMs();
       String remedy =
           waitMs > 0
-                  && quorum.isMajorityBack(answers)
+                  && quorum.hasMajorityRecovered(answers)
                   && absent.stream().noneMatch(CopyFailureDetector::isRunning)
               ? "; it goes on without an operator when the others have been running for "
                   + waitMs
@@ -271,7 +271,7 @@ final class RecoveryDiagnosis {
   private void checkNodes() {
     for (Members.Member node : monitor.members().nodes()) {
       if (node.isFresh(nowMs) && monitor.members().isForeign(node.announce())) {
-        problems.add(node.announce().name() + " cannot join: " + node.announce().trouble());
+        problems.add(node.announce().name() + " cannot join: " + node.announce().problemReason());
       }
     }
   }

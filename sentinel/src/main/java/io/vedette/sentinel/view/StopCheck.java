@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
  */
 public final class StopCheck {
   /**
-   * Requests within this time belong together. A waiting member repeats its request sooner, and a
-   * restart takes longer.
+   * Requests within this interval count as part of the same shutdown. A waiting member repeats its
+   * request sooner, and a restart takes longer.
    */
   static final long WINDOW_MS = 5_000;
 
@@ -57,11 +57,11 @@ public final class StopCheck {
   }
 
   /** Returns why the member must not stop now; empty if it may. */
-  public Optional<String> objection(SentinelViews views, Endpoint member, long nowMs) {
-    return objection(groups(views, member), member, nowMs);
+  public Optional<String> rejectionReason(SentinelViews views, Endpoint member, long nowMs) {
+    return rejectionReason(groups(views, member), member, nowMs);
   }
 
-  Optional<String> objection(List<Group> groups, Endpoint member, long nowMs) {
+  Optional<String> rejectionReason(List<Group> groups, Endpoint member, long nowMs) {
     requests.values().removeIf(old -> nowMs - old.lastMs > STOPPED_MS);
     List<Group> own =
         groups.stream()
@@ -87,7 +87,9 @@ public final class StopCheck {
     return healthy < group.members.size() && 2 * (healthy - 1) <= group.members.size();
   }
 
-  /** Returns whether several members, and all healthy ones, got SIGTERM at about this time. */
+  /**
+   * Returns whether all healthy members, and at least two members, got SIGTERM at about this time.
+   */
   private boolean isStopping(Group group, long sigtermMs) {
     int stopping = 0;
     for (Member member : group.members) {
@@ -113,15 +115,15 @@ public final class StopCheck {
   private List<Group> groups(SentinelViews views, Endpoint requester) {
     Set<Endpoint> running =
         views.processes().stream()
-            .filter(process -> process.alive() && process.trouble().isEmpty())
+            .filter(process -> process.alive() && process.problemReason().isEmpty())
             .map(ProcessView::control)
             .collect(Collectors.toCollection(HashSet::new));
     if (!views.diskStall().isEmpty()) {
-      // This sentinel cannot vote, and only it knows that.
+      // This sentinel cannot vote, and no other sentinel knows that.
       running.remove(self);
     }
     List<Group> groups = new ArrayList<>();
-    // Sentinels that have lost their majority have nothing to protect.
+    // If the sentinels have already lost their majority, delaying a shutdown cannot preserve it.
     if (views.group().hasMajority()) {
       groups.add(
           new Group(
@@ -138,7 +140,8 @@ public final class StopCheck {
       for (CopyLocation copy : shard.copies()) {
         if (shard.voters().isMember(copy.node())) {
           CopyView view = seen.get(copy.node());
-          // The requester is needed for its data, above all when it has just lost its master.
+          // The requester counts as healthy if it has data, even without a replication link. Its
+          // data is needed most when it has just lost its master.
           boolean isHealthy =
               hasData(view, shard.voters())
                   && (copy.control().equals(requester)

@@ -94,7 +94,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void aMasterIsAskedForSettingsOfTheDatabase() throws IOException {
+  void forwardsDatabaseConfigCommandsToAMaster() throws IOException {
     assertThat(client.call("CONFIG SET slowlog-max-len 7")).isEqualTo("+OK");
     assertThat(fixture.sentinel.asked)
         .startsWith("127.0.0.1:7001 ")
@@ -106,7 +106,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void theSizeOfTheDatabaseIsASettingOfIt() throws IOException {
+  void configGetsAndSetsTheNumberOfShardsAndReplicas() throws IOException {
     assertThat(client.call("CONFIG GET nodes replicas shards"))
         .isEqualTo("[\"nodes\", \"1\", \"replicas\", \"1\", \"shards\", \"1\"]");
     assertThat(client.call("CONFIG SET replicas 0")).isEqualTo("+OK");
@@ -120,7 +120,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void nodesLeaveAndStay() throws IOException {
+  void leaveMarksANodeAsLeavingAndStayCancelsIt() throws IOException {
     assertThat(client.call("SENTINEL LEAVE node-9")).isEqualTo("-ERR no such node: node-9");
     assertThat(client.call("SENTINEL LEAVE node-1")).isEqualTo("+OK");
     assertThat(fixture.sentinel.told).isEqualTo("leaving-nodes node-1:11 node-2:5");
@@ -144,7 +144,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void smallSubcommands() throws IOException {
+  void answersMyidResetRoleAndOtherSimpleCommands() throws IOException {
     assertThat(client.call("SENTINEL MYID")).isEqualTo("\"" + ApiFixture.ID + "\"");
     assertThat(client.call("SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 7001 0 *"))
         .isEqualTo("[:0, \"*\", :0]");
@@ -200,7 +200,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void subscribersHearEventsByNameAndByPattern() throws IOException {
+  void subscribersReceiveEventsByChannelAndByPattern() throws IOException {
     assertThat(client.call("SUBSCRIBE +switch-master"))
         .isEqualTo("[\"subscribe\", \"+switch-master\", :1]");
     assertThat(client.call("PSUBSCRIBE [-+]sdown"))
@@ -260,7 +260,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void shutdownEndsTheProcess() throws IOException {
+  void shutdownStopsTheProcess() throws IOException {
     assertThat(client.call("SHUTDOWN foo")).isEqualTo("-ERR syntax error");
     assertThat(client.call("SHUTDOWN NOSAVE")).isEqualTo("closed");
     await().until(() -> fixture.sentinel.shutDown);
@@ -287,7 +287,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void aPasswordIsAskedFor() throws IOException {
+  void requiresAuthenticationIfAPasswordIsSet() throws IOException {
     try (ApiFixture locked = new ApiFixture("secret", 100);
         RespProbe guest = locked.connect()) {
       assertThat(guest.call("PING")).isEqualTo("-NOAUTH Authentication required.");
@@ -324,7 +324,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void usersOfTheDatabaseMayDoWhatTheirRulesSay() throws IOException {
+  void enforcesTheAclRulesOfDatabaseUsers() throws IOException {
     assertThat(client.call("ACL SETUSER anna on >pw +ping +sentinel|masters +acl|whoami"))
         .isEqualTo("+OK");
     assertThat(client.call("ACL DRYRUN anna sentinel masters")).isEqualTo("+OK");

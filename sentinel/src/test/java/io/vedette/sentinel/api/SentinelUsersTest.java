@@ -13,7 +13,7 @@ class SentinelUsersTest {
   private final SentinelUsers users = new SentinelUsers("secret", () -> 0, () -> 0);
 
   @Test
-  void theSentinelsOwnPasswordStaysItsOwn() throws AccessRuleException {
+  void theSentinelsDefaultUserIsNeitherPublishedNorOverwritten() throws AccessRuleException {
     Map<String, String> told = new HashMap<>();
     users.setChangeListener(told::put);
     users.all().set("anna", List.of("on", "nopass"));

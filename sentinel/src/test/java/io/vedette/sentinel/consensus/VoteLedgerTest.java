@@ -50,7 +50,7 @@ class VoteLedgerTest {
   }
 
   @Test
-  void anAcceptanceEndsEarlierEpochs() {
+  void acceptingATopologyRejectsEarlierEpochs() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 1));
     assertThat(ledger.rejection(3, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_EPOCH);
@@ -62,7 +62,7 @@ class VoteLedgerTest {
   }
 
   @Test
-  void whatIsRefusedCannotBeDoneEither() {
+  void castingARejectedVoteOrAcceptanceThrows() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.vote(3, A, TopologyVersion.NONE);
     assertThatThrownBy(() -> ledger.vote(3, B, TopologyVersion.NONE))
@@ -74,7 +74,7 @@ class VoteLedgerTest {
   }
 
   @Test
-  void ownPromisesCountOnceTheyAreOnDisk() {
+  void votesAndAcceptancesAreDurableOnlyOncePersisted() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     List<LedgerEvent> vote = ledger.vote(1, A, TopologyVersion.NONE).stream().toList();
     List<LedgerEvent> acceptance = ledger.accept(topology(1, 1)).stream().toList();
@@ -87,7 +87,7 @@ class VoteLedgerTest {
   }
 
   @Test
-  void heardEpochsOnlyGrow() {
+  void theObservedEpochNeverDecreases() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     assertThat(ledger.observe(9)).isTrue();
     assertThat(ledger.observe(4)).isFalse();
@@ -119,7 +119,7 @@ class VoteLedgerTest {
   }
 
   @Test
-  void eventsAndStatesComeBackFromBytesAndCutsAreRefused() {
+  void eventsAndStatesRoundTripAndTruncatedOnesAreRejected() {
     List<LedgerEvent> events =
         List.of(
             new VoteCast(7, A),

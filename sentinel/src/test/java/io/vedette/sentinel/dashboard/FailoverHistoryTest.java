@@ -17,7 +17,7 @@ class FailoverHistoryTest {
   }
 
   @Test
-  void tellsTheStepsOfEachFailoverFromItsFirstSign() {
+  void recordsTheStepsOfEachFailoverFromItsFirstEvent() {
     add(1_000, "+sdown", "master shard-0 10.0.0.1 7000");
     add(1_010, "+sdown", "master shard-1 10.0.0.1 7001");
     add(1_100, "+odown", "master shard-0 10.0.0.1 7000 #quorum 2/2");
@@ -44,7 +44,7 @@ class FailoverHistoryTest {
   }
 
   @Test
-  void keepsSoManyAndNoMore() {
+  void limitsTheNumberOfEntries() {
     for (int i = 0; i < 3 * FailoverHistory.MAX_ENTRIES; i++) {
       add(i * APART_MS, "+switch-master", "shard-" + i + " a 1 b 2");
     }

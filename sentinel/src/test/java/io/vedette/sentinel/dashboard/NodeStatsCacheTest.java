@@ -24,7 +24,7 @@ class NodeStatsCacheTest {
           () -> nowMs);
 
   @Test
-  void allWhoLookAtOnceAskOnce() {
+  void concurrentLookupsShareOneRequestPerNode() {
     CompletableFuture<?> one = answers.look(NODES);
     CompletableFuture<?> other = answers.look(NODES);
     assertThat(asked).hasSize(2);
@@ -39,7 +39,7 @@ class NodeStatsCacheTest {
   }
 
   @Test
-  void aSilentNodeHoldsNobodyUpAndIsNoLongerShown() {
+  void anUnresponsiveNodeBlocksNoLookupAndItsStatsExpire() {
     answers.look(NODES);
     asked.forEach(node -> node.complete("{}"));
     nowMs += NodeStatsCache.OUTDATED_MS - 1;

@@ -44,7 +44,7 @@ class WriteAheadTest {
   }
 
   @Test
-  void aPromiseWaitsForTheDiskAndNothingElseDoes() {
+  void onlyPromisesWaitForTheDiskWrite() {
     assertThat(writeAhead.pass(List.of(persist(cast(1)), vote(1), CHECK, REFUSAL), 0))
         .containsExactly(CHECK, REFUSAL, persist(cast(1)));
     assertThat(persisted(5)).containsExactly(vote(1));
@@ -52,7 +52,7 @@ class WriteAheadTest {
   }
 
   @Test
-  void whatComesDuringAWriteIsMergedIntoTheNext() {
+  void eventsDuringAWriteAreBatchedIntoTheNextWrite() {
     TopologyAccepted accepted =
         new TopologyAccepted(new Topology(new TopologyVersion(2, 1), List.of()));
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
@@ -64,13 +64,13 @@ class WriteAheadTest {
   }
 
   @Test
-  void aPromiseThatWaitedTooLongIsNotGiven() {
+  void dropsAPromiseWhoseDiskWriteTimedOut() {
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     writeAhead.tick(WriteAhead.WAIT_TIMEOUT_MS - 1);
     assertThat(writeAhead.isStalled()).isFalse();
     writeAhead.tick(WriteAhead.WAIT_TIMEOUT_MS);
     assertThat(writeAhead.isStalled()).isTrue();
-    writeAhead.onTrouble("No space left on device");
+    writeAhead.setDiskError("No space left on device");
     assertThat(writeAhead.stallReason(12_000))
         .isEqualTo("a disk write has been pending for 12 s: No space left on device");
     assertThat(persisted(12_000)).isEmpty();

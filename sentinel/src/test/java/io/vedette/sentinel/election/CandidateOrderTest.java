@@ -33,7 +33,7 @@ class CandidateOrderTest {
   }
 
   @Test
-  void otherwiseTheAddressDecides() {
+  void ranksByAddressByDefault() {
     assertThat(ranks(Set.of())).containsExactly(0, 1, 2);
     assertThat(ranks(Set.of("10.0.0.1", "10.0.0.2", "10.0.0.3"))).containsExactly(0, 1, 2);
   }

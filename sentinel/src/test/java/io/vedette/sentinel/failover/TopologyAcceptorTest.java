@@ -94,7 +94,7 @@ class TopologyAcceptorTest {
   }
 
   @Test
-  void theMasterGetsGrantsAgainWhenNobodyProposesAnyMore() {
+  void grantsResumeAfterAProposalIsAbandoned() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 11_999)).isFalse();
@@ -110,7 +110,7 @@ class TopologyAcceptorTest {
   }
 
   @Test
-  void aProposalThatMayNotBeAcceptedTakesNoLease() {
+  void aRejectedProposalDoesNotSuspendLeaseGrants() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.of(VoteRejection.TILTED), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();

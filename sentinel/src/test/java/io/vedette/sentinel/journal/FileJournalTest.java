@@ -93,7 +93,7 @@ class FileJournalTest {
   }
 
   @Test
-  void aTornTailCostsNothingThatWasConfirmed() throws Exception {
+  void aTornTailLosesNoConfirmedEvent() throws Exception {
     assertThat(run("a", "b")).isEqualTo("ab");
     Files.write(journal(), new byte[] {(byte) 0xA7, 0, 0}, StandardOpenOption.APPEND);
     assertThat(run("c")).isEqualTo("abc");

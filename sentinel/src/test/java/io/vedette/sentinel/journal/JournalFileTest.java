@@ -26,7 +26,7 @@ class JournalFileTest {
   }
 
   @Test
-  void givesBackWhatWasForced() throws IOException {
+  void replaysFsyncedEventsAfterReopening() throws IOException {
     try (JournalFile journal = JournalFile.open(directory, ID)) {
       append(journal, 1, "vote");
       append(journal, 2, "accept");
@@ -142,7 +142,7 @@ class JournalFileTest {
   }
 
   @Test
-  void aFailedFileGoesOnWithWhatWasDurable() throws IOException {
+  void repairContinuesFromTheLastDurableEvent() throws IOException {
     JournalFile journal = JournalFile.open(directory, ID);
     for (int i = 1; i <= 3; i++) {
       append(journal, i, "e" + i);

@@ -29,7 +29,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void refusesEveryFlippedBitAndEveryCut() throws IOException {
+  void refusesEveryFlippedBitAndEveryTruncation() throws IOException {
     DurableDirectory directory = DurableDirectory.open(dir);
     JournalSnapshotFile.write(directory, "s", 5, 100, PAYLOAD);
     JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(directory, "s").getFirst();

@@ -62,7 +62,7 @@ class ClusterStatusSenderTest {
   void unreachableNodesAndCopiesAreLeftOut() {
     announce("a", PUBLIC, 0);
     report(true, 1);
-    copy.judge(true, 1);
+    copy.updateDownState(true, 1);
     assertThat(announce("b", PUBLIC, Members.FRESH_MS))
         .containsExactly(status("b", List.of(), List.of()));
   }

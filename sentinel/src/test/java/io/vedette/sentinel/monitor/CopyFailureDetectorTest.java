@@ -46,7 +46,7 @@ class CopyFailureDetectorTest {
   }
 
   @Test
-  void aRefusedPortIsProofOnlyOnceItWasOpen() {
+  void aRefusedConnectionMeansDownOnlyIfThePortWasOpenBefore() {
     copy.onRefused();
     assertThat(looksDown(1)).isFalse();
     copy.onOpened();

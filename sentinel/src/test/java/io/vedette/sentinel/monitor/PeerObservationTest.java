@@ -42,15 +42,15 @@ class PeerObservationTest {
   void aVoteThatWasQueuedDuringAPauseCountsOnlyWhenItIsRepeated() {
     peer.onDownVotes(VOTES, 0, 10_000);
     peer.onTiltEnded(11_000);
-    assertThat(peer.findsDown(SHARD, SHARD.master(), 11_000)).isFalse();
+    assertThat(peer.reportsDown(SHARD, SHARD.master(), 11_000)).isFalse();
     peer.onDownVotes(VOTES, 0, 11_100);
-    assertThat(peer.findsDown(SHARD, SHARD.master(), 11_100)).isTrue();
+    assertThat(peer.reportsDown(SHARD, SHARD.master(), 11_100)).isTrue();
   }
 
   @Test
   void aVoteThatWasRepeatedDuringTheTiltCounts() {
     peer.onDownVotes(VOTES, 0, 10_500);
     peer.onTiltEnded(11_000);
-    assertThat(peer.findsDown(SHARD, SHARD.master(), 11_000)).isTrue();
+    assertThat(peer.reportsDown(SHARD, SHARD.master(), 11_000)).isTrue();
   }
 }

@@ -42,7 +42,7 @@ class PromiseAndTiltTest {
   }
 
   @Test
-  void aVoteAgainstAMasterSuspendsItsGrantsUntilTheMatterIsSettled() {
+  void aVoteAgainstAMasterSuspendsItsGrantsUntilAnElectionOrTimeout() {
     LeaseGrants promises = new LeaseGrants(0, 100);
     promises.suspendAfterVote("shard-0", Optional.of(SHARD), 5, 2_000);
     assertThat(promises.mayGrant(SHARD, 3, 1_999)).isFalse();
@@ -55,7 +55,7 @@ class PromiseAndTiltTest {
   }
 
   @Test
-  void onlyALongAbsenceTilts() {
+  void onlyALongPauseTriggersTilt() {
     Tilt tilt = new Tilt(1_000, 0);
     tilt.onInput(20);
     tilt.onInput(1_520);
@@ -75,7 +75,7 @@ class PromiseAndTiltTest {
   }
 
   @Test
-  void timeInWhichTheSentinelWasHeldUpIsNoSilence() {
+  void aSentinelStallDoesNotCountAsPeerSilence() {
     AwakeClock awake = new AwakeClock(0);
     for (int nowMs = 20; nowMs <= 1_000; nowMs += 20) {
       awake.tick(nowMs);

@@ -8,7 +8,7 @@ class TickSchedulerTest {
   private final TickScheduler pace = new TickScheduler(200, 0);
 
   @Test
-  void aCalmSentinelSleepsUntilTheNextChecks() {
+  void anIdleSentinelSleepsUntilTheNextHealthChecks() {
     pace.ticked(10_003);
     assertThat(pace.dueMs()).isEqualTo(10_200);
   }

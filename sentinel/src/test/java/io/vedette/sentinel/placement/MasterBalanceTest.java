@@ -54,13 +54,13 @@ class MasterBalanceTest {
   }
 
   @Test
-  void oneMoreIsNoReasonToMove() {
+  void toleratesAnImbalanceOfOneMaster() {
     assertThat(next(topology(new int[] {0, 1}, new int[] {0, 1}, new int[] {1, 0}))).isEmpty();
     assertThat(next(topology(new int[] {0, 1}, new int[] {0, 1}))).isPresent();
   }
 
   @Test
-  void aHostInBetweenPassesAMasterOnFirst() {
+  void balancesMastersThroughAnIntermediateHost() {
     Topology topology = topology(new int[] {0, 1}, new int[] {0, 1}, new int[] {1, 2});
     Move first = next(topology).orElseThrow();
     assertThat(first.shard().name()).isEqualTo("shard-2");

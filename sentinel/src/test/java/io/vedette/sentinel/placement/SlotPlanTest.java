@@ -84,7 +84,7 @@ class SlotPlanTest {
   }
 
   @Test
-  void withoutWeightsEachGetsAsManySlots() {
+  void withoutWeightsEveryShardGetsAnEqualShareOfSlots() {
     for (int before : new int[] {1, 2, 3, 7}) {
       for (int after : new int[] {1, 2, 5, 9}) {
         Topology topology = topology(Math.max(before, after), before);
@@ -121,7 +121,7 @@ class SlotPlanTest {
   }
 
   @Test
-  void whatIsEvenRests() {
+  void aBalancedClusterNeedsNoMoves() {
     Random random = new Random(2);
     Arrays.setAll(bytes, slot -> MB / 2 + random.nextLong(MB));
     Arrays.setAll(commands, slot -> 500 + random.nextLong(1_000));
@@ -129,17 +129,17 @@ class SlotPlanTest {
     assertThat(new SlotPlan(topology, weights(topology), 5).moves(7)).isEmpty();
     bytes[17] += 8_000 * MB;
     Topology next = plan(topology, 5);
-    assertThat(new SlotPlan(next, weights(next), 5).isWorthIt()).isFalse();
+    assertThat(new SlotPlan(next, weights(next), 5).improvesBalanceEnough()).isFalse();
   }
 
   @Test
-  void aSlotThatIsTooHeavyStaysAndTheOthersGo() {
+  void neverMovesASlotThatDominatesTheLoad() {
     Arrays.fill(commands, 100);
     commands[5] = 10_000_000;
     Topology topology = topology(3, 3);
     SlotPlan plan = new SlotPlan(topology, weights(topology), 3);
     assertThat(plan.moves(7)).allMatch(move -> !move.slots().contains(5));
-    assertThat(plan.isWorthIt()).as("nothing would get better").isFalse();
+    assertThat(plan.improvesBalanceEnough()).as("nothing would get better").isFalse();
   }
 
   @Test

@@ -12,7 +12,7 @@ class StateFileTest {
   }
 
   @Test
-  void keepsWhatOthersWroteAndPutsWhatChangedInItsPlace() {
+  void keepsOtherLinesAndUpdatesChangedLinesInPlace() {
     String present =
         """
         # ours
@@ -50,7 +50,7 @@ class StateFileTest {
   }
 
   @Test
-  void writesWhatItWroteAgainUnchanged() {
+  void rewritingIsIdempotent() {
     List<StateLine> state = List.of(line("myid abc"), line("rename-command m CONFIG guess"));
     String once = StateFile.rewrite("", state);
     assertThat(StateFile.rewrite(once, state)).isEqualTo(once);

@@ -85,17 +85,17 @@ final class Chaos {
   }
 
   /** Injects faults over a few seconds, some in quick succession. */
-  void strike(int count) {
+  void injectFault(int count) {
     World world = cluster.world;
     for (int i = 0; i < count; i++) {
       Fault fault = faults.get(world.random.nextInt(faults.size()));
       world.note(fault);
-      strike(fault);
+      injectFault(fault);
       world.runFor(world.random.nextInt(3) == 0 ? world.random.nextInt(20) : 1_000);
     }
   }
 
-  private void strike(Fault fault) {
+  private void injectFault(Fault fault) {
     World world = cluster.world;
     switch (fault) {
       case CRASH_NODE -> {
@@ -208,7 +208,7 @@ final class Chaos {
       case AT_PROMISES -> cluster.onPromise = this::strikeSoon;
       case STALE_TAIL -> {
         if (isEverythingEverywhere()) {
-          new StaleTail(cluster, any(cluster.topology().shards())).strike();
+          new StaleTail(cluster, any(cluster.topology().shards())).injectFault();
         }
       }
     }
@@ -219,7 +219,7 @@ final class Chaos {
     World world = cluster.world;
     Fault fault = AT_PROMISE.get(world.random.nextInt(AT_PROMISE.size()));
     if (world.random.nextBoolean()) {
-      world.after(world.random.nextInt(5), () -> strike(fault));
+      world.after(world.random.nextInt(5), () -> injectFault(fault));
     }
   }
 

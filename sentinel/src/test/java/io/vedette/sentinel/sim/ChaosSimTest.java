@@ -172,7 +172,7 @@ class ChaosSimTest {
         // The first fault then finds the sentinels idle and sending heartbeats.
         cluster.world.runFor(3_000);
       }
-      new Chaos(cluster, scenario.faults).strike(FAULTS);
+      new Chaos(cluster, scenario.faults).injectFault(FAULTS);
       cluster.heal();
       assertThat(cluster.awaitHealthy(10_000)).as("recovery").isNotNegative();
       validate(cluster, scenario.mayLose());

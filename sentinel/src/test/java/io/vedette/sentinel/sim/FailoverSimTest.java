@@ -68,7 +68,7 @@ class FailoverSimTest {
 
   /** The old master resumes after the failover, and its monotonic clock has not advanced. */
   @Test
-  void aMasterWhoseMachineSleptAcknowledgesNothingMore() {
+  void aMasterThatResumesFromSuspendAcceptsNoWrites() {
     for (long seed : Seeds.range(50)) {
       Cluster cluster = ready(seed);
       SimNode master = cluster.masterNode("shard-1");
@@ -139,7 +139,7 @@ class FailoverSimTest {
    * is selected.
    */
   @Test
-  void aMasterThatFailsBrieflyWhileALeaderIsAtOtherWorkGetsItsReplicaBack() {
+  void aBrieflyFailedMasterRegainsItsReplicaWhileTheLeaderIsBusy() {
     for (long seed : Seeds.range(20)) {
       Cluster cluster = sixShardsOfTwoCopies(seed);
       standStill(cluster, "shard-0", 0, 4_000);

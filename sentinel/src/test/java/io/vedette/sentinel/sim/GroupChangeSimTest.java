@@ -184,7 +184,7 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void aSentinelReplacesItsNamesakeOnlyIfThatIsSilent() {
+  void aSentinelReplacesOneOfTheSameNameOnlyIfThatIsDown() {
     start(1, 3);
     SimSentinel moved = add("sentinel-3", 2);
     runWithoutWritePause(5_000);
@@ -242,7 +242,7 @@ class GroupChangeSimTest {
     for (long seed : seeds) {
       try {
         start(seed, seed % 4 == 0 ? 1 : 3);
-        new Chaos(cluster, FAULTS).strike(40);
+        new Chaos(cluster, FAULTS).injectFault(40);
         changes += validate();
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("-Dvedette.seed=" + seed + " " + cluster, e);

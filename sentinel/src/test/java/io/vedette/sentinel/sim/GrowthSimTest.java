@@ -57,7 +57,7 @@ class GrowthSimTest {
   }
 
   @Test
-  void aNewNodeTakesOverPartOfTheCopiesAndThenAllRest() {
+  void aNewNodeTakesItsShareOfCopiesAndPlacementStabilizes() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
@@ -74,7 +74,7 @@ class GrowthSimTest {
   }
 
   @Test
-  void aNodeThatIsThereForAMomentGetsNothing() {
+  void aNodeThatJoinsOnlyBrieflyGetsNoCopies() {
     int spreadAfterMs = 10_000;
     Cluster cluster = new Cluster(1, 3, 3, SHARDS, 2, false, spreadAfterMs);
     cluster.startAll();
@@ -89,7 +89,7 @@ class GrowthSimTest {
   }
 
   @Test
-  void aCopyTooManyThatDiesIsTakenBack() {
+  void anExtraCopyIsRemovedIfItsNodeDies() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       SimNode node = cluster.addNode();
@@ -108,7 +108,7 @@ class GrowthSimTest {
   }
 
   @Test
-  void itGetsCopiesOfAllOnceMoreAreWantedAndMastersToo() {
+  void aNewNodeGetsCopiesAndMastersWhenTheReplicaCountIsRaised() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
@@ -183,7 +183,7 @@ class GrowthSimTest {
 
   /** Writes that only the master and the removed replica had must first reach another copy. */
   @Test
-  void aMasterThatDiesWhileItLosesAReplicaTakesNothingWithIt() {
+  void aMasterCrashDuringAReplicaRemovalLosesNoWrites() {
     for (long seed : Seeds.range(20 * SEEDS)) {
       Cluster cluster = ready(seed, 3, 1);
       Shard shard = cluster.topology().shards().getFirst();

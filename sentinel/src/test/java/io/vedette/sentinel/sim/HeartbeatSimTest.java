@@ -73,7 +73,7 @@ class HeartbeatSimTest {
   }
 
   @Test
-  void aNodeWithoutMastersOrWritesGetsHalfAsMany() {
+  void aNodeWithoutMastersOrWritesGetsHalfAsManyHeartbeats() {
     forIdleClusters(
         1,
         false,

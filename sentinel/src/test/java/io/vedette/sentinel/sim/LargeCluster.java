@@ -440,7 +440,7 @@ final class LargeCluster {
       List<SlotMoveProgress> all = new ArrayList<>();
       if (role == CopyRole.MASTER) {
         for (SlotMove move : node.known.moves()) {
-          if (move.concerns(shard.name()) && move.phase() != SlotMove.Phase.PLANNED) {
+          if (move.involvesShard(shard.name()) && move.phase() != SlotMove.Phase.PLANNED) {
             long sinceMs = movesSinceMs.computeIfAbsent(move, m -> world.nowMs());
             boolean isCopied = world.nowMs() - sinceMs >= COPY_SLOTS_MS;
             SlotMoveProgress.Stage stage =

@@ -31,7 +31,7 @@ class MetricsSimTest {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
     cluster.world.runFor(1_500);
-    assertThat(SentinelMetrics.troubles(views())).isEmpty();
+    assertThat(SentinelMetrics.problemReasons(views())).isEmpty();
     assertThat(told())
         .contains("master_name=\"shard-1\",master_status=\"ok\"} 1.0\n")
         .containsPattern("redis_sentinel_master_ok_slaves\\{.*master_name=\"shard-1\"} 2.0\n")

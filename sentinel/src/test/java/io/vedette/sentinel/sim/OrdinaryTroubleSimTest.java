@@ -63,7 +63,7 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
-  void aMasterThatComputesIsReplacedOnlyAfterAMinute() {
+  void aCpuBoundMasterIsReplacedOnlyAfterAMinute() {
     Cluster cluster = ready(1);
     Topology before = cluster.topology();
     SimNode master = cluster.masterNode("shard-0");

@@ -78,7 +78,7 @@ class ReshardSimTest {
   }
 
   @Test
-  void shardsComeAndGo() {
+  void reshardingAddsAndRemovesShardsWithEvenSlots() {
     for (long seed : Seeds.range(3)) {
       Cluster cluster = ready(seed, 3);
       for (int shards : new int[] {5, 2, 1, 4}) {
@@ -107,7 +107,7 @@ class ReshardSimTest {
     Cluster cluster = ready(seed, 1 + (int) (seed % 4));
     try {
       reshard(cluster, 1 + (int) (seed / 4 % 5));
-      new Chaos(cluster, FAULTS_OF_ALL_KINDS).strike(FAULTS);
+      new Chaos(cluster, FAULTS_OF_ALL_KINDS).injectFault(FAULTS);
       cluster.heal();
       awaitRest(cluster);
       everythingIsWhereItBelongs(cluster);

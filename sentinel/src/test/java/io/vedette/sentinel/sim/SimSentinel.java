@@ -95,7 +95,7 @@ final class SimSentinel extends Process {
   void slowDisk(int ms) {
     syncMs = ms;
     if (isUp()) {
-      perform(core.onDiskTrouble(ms == NEVER ? "No space left on device" : "", clockMs()));
+      perform(core.onDiskHealthChanged(ms == NEVER ? "No space left on device" : "", clockMs()));
       sync();
     }
   }

@@ -76,7 +76,7 @@ class SpreadingSimTest {
   }
 
   @Test
-  void theyStayWhereTheyAreWithoutASentinelOrWhenSwitchedOff() {
+  void mastersDoNotMoveWhileASentinelIsDownOrSpreadingIsOff() {
     Cluster cluster = ready(1, AFTER_MS);
     gatherMasters(cluster);
     cluster.sentinels.values().stream().skip(1).findFirst().orElseThrow().crash();

@@ -23,7 +23,7 @@ final class StaleTail {
     this.old = cluster.node(shard.master());
   }
 
-  void strike() {
+  void injectFault() {
     Random random = world.random;
     cutFromOtherNodes();
     world.runFor(500 + random.nextInt(1_500));

@@ -168,7 +168,7 @@ class ViewsSimTest {
   }
 
   @Test
-  void theDatabaseIsNoMasterWithoutReplicas() {
+  void theDatabaseListsProxiesAsItsReplicas() {
     start();
     announceProxy("proxy-1", 6001);
     cluster.world.runFor(500);

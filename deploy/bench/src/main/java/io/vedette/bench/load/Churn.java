@@ -40,7 +40,7 @@ public final class Churn {
             CLIENTS,
             (client, number) -> load(client, new Random(number), until));
     List<Long> samples = new ArrayList<>();
-    while (clients.areWorking()) {
+    while (clients.isAnyRunning()) {
       samples.add(server.residentBytes());
       LockSupport.parkNanos(SAMPLE_EVERY.toNanos());
     }

@@ -39,7 +39,7 @@ public final class ClientThreads {
   }
 
   /** Returns whether any client is still running. */
-  boolean areWorking() {
+  boolean isAnyRunning() {
     return threads.stream().anyMatch(Thread::isAlive);
   }
 

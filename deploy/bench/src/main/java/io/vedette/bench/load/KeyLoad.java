@@ -38,21 +38,22 @@ public final class KeyLoad implements AutoCloseable {
   private final SplittableRandom random;
   private final int keys;
   private final int pipeline;
-  private final int writesOfFive;
+  private final int writesPerFiveCommands;
 
   /** The next key during a sequential fill; otherwise -1. */
-  private int nextInTurn = -1;
+  private int nextSequentialKey = -1;
 
   /**
    * @param clients the number of connections
    * @param pipeline the pipeline depth
-   * @param writesOfFive the number of SETs per five commands; the rest are GETs
+   * @param writesPerFiveCommands the number of SETs per five commands; the rest are GETs
    */
-  public KeyLoad(Address at, int clients, int keys, int pipeline, int writesOfFive, long seed)
+  public KeyLoad(
+      Address at, int clients, int keys, int pipeline, int writesPerFiveCommands, long seed)
       throws IOException {
     this.keys = keys;
     this.pipeline = pipeline;
-    this.writesOfFive = writesOfFive;
+    this.writesPerFiveCommands = writesPerFiveCommands;
     this.random = new SplittableRandom(seed);
     for (int i = 0; i < VALUE_SIZES; i++) {
       int length = MIN_VALUE_BYTES << i;
@@ -70,7 +71,7 @@ public final class KeyLoad implements AutoCloseable {
   /** Writes every key once. */
   public static void fill(Address at, int keys) throws IOException {
     try (KeyLoad load = new KeyLoad(at, CONNECTIONS, keys, 64, 5, 1)) {
-      load.nextInTurn = 0;
+      load.nextSequentialKey = 0;
       load.run(keys);
     }
   }
@@ -78,16 +79,16 @@ public final class KeyLoad implements AutoCloseable {
   /** Runs a closed-loop load: a connection sends a batch when its previous one is answered. */
   public void run(int commands) throws IOException {
     int toSend = commands;
-    int underWay = 0;
+    int inFlight = 0;
     for (LoadConnection connection : connections) {
       int group = Math.min(pipeline, toSend);
       if (group > 0) {
         send(connection, group, 0);
         toSend -= group;
-        underWay++;
+        inFlight++;
       }
     }
-    while (underWay > 0) {
+    while (inFlight > 0) {
       selector.select();
       for (SelectionKey ready : selector.selectedKeys()) {
         LoadConnection connection = (LoadConnection) ready.attachment();
@@ -97,7 +98,7 @@ public final class KeyLoad implements AutoCloseable {
             send(connection, group, 0);
             toSend -= group;
           } else {
-            underWay--;
+            inFlight--;
           }
         }
       }
@@ -140,9 +141,9 @@ public final class KeyLoad implements AutoCloseable {
   private void send(LoadConnection connection, int commands, long dueNanos) throws IOException {
     ByteBuffer out = connection.output();
     for (int i = 0; i < commands; i++) {
-      boolean writes = random.nextInt(5) < writesOfFive;
+      boolean writes = random.nextInt(5) < writesPerFiveCommands;
       out.put(writes ? SET : GET);
-      putKey(out, nextInTurn < 0 ? random.nextInt(keys) : nextInTurn++);
+      putKey(out, nextSequentialKey < 0 ? random.nextInt(keys) : nextSequentialKey++);
       if (writes) {
         out.put(values[random.nextInt(VALUE_SIZES)]);
       }

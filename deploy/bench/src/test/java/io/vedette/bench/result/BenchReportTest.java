@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BenchReportTest {
 
   @Test
-  void mediansAreOfEachFigureByItself() {
+  void computesTheMedianOfEachMetricSeparately() {
     Round median = Round.median(List.of(new Round(3, 10), new Round(1, 30), new Round(2, 20)));
     assertThat(median).isEqualTo(new Round(2, 20));
     assertThat(Round.median(List.of(new Round(1, 10), new Round(2, 20))))
@@ -16,7 +16,7 @@ class BenchReportTest {
   }
 
   @Test
-  void ratiosStandBesideTheirTargets() {
+  void printsEachRatioNextToItsTarget() {
     BenchWorkload set = new BenchWorkload("SET", 16, 1000, 1.0);
     BenchReport.Row slow = row(set, new Round(1.2, 800_000), new Round(1.0, 1_000_000));
     BenchReport.Row single =
@@ -30,7 +30,7 @@ class BenchReportTest {
   }
 
   @Test
-  void aRatioIsThatOfNeighbours() {
+  void computesRatiosFromPairedRounds() {
     List<Round> ours = List.of(new Round(8, 50), new Round(4, 90), new Round(4, 110));
     List<Round> theirs = List.of(new Round(8, 50), new Round(4, 100), new Round(2, 100));
     BenchReport.Row row =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ResultTableTest {
   @Test
-  void judgesFiguresAndRatios() {
+  void checksValuesAndRatiosAgainstTheirBounds() {
     assertThat(new Row("a", "ms", 2, Double.NaN, Bound.atMost(2)).isMet()).isTrue();
     assertThat(new Row("a", "ms", 2.1, Double.NaN, Bound.atMost(2)).isMet()).isFalse();
     assertThat(new Row("a", "1/s", 5, Double.NaN, Bound.atLeast(6)).isMet()).isFalse();
@@ -18,7 +18,7 @@ class ResultTableTest {
   }
 
   @Test
-  void comparesNeighboursSoThatASlowMachineIsSlowForBoth() {
+  void computesTheRatioFromPairedRounds() {
     Row row =
         Row.ofRounds(
             "a", "us", List.of(10.0, 20.0, 31.0), List.of(10.0, 21.0, 30.0), Bound.ratioAtMost(1));

@@ -115,7 +115,7 @@ public final class AofCheck {
       checkOffsets(whole, name, from);
       IncrAofCheck wanted = until == Long.MAX_VALUE ? whole : IncrAofCheck.scan(path, from, until);
       if (!wanted.isGood()) {
-        cutLater(wanted, name, last);
+        truncateAfterTimestamp(wanted, name, last);
         return;
       }
     }
@@ -211,7 +211,8 @@ public final class AofCheck {
     out.printf(Locale.ROOT, "Successfully truncated AOF %s%n", name);
   }
 
-  private void cutLater(IncrAofCheck file, String name, boolean last) throws IOException {
+  private void truncateAfterTimestamp(IncrAofCheck file, String name, boolean last)
+      throws IOException {
     if (file.goodBytes() == 0) {
       out.printf(
           Locale.ROOT,

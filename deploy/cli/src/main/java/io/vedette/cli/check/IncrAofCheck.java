@@ -36,7 +36,7 @@ final class IncrAofCheck {
 
     @Override
     public void onCommands(byte[] bytes, int at, int length, long filePosition, long streamOffset) {
-      // Only the structure counts here.
+      // The check needs only the file's structure, not its commands.
     }
 
     @Override

@@ -191,8 +191,8 @@ public final class LocalClusterCommands {
           : former.map(PreviousCluster::durability).orElse(DurabilityPreset.SAFE.settings());
     }
 
-    private static int or(Integer said, Optional<Integer> former, int usual) {
-      return said != null ? said : former.orElse(usual);
+    private static int or(Integer explicitValue, Optional<Integer> former, int usual) {
+      return explicitValue != null ? explicitValue : former.orElse(usual);
     }
   }
 
@@ -226,7 +226,10 @@ public final class LocalClusterCommands {
       return view.missing().isEmpty() ? 0 : NOT_READY;
     }
 
-    /** Returns the last view. Another one would cost the timeouts of a silent host again. */
+    /**
+     * Waits for readiness and returns the last view, because a new survey would wait for an
+     * unreachable host again.
+     */
     private ClusterView awaitReady() {
       long deadlineNs = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
       while (true) {

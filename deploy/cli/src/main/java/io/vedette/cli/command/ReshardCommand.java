@@ -40,7 +40,7 @@ final class ReshardCommand implements Callable<Integer> {
   }
 
   @ArgGroup(exclusive = true, multiplicity = "1")
-  private Wish wish;
+  private Wish reshardTarget;
 
   @Option(
       names = "--no-wait",
@@ -53,19 +53,19 @@ final class ReshardCommand implements Callable<Integer> {
   public Integer call() {
     ReshardClient moves = new ReshardClient(cluster.inventory(), System.out::println);
     long startNs = System.nanoTime();
-    if (wish.cancels) {
+    if (reshardTarget.cancels) {
       moves.cancel();
-    } else if (wish.balances) {
+    } else if (reshardTarget.balances) {
       Optional<String> balanced = moves.balance();
       if (balanced.isPresent()) {
         System.out.println("no slots to move: " + balanced.get());
         return 0;
       }
     } else {
-      moves.begin(wish.shards);
+      moves.begin(reshardTarget.shards);
     }
     if (!returnsAtOnce) {
-      moves.await(wish.shards);
+      moves.await(reshardTarget.shards);
       System.out.printf(Locale.ROOT, "done after %.1f s%n", (System.nanoTime() - startNs) / 1e9);
     }
     return 0;

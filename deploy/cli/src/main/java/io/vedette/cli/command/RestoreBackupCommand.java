@@ -132,7 +132,7 @@ final class RestoreBackupCommand implements Callable<Integer> {
 
   private void restoreUntil(Restore restore, Consumer<String> log)
       throws IOException, BackupException {
-    // The replay can take long.
+    // Check the target first, because the replay can take a long time.
     restore.checkTarget();
     BackupStorage destination = BackupStorage.at(locations.getFirst()).withLongRetries(log);
     Path parent = spool == null ? Path.of(System.getProperty("java.io.tmpdir")) : spool;

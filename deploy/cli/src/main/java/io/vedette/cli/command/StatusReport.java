@@ -91,7 +91,7 @@ final class StatusReport {
     json.put("phase", move.phase());
     json.put("keys", move.keys());
     json.put("expectedKeys", move.expectedKeys());
-    json.put("trouble", move.trouble());
+    json.put("trouble", move.problemReason());
     return json;
   }
 

@@ -64,10 +64,10 @@ public final class HostJoin {
    * Queries a member and writes the configuration files.
    *
    * @param member HOST, or HOST:PORT of its control port
-   * @param said the address to announce; empty to let {@link CertifiedNames} choose
+   * @param announceAddress the address to announce; empty to let {@link CertifiedNames} choose
    * @param zone this machine's availability zone; empty for none
    */
-  public Joined write(String member, Optional<String> said, String zone) {
+  public Joined write(String member, Optional<String> announceAddress, String zone) {
     try {
       for (String role : roles) {
         requireUnused(file(role), Launcher.checkout().resolve(EXAMPLES));
@@ -75,8 +75,8 @@ public final class HostJoin {
       List<Endpoint> members = SentinelDiscovery.members(List.of(member));
       CertifiedNames certified = certifiedNames();
       String host =
-          said.isPresent()
-              ? HostNames.parse(List.of(said.get())).getFirst()
+          announceAddress.isPresent()
+              ? HostNames.parse(List.of(announceAddress.get())).getFirst()
               : certified.choose(ownAddress(members.getFirst()), HostNames::isOwn);
       Endpoint self = new Endpoint(host, ControlDirectives.DEFAULT_CONTROL_PORTS.getFirst());
       JoinQuery inquiry = new JoinQuery(self, admission());

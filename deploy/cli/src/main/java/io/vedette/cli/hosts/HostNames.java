@@ -23,10 +23,10 @@ final class HostNames {
   private HostNames() {}
 
   /** Validates the hosts and normalizes them for configuration files. */
-  static List<String> parse(List<String> said) {
+  static List<String> parse(List<String> hostArguments) {
     List<String> hosts = new ArrayList<>();
     Set<Object> known = new HashSet<>();
-    for (String word : said) {
+    for (String word : hostArguments) {
       String host = word.strip().replaceFirst("^\\[(.*)]$", "$1");
       if (!isAddress(host) && (!host.matches(NAME) || host.matches(DIGITS))) {
         throw new ClusterException(
@@ -36,7 +36,7 @@ final class HostNames {
         throw new ClusterException(
             "--hosts: " + host + " is listed twice; each host runs one node");
       }
-      if (said.size() > 1 && isLocal(host)) {
+      if (hostArguments.size() > 1 && isLocal(host)) {
         throw new ClusterException(
             "--hosts: other hosts cannot reach " + host + "; use its network name or address");
       }

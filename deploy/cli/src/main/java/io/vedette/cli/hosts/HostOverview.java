@@ -26,7 +26,7 @@ final class HostOverview {
             hosts,
             plan.shards(),
             plan.replicas(),
-            plan.mayOneFail()
+            plan.toleratesHostFailure()
                 ? "The cluster tolerates the failure of one host at a time."
                 : "The cluster cannot tolerate a host failure; that requires three hosts."));
     if (!plan.zones().isEmpty()) {

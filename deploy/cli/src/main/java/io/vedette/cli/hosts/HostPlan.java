@@ -96,11 +96,11 @@ public record HostPlan(
   }
 
   /** Returns whether the cluster survives the loss of any one host with all its data. */
-  boolean mayOneFail() {
+  boolean toleratesHostFailure() {
     return sentinels() > 2;
   }
 
-  /** How many nodes have no copy, since there are fewer copies than nodes. */
+  /** Returns the number of nodes that host no shard copy. */
   int idleNodes() {
     int holders = zones.isEmpty() ? shards + replicas() : shards * (replicas() + 1);
     return Math.max(0, hosts.size() - holders);

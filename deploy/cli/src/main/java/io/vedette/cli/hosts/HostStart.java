@@ -74,8 +74,8 @@ public final class HostStart {
    */
   public JoinState await(Joined joined) {
     ClientAccess access = MemberConfiguration.read(host.file(host.roles().getFirst())).access();
-    String told = "";
-    long toldNs = System.nanoTime();
+    String lastReported = "";
+    long lastReportNs = System.nanoTime();
     while (true) {
       for (Started one : started) {
         if (!one.id().isAlive()) {
@@ -97,12 +97,12 @@ public final class HostStart {
       if (!(state instanceof JoinState.Waiting(String missing))) {
         return state;
       }
-      if (!missing.equals(told)) {
+      if (!missing.equals(lastReported)) {
         progress.accept(missing);
-        told = missing;
-        toldNs = System.nanoTime();
+        lastReported = missing;
+        lastReportNs = System.nanoTime();
       }
-      if (System.nanoTime() - toldNs > QUIET.toNanos()) {
+      if (System.nanoTime() - lastReportNs > QUIET.toNanos()) {
         throw new ClusterException(
             "no progress for "
                 + QUIET.toMinutes()

@@ -31,7 +31,7 @@ public sealed interface JoinState {
     return view.group().problems().stream()
         .findFirst()
         .<JoinState>map(Waiting::new)
-        .orElse(unheard(name));
+        .orElse(waitingForHeartbeat(name));
   }
 
   /**
@@ -41,7 +41,7 @@ public sealed interface JoinState {
     List<Entry> processes = view.inventory().processes();
     for (String name : names) {
       if (processes.stream().noneMatch(it -> it.name().equals(name) && it.isAlive())) {
-        return unheard(name);
+        return waitingForHeartbeat(name);
       }
     }
     List<String> lost =
@@ -55,7 +55,7 @@ public sealed interface JoinState {
     return view.missing().isEmpty() ? new Ready() : new Waiting(view.missing().getFirst());
   }
 
-  private static JoinState unheard(String name) {
+  private static JoinState waitingForHeartbeat(String name) {
     return new Waiting("no sentinel has received a heartbeat from " + name + " yet");
   }
 }

@@ -78,7 +78,7 @@ record JoinedConfiguration(
     return name.startsWith("sentinel-");
   }
 
-  /** A quorum that is the majority of the listed sentinels stays the majority. */
+  /** Returns the quorum for the new sentinel count. A majority quorum stays a majority. */
   private int quorum(int theirQuorum, int sentinels) {
     return theirQuorum == theirValue("sentinels").size() / 2 + 1
         ? sentinels / 2 + 1

@@ -90,7 +90,8 @@ final class Cutover {
       for (Master master : masters) {
         readSettings(master)
             .forEach((name, value) -> require(master, "CONFIG", "SET", name, value));
-        // A server checks a command when it queues it. Without MULTI, the pause ends at once.
+        // The server checks permissions when it queues a command. If MULTI is refused, the pause
+        // runs but ends at once.
         List<List<String>> probe =
             List.of(
                 List.of("MULTI"),

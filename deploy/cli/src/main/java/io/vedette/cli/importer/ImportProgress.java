@@ -10,7 +10,7 @@ public final class ImportProgress {
   private final long expectedKeys;
   private final long startMs = RetryTimer.nowMs();
   private final LongAdder copied = new LongAdder();
-  private final LongAdder copiedAgain = new LongAdder();
+  private final LongAdder recopiedKeys = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private long reportedWrites;
@@ -24,8 +24,8 @@ public final class ImportProgress {
   }
 
   /** Counts keys that were copied because a write to them could not be replicated. */
-  void copiedAgain(long keys) {
-    copiedAgain.add(keys);
+  void recopiedKeys(long keys) {
+    recopiedKeys.add(keys);
   }
 
   /** Counts keys with module data. */
@@ -52,8 +52,8 @@ public final class ImportProgress {
     return copied.sum();
   }
 
-  long copiedAgain() {
-    return copiedAgain.sum();
+  long recopiedKeys() {
+    return recopiedKeys.sum();
   }
 
   long skipped() {

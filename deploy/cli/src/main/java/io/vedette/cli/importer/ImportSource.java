@@ -37,7 +37,7 @@ final class ImportSource implements AutoCloseable {
       SourceUrl url, ClientAccess access, Optional<Login> sentinelLogin, Consumer<String> log) {
     Address address =
         url.masterName().isPresent()
-            ? askSentinels(url.hosts(), url.masterName().get(), access, sentinelLogin)
+            ? querySentinels(url.hosts(), url.masterName().get(), access, sentinelLogin)
             : url.hosts().getFirst();
     Function<Address, ReconnectingClient> connect =
         master -> ReconnectingClient.connect(new ImportEndpoint("source", master, access, log));
@@ -81,18 +81,18 @@ final class ImportSource implements AutoCloseable {
     return slots;
   }
 
-  private static Address askSentinels(
+  private static Address querySentinels(
       List<Address> sentinels, String name, ClientAccess masterAccess, Optional<Login> login) {
     List<String> failures = new ArrayList<>();
     for (Address sentinel : sentinels) {
       try {
         Reply reply =
-            askSentinel(
+            querySentinel(
                 sentinel,
                 name,
                 new ClientAccess(login.stream().toList(), masterAccess.encryption()));
         if (login.isEmpty() && isDenied(reply) && !masterAccess.logins().isEmpty()) {
-          reply = askSentinel(sentinel, name, masterAccess);
+          reply = querySentinel(sentinel, name, masterAccess);
         }
         if (reply.items().size() == 2) {
           return new Address(reply.items().get(0).text(), number(reply.items().get(1)));
@@ -114,7 +114,7 @@ final class ImportSource implements AutoCloseable {
     throw new ClusterException(message + (isLoginProblem ? " (check --sentinel-auth)" : ""));
   }
 
-  private static Reply askSentinel(Address sentinel, String name, ClientAccess access)
+  private static Reply querySentinel(Address sentinel, String name, ClientAccess access)
       throws IOException {
     try (RespClient client = RespClient.connect(sentinel, SENTINEL_TIMEOUT_MS, access)) {
       return client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name);

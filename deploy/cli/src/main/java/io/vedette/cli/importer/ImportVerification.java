@@ -62,16 +62,16 @@ final class ImportVerification {
     for (int i = 0; i < MAX_RECHECKS && !sampled(VerificationSample::unequal).isEmpty(); i++) {
       PollSleep.ms(RECHECK_DELAY_MS);
       awaitSync.run();
-      samples.forEach(VerificationSample::lookAgain);
+      samples.forEach(VerificationSample::recheckMismatches);
     }
   }
 
   /** Returns whether the target matches while the source's writes are paused. */
   boolean verifyPaused() {
-    samples.forEach(VerificationSample::lookAgain);
+    samples.forEach(VerificationSample::recheckMismatches);
     // A key can expire between the reads of the two sides.
     recheck(() -> {});
-    // Expired keys may count on one side only, so different counts just call for a new sample.
+    // Only one side may count expired keys, so different key counts only trigger a new sample.
     return !reportDifferences(sampled(VerificationSample::unequal))
         && (haveSameKeyCount() || verify(() -> {}));
   }

@@ -88,10 +88,10 @@ public final class Importer {
             .collect(Collectors.joining(", ")),
         context.target().endpoint().address());
     boolean matches = context.options().scans() ? scan() : replicateOrScan();
-    if (progress.copiedAgain() > 0) {
+    if (progress.recopiedKeys() > 0) {
       context.report(
           "copied %,d keys again because writes to them could not be replicated",
-          progress.copiedAgain());
+          progress.recopiedKeys());
     }
     reportSkippedKeys();
     return matches;
@@ -146,7 +146,7 @@ public final class Importer {
     return matches;
   }
 
-  /** Returns only by throwing. */
+  /** Keeps replicating and reports the write rate. Ends only with an exception. */
   private void follow(ReplicationGroup replication) {
     context.report(
         "the target follows the source until you press Ctrl-C; only an import that is started"

@@ -40,7 +40,7 @@ final class KeyReader {
    */
   static List<DumpedKey> read(CommandChannel server, int database, List<String> keys) {
     // A Redis Cluster rejects keys of several slots; then all come by DUMP.
-    List<Reply> strings = askWithKeys(server, database, "MGET", keys).items();
+    List<Reply> strings = callWithKeys(server, database, "MGET", keys).items();
     Map<String, Reply> known = new HashMap<>();
     for (int i = 0; i < strings.size(); i++) {
       if (strings.get(i) instanceof Reply.Text) {
@@ -78,7 +78,7 @@ final class KeyReader {
   }
 
   /** Returns the reply to one command with all the keys as its arguments. */
-  static Reply askWithKeys(CommandChannel server, int database, String name, List<String> keys) {
+  static Reply callWithKeys(CommandChannel server, int database, String name, List<String> keys) {
     List<String> command = new ArrayList<>(keys);
     command.addFirst(name);
     return server.ask(database, List.of(command)).getFirst();

@@ -12,7 +12,7 @@ public final class KeyScanner {
   /** Few enough for their values to fit into memory, and enough to amortize a round trip. */
   static final int BATCH_KEYS = 200;
 
-  /** A pattern usually leaves few of the keys that one call visits. */
+  /** The batch size with a pattern. It is larger, because few of the scanned keys usually match. */
   private static final int FILTERED_BATCH_KEYS = 2_000;
 
   private KeyScanner() {}

@@ -218,7 +218,7 @@ final class MasterFeed implements Closeable {
       PsyncReply reply;
       try {
         ReplicaConnection next = new ReplicaConnection(master.address(), master.access());
-        reply = requestRest(next);
+        reply = resumeWithPsync(next);
       } catch (IOException e) {
         retries.backOff(master.describeFailure(e));
         continue;
@@ -238,7 +238,7 @@ final class MasterFeed implements Closeable {
   }
 
   /** Holds the lock so that no heartbeat is sent in the middle of the handshake. */
-  private synchronized PsyncReply requestRest(ReplicaConnection next) throws IOException {
+  private synchronized PsyncReply resumeWithPsync(ReplicaConnection next) throws IOException {
     connection = next;
     return next.requestPartialResync(replicationId, receivedOffset);
   }

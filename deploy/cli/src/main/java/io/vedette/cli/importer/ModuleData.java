@@ -37,7 +37,7 @@ public record ModuleData(boolean isSkipped, Set<String> commands) {
       return false;
     }
     if (!isSkipped) {
-      // The module's ID follows the type and the prefix of a 64-bit number.
+      // The module ID follows the type byte and the prefix byte of a 64-bit length.
       String module = ModuleValue.name(ByteBuffer.wrap(payload).getLong(2));
       checkSkipped(
           "key " + Latin1.quoted(Latin1.text(key)) + " holds a value of module '" + module + "'");

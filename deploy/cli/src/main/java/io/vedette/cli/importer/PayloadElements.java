@@ -85,7 +85,7 @@ final class PayloadElements {
               (field, value, expireAtMs) ->
                   out.hashField(Latin1.text(field), Latin1.text(value), expireAtMs));
       case StreamValue stream -> {
-        // Encoding it again fills in the counters that older formats lack.
+        // Re-encoding the stream fills in the counters that older formats lack.
         StreamParts parts = new StreamParts(new StreamRebuild(out));
         decode(DumpCommands.plainPayload(stream), type -> new StreamReader(type, parts));
         parts.emit();
@@ -209,8 +209,8 @@ final class PayloadElements {
     }
 
     @Override
-    public void givenBack(Id id) {
-      // It stays pending without an owner.
+    public void releasedEntry(Id id) {
+      // The entry stays pending without a consumer.
     }
 
     @Override

@@ -64,7 +64,7 @@ final class ReplicationGroup implements AutoCloseable {
       List<Long> reached = imports.stream().map(ReplicationImport::reachedOffset).toList();
       boolean isCopying = reached.contains(-1L);
       if (isCopying) {
-        // The writes during a snapshot count too.
+        // Read the end offsets after the snapshot, to include the writes made during it.
         ends = null;
       } else if (ends == null) {
         ends =

@@ -174,7 +174,7 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
         writer.write(database, value.without(context.modules()));
         staleKeys.onCopied(new Key(database, value.key()), read.offset());
       }
-      context.progress().copiedAgain(keys.size());
+      context.progress().recopiedKeys(keys.size());
     }
   }
 

@@ -113,7 +113,7 @@ final class ScanImport implements AutoCloseable {
       SourceMaster master, int database, List<String> targetKeys) {
     List<String> keys = targetKeys.stream().filter(master::owns).toList();
     if (keys.isEmpty()
-        || KeyReader.askWithKeys(master.client(), database, "EXISTS", keys)
+        || KeyReader.callWithKeys(master.client(), database, "EXISTS", keys)
                 instanceof Reply.Number(long count)
             && count == keys.size()) {
       return List.of();

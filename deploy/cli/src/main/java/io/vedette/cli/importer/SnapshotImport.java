@@ -165,6 +165,6 @@ public final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void moduleAux(String module) {
-    // These are the module's settings; its data is in keys.
+    // Auxiliary data holds only the module's settings; its data is stored in keys.
   }
 }

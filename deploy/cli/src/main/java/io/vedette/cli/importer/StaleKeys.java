@@ -35,7 +35,7 @@ final class StaleKeys {
   private final Map<Key, Long> ahead = new HashMap<>();
   private long aheadUntilOffset;
 
-  /** The keys of the writes that have spread staleness in consecutive rounds. */
+  /** The keys of the skipped multi-key writes that made more keys stale in consecutive rounds. */
   private final Set<Key> linked = new LinkedHashSet<>();
 
   private int spreadCount;

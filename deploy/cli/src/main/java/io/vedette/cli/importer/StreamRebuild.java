@@ -96,7 +96,7 @@ final class StreamRebuild {
     }
     Set<Id> missing = limit == null ? unseenPending : unseenPending.headSet(limit);
     for (Id id : missing) {
-      // The option trims nothing; it lets ValueDigest tell a placeholder from an entry.
+      // MINID 0 trims nothing; it lets ValueDigest distinguish a placeholder from an entry.
       out.command("XADD", key, "MINID", "0", text(id), "", "");
       placeholders.add(id);
     }

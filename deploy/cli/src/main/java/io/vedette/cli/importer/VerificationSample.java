@@ -39,7 +39,7 @@ final class VerificationSample {
   }
 
   /** Compares the keys that differed again, because a write may have been in flight. */
-  void lookAgain() {
+  void recheckMismatches() {
     unequal().stream().gather(Gatherers.windowFixed(KeyScanner.BATCH_KEYS)).forEach(this::look);
   }
 

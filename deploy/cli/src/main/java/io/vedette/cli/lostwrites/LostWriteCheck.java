@@ -11,10 +11,11 @@ import java.util.stream.Stream;
  * Determines whether the effect of a lost write is missing, from the reply to one read command.
  * Does no I/O.
  *
- * @param question a read-only command
- * @param judge interprets the reply, which may be an error, for example for a key of another type
+ * @param readCommand a read-only command
+ * @param replyClassifier interprets the reply, which may be an error, for example for a key of
+ *     another type
  */
-record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
+record LostWriteCheck(List<String> readCommand, Function<Reply, Finding> replyClassifier) {
   /**
    * The result of a check.
    *
@@ -112,9 +113,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     return Stream.concat(Stream.of(begin), rest.stream()).toList();
   }
 
-  private static LostWriteCheck value(String lost, String... question) {
+  private static LostWriteCheck value(String lost, String... readCommand) {
     return new LostWriteCheck(
-        List.of(question),
+        List.of(readCommand),
         reply -> new Finding(same(lost, reply), reply instanceof Reply.Text t ? t.value() : ""));
   }
 
@@ -125,9 +126,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
   }
 
   /** Checks a write of several values, some of which may be present. */
-  private static LostWriteCheck values(List<String> lost, List<String> question) {
+  private static LostWriteCheck values(List<String> lost, List<String> readCommand) {
     return new LostWriteCheck(
-        question,
+        readCommand,
         reply -> {
           List<Reply> items = reply.items();
           if (items.size() != lost.size()) {
@@ -148,9 +149,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
   }
 
   /** Checks that deleted data is absent. */
-  private static LostWriteCheck nothing(List<String> question) {
+  private static LostWriteCheck nothing(List<String> readCommand) {
     return new LostWriteCheck(
-        question,
+        readCommand,
         reply -> {
           boolean isThere =
               (reply instanceof Reply.Many ? reply.items() : List.of(reply))
@@ -159,9 +160,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         });
   }
 
-  private static LostWriteCheck members(List<String> question) {
+  private static LostWriteCheck members(List<String> readCommand) {
     return new LostWriteCheck(
-        question,
+        readCommand,
         reply -> {
           if (!(reply instanceof Reply.Many)) {
             return new Finding(LostWriteStatus.DIFFERS);
@@ -182,16 +183,16 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     List<String> lost = every(words, first, 2);
     LostWriteCheck exact = values(lost, ask(every(words, first + 1, 2), "ZMSCORE", key));
     return new LostWriteCheck(
-        exact.question(),
+        exact.readCommand(),
         reply ->
-            exact.judge.apply(
+            exact.replyClassifier.apply(
                 reply instanceof Reply.Many
-                    ? new Reply.Many(spelledAs(lost, reply.items()))
+                    ? new Reply.Many(normalizeScores(lost, reply.items()))
                     : reply));
   }
 
   /** Normalizes scores, because equal scores can be formatted differently. */
-  private static List<Reply> spelledAs(List<String> lost, List<Reply> today) {
+  private static List<Reply> normalizeScores(List<String> lost, List<Reply> today) {
     List<Reply> spelled = new ArrayList<>(today);
     for (int i = 0; i < Math.min(lost.size(), today.size()); i++) {
       if (today.get(i) instanceof Reply.Text text && isEqual(lost.get(i), text.value())) {
@@ -209,9 +210,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     }
   }
 
-  private static LostWriteCheck adds(String... question) {
+  private static LostWriteCheck adds(String... readCommand) {
     return new LostWriteCheck(
-        List.of(question),
+        List.of(readCommand),
         reply ->
             new Finding(
                 LostWriteStatus.ADDS, reply instanceof Reply.Text text ? text.value() : ""));

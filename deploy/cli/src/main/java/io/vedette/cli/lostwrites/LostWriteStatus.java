@@ -38,7 +38,7 @@ public enum LostWriteStatus {
   }
 
   /** Returns whether the write should be replayed, possibly after confirmation. */
-  boolean isPlayable() {
+  boolean isReplayable() {
     return this == GONE || this == OLDER || this == ADDS || isContested();
   }
 

@@ -32,7 +32,7 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     }
     try (Stream<Path> found = Files.walk(directory, DEPTH)) {
       return found
-          .filter(LostWritesFile::isOne)
+          .filter(LostWritesFile::isLostWritesFile)
           .map(LostWritesFile::read)
           .sorted(Comparator.comparing((LostWritesFile file) -> file.head.at()))
           .toList();
@@ -41,7 +41,7 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     }
   }
 
-  private static boolean isOne(Path file) {
+  private static boolean isLostWritesFile(Path file) {
     Path directory = file.toAbsolutePath().getParent();
     return file.toString().endsWith(LostWritesHeader.SUFFIX)
         && directory != null

@@ -61,11 +61,11 @@ public final class LostWritesReplay {
           // A value that matches now no longer matches once an earlier write is replayed.
           boolean isUndone =
               today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
-          if (today.isPlayable() || isUndone) {
+          if (today.isReplayable() || isUndone) {
             changed.addAll(write.places());
             wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
           }
-          if (today.isContested() || mayBeResent && today.isPlayable()) {
+          if (today.isContested() || mayBeResent && today.isReplayable()) {
             contested.addAll(write.places());
             names.addAll(write.keys());
           }
@@ -75,7 +75,7 @@ public final class LostWritesReplay {
     }
     for (LostWritesFile file : survey.files()) {
       if (wanted.containsKey(file)) {
-        play(file, wanted.get(file), contested);
+        replayFile(file, wanted.get(file), contested);
       }
     }
     return new Result(played, failed, left, keyless);
@@ -96,7 +96,7 @@ public final class LostWritesReplay {
         : "no";
   }
 
-  private void play(LostWritesFile file, BitSet wanted, Set<String> contested) {
+  private void replayFile(LostWritesFile file, BitSet wanted, Set<String> contested) {
     ReplayedWrites done = LostWritesReport.played(file);
     try {
       file.each(

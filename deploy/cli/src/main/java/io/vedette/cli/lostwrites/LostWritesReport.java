@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Lists lost writes together with the current state of their keys. */
 public final class LostWritesReport {
-  private static final int ASKED_AT_ONCE = 200;
+  private static final int QUERY_BATCH_SIZE = 200;
 
   /** Receives the writes in order, file by file. */
   @FunctionalInterface
@@ -89,7 +89,7 @@ public final class LostWritesReport {
             if (!isWanted(write)) {
               return;
             }
-            boolean full = pending.size() == ASKED_AT_ONCE;
+            boolean full = pending.size() == QUERY_BATCH_SIZE;
             if (full
                 || !pending.isEmpty() && pending.getLast().write.database() != write.database()) {
               tell(listener);
@@ -143,20 +143,20 @@ public final class LostWritesReport {
                 .orElseThrow()
                 .ask(
                     pending.getFirst().write.database(),
-                    comparisons.stream().map(LostWriteCheck::question).toList());
+                    comparisons.stream().map(LostWriteCheck::readCommand).toList());
     int answered = 0;
     for (Pending one : pending) {
       Finding finding =
           one.known != null
               ? new Finding(one.known)
-              : comparisons.get(answered).judge().apply(replies.get(answered++));
-      listener.found(one.file, one.write, judged(one, finding.today()), finding.value());
+              : comparisons.get(answered).replyClassifier().apply(replies.get(answered++));
+      listener.found(one.file, one.write, classifyByAge(one, finding.today()), finding.value());
     }
     pending.clear();
   }
 
   /** Classifies a differing value as older or newer, if the replication stream is available. */
-  private LostWriteStatus judged(Pending one, LostWriteStatus found) {
+  private LostWriteStatus classifyByAge(Pending one, LostWriteStatus found) {
     boolean isDeleted = found == LostWriteStatus.GONE && LostWriteCheck.replacesAll(one.write);
     if (found != LostWriteStatus.DIFFERS && found != LostWriteStatus.UNSURE && !isDeleted) {
       return found;

@@ -23,7 +23,7 @@ final class ReplayedWrites {
 
   static ReplayedWrites of(LostWritesFile file) throws IOException {
     ReplayedWrites played =
-        new ReplayedWrites(Path.of(file.path() + LostWritesHeader.PLAYED_SUFFIX));
+        new ReplayedWrites(Path.of(file.path() + LostWritesHeader.REPLAYED_SUFFIX));
     if (Files.exists(played.path)) {
       for (String line : Files.readAllLines(played.path)) {
         if (line.isEmpty()) {

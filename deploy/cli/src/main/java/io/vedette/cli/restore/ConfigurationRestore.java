@@ -15,7 +15,10 @@ import java.util.TreeMap;
 
 /** Restores the users and the database-wide settings of a backup, if the operator asks for them. */
 final class ConfigurationRestore {
-  /** These describe the cluster that was backed up, or a temporary state of it. */
+  /**
+   * Settings that are not restored, because they describe the source cluster or its temporary
+   * state.
+   */
   private static final Set<String> EXCLUDED =
       Set.of(
           DatabaseSize.REPLICAS, DatabaseSize.SHARDS, LeavingNodes.SETTING, "keep-expired-until");

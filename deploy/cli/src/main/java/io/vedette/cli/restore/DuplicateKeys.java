@@ -45,18 +45,18 @@ final class DuplicateKeys {
     this.options = options;
     surveys.forEach(survey -> skipped.put(survey, new HashSet<>()));
     Arrays.setAll(owners, this::ownerIfShared);
-    Map<Key, FileSurvey> strays = new HashMap<>();
+    Map<Key, FileSurvey> misplacedKeys = new HashMap<>();
     forSharedKeys(
         false,
         (survey, key) -> {
-          if (strays.putIfAbsent(key, survey) != null) {
+          if (misplacedKeys.putIfAbsent(key, survey) != null) {
             skipped.get(survey).add(key);
           }
         });
     forSharedKeys(
         true,
         (_, key) -> {
-          FileSurvey other = strays.remove(key);
+          FileSurvey other = misplacedKeys.remove(key);
           if (other != null) {
             skipped.get(other).add(key);
           }

@@ -156,7 +156,7 @@ final class RestorePlan {
         surveys.stream().map(survey -> survey.fingerprint).sorted().collect(Collectors.joining()));
   }
 
-  /** Returns the fingerprint for files whose data the given text identifies. */
+  /** Returns the fingerprint, using the given text to identify the files' data. */
   String fingerprint(String files) {
     return UUID.nameUUIDFromBytes(Latin1.bytes(files + " " + options.pattern())).toString();
   }

@@ -82,7 +82,7 @@ class AofCheckTest {
   }
 
   @Test
-  void asksBeforeItCuts() throws IOException {
+  void asksForConfirmationBeforeTruncating() throws IOException {
     byte[] torn = bytes(SET + "*3\r\n$3\r\nS");
     Path file = file("t.aof", torn);
     for (String refusal : new String[] {"", "n\n", "\n"}) {
@@ -151,7 +151,7 @@ class AofCheckTest {
   }
 
   @Test
-  void anIncrementMaySelectItsDatabaseBeforeTheStreamGoesOn() throws IOException {
+  void anIncrementalFileMayStartWithAnExtraSelect() throws IOException {
     AofManifest manifest = AofManifest.empty().withNextIncrement("x").withNextIncrement("x");
     Path file = file("x.manifest", manifest.toBytes());
     String select = "*2\r\n$6\r\nSELECT\r\n$5\r\n65535\r\n";

@@ -65,7 +65,7 @@ class RecoveryPlanTest {
   }
 
   @Test
-  void statesWhatAReplacedDirectoryHad() {
+  void reportsTheBytesLostWithAReplacedDirectory() {
     Holding emptied = new Holding("node-1", "running", true, 0, 0, 900);
     Holding excluded = new Holding("node-2", "running", false, 2, 700, 0);
     assertThat(new RecoveryPlan(survey(false, emptied, excluded), Map.of()).text())

@@ -14,7 +14,7 @@ class CertifiedNamesTest {
   }
 
   @Test
-  void theAddressOfTheRouteIsPreferred() {
+  void prefersTheLocalAddressOfTheRoute() {
     assertThat(choose("10.0.0.4")).as("without a certificate").isEqualTo("10.0.0.4");
     assertThat(choose("10.0.0.4", "db4", "10.0.0.4")).isEqualTo("10.0.0.4");
     assertThat(choose("fd00::4", "db4", "fd00:0:0:0:0:0:0:4")).isEqualTo("fd00::4");

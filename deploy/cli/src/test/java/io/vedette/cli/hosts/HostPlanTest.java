@@ -46,7 +46,7 @@ class HostPlanTest {
   }
 
   @Test
-  void namesAreAnnouncedAndAddressesListenedTo() {
+  void announcesHostNamesAndBindsToIpAddresses() {
     assertThat(plan(false, "db1", "db2", "db3").node("db2"))
         .contains(
             "name node-2",
@@ -63,18 +63,18 @@ class HostPlanTest {
   }
 
   @Test
-  void anOddNumberOfSentinelsWatches() {
+  void plansAnOddNumberOfSentinels() {
     HostPlan four = plan(false, "a", "b", "c", "d");
     assertThat(four.sentinels()).isEqualTo(3);
     assertThat(four.hasSentinel("d")).isFalse();
     assertThat(four.sentinel("a")).contains("quorum 2", "nodes 4", "replicas 2");
-    assertThat(plan(false, "a", "b").mayOneFail()).isFalse();
+    assertThat(plan(false, "a", "b").toleratesHostFailure()).isFalse();
     assertThat(HostOverview.of(plan(false, "a", "b"))).contains("requires three hosts");
     assertThat(plan(false, "localhost").sentinel("localhost")).contains("nodes 1", "replicas 0");
   }
 
   @Test
-  void whatCannotBeMeantIsRefused() {
+  void rejectsInvalidHostsAndShardCounts() {
     assertRefused("twice", "db1", "DB1");
     assertRefused("twice", "fd00::1", "fd00:0::1");
     assertRefused("not a valid", "db1", "");
@@ -96,7 +96,7 @@ class HostPlanTest {
   }
 
   @Test
-  void secretsAreTheirOwnersAndNothingIsOverwritten() throws IOException {
+  void writesSecretsOwnerOnlyAndRefusesANonEmptyDirectory() throws IOException {
     HostWriter writer = new HostWriter(directory.resolve("new"), new LoadBalancerNames(List.of()));
     String told = writer.write(plan(true, "db1", "db2", "db3"));
     assertThat(told).contains("6379", "17000", "db1:26379 --tls").doesNotContain("pass\n");

@@ -32,7 +32,7 @@ class JoinedConfigurationTest {
   }
 
   @Test
-  void isLikeTheOthersButForWhatIsItsOwn() {
+  void copiesTheConfigurationExceptHostSpecificSettings() {
     assertThat(
             joined(
                 "10.0.0.4",
@@ -67,7 +67,7 @@ class JoinedConfigurationTest {
   }
 
   @Test
-  void takesNoNameOfAProcessThatIsGone() {
+  void doesNotReuseTheNameOfAnAbsentProcess() {
     Endpoint at = new Endpoint("10.0.0.1", 7000);
     assertThat(
             HostJoin.freeNumber(

@@ -16,7 +16,7 @@ class SourceUrlTest {
   private static final Optional<String> NONE = Optional.empty();
 
   @Test
-  void isReadAsClientsWriteIt() {
+  void parsesStandardRedisUrls() {
     assertThat(SourceUrl.parse("redis://db1"))
         .isEqualTo(new SourceUrl(List.of(new Address("db1", 6379)), Optional.empty(), false, NONE));
     assertThat(SourceUrl.parse("rediss://ann:p%40ss+w%3Ard@[::1]:7000/"))
@@ -30,7 +30,7 @@ class SourceUrlTest {
   }
 
   @Test
-  void namesAMasterThatSentinelsKnow() {
+  void parsesASentinelUrlWithAMasterName() {
     assertThat(SourceUrl.parse("redis-sentinel://s1,s2:26380/mymaster"))
         .isEqualTo(
             new SourceUrl(
@@ -58,7 +58,7 @@ class SourceUrlTest {
         "redis-sentinel://s1",
         "redis://db1/2"
       })
-  void saysWhatIsWanted(String wrong) {
+  void rejectsAnInvalidUrlWithAHint(String wrong) {
     assertThatThrownBy(() -> SourceUrl.parse(wrong))
         .isInstanceOf(ClusterException.class)
         .hasMessageMatching(

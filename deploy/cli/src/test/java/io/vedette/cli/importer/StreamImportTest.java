@@ -100,7 +100,7 @@ class StreamImportTest {
   }
 
   @Test
-  void transactionsBeginBehindTheDatabaseThatTheySelect() throws Exception {
+  void sendsSelectOutsideOfTransactions() throws Exception {
     byte[] stream =
         stream(
             "SET a 1",

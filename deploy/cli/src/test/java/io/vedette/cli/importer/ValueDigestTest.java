@@ -35,7 +35,7 @@ class ValueDigestTest {
   }
 
   @Test
-  void tellsValuesApartNotTheirEncodings() {
+  void comparesValuesByContentNotByEncoding() {
     ValueDigest digest = new ValueDigest(false);
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "b", "a"))).isTrue();
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "a", "c"))).isFalse();
@@ -56,7 +56,7 @@ class ValueDigestTest {
   }
 
   @Test
-  void timesOfFieldsCount() {
+  void differentFieldExpiryTimesMakeValuesUnequal() {
     assertThat(new ValueDigest(false).areEqual(expiringField(1000), expiringField(2000))).isFalse();
   }
 }

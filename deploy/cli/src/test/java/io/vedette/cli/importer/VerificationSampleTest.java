@@ -56,7 +56,7 @@ class VerificationSampleTest {
   }
 
   @Test
-  void aKeyThatIsWrittenAllTheTimeIsNotTakenForLost() {
+  void aConstantlyWrittenKeyIsNotReportedAsDifferent() {
     Map<String, String> there = new HashMap<>(Map.of("late", "1", "busy", "1", "wrong", "1"));
     Map<String, String> here = new HashMap<>(Map.of("late", "0", "busy", "0", "wrong", "0"));
     VerificationSample sample =
@@ -70,7 +70,7 @@ class VerificationSampleTest {
     sample.look(List.copyOf(there.keySet()));
     here.putAll(Map.of("late", "1", "busy", "1"));
     there.put("busy", "2");
-    sample.lookAgain();
+    sample.recheckMismatches();
     assertThat(sample.unequal()).containsExactlyInAnyOrder("busy", "wrong");
     assertThat(sample.different()).containsExactly("wrong");
   }

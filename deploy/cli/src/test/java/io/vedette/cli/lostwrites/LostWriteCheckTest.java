@@ -17,7 +17,7 @@ class LostWriteCheckTest {
   }
 
   private static LostWriteStatus today(Reply reply, String... words) {
-    return LostWriteCheck.of(write(words)).judge().apply(reply).today();
+    return LostWriteCheck.of(write(words)).replyClassifier().apply(reply).today();
   }
 
   private static Reply many(String... texts) {
@@ -26,20 +26,22 @@ class LostWriteCheckTest {
   }
 
   @Test
-  void aValueIsGoneTheSameOrAnother() {
+  void classifiesAStringAsGoneSameOrDifferent() {
     LostWriteCheck set = LostWriteCheck.of(write("set", "k", "lost", "PXAT", "99"));
-    assertThat(set.question()).containsExactly("GET", "k");
-    assertThat(set.judge().apply(NIL).today()).isEqualTo(LostWriteStatus.GONE);
-    assertThat(set.judge().apply(new Reply.Text("lost")).today()).isEqualTo(LostWriteStatus.SAME);
-    assertThat(set.judge().apply(new Reply.Text("new")))
+    assertThat(set.readCommand()).containsExactly("GET", "k");
+    assertThat(set.replyClassifier().apply(NIL).today()).isEqualTo(LostWriteStatus.GONE);
+    assertThat(set.replyClassifier().apply(new Reply.Text("lost")).today())
+        .isEqualTo(LostWriteStatus.SAME);
+    assertThat(set.replyClassifier().apply(new Reply.Text("new")))
         .isEqualTo(new Finding(LostWriteStatus.DIFFERS, "new"));
-    assertThat(set.judge().apply(WRONG_TYPE).today()).isEqualTo(LostWriteStatus.DIFFERS);
+    assertThat(set.replyClassifier().apply(WRONG_TYPE).today()).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
   @Test
-  void partsThatAreMissingReplaceNothing() {
+  void missingHashFieldsCountAsGoneUnlessAnotherFieldDiffers() {
     String[] hset = {"HSET", "h", "a", "1", "b", "2"};
-    assertThat(LostWriteCheck.of(write(hset)).question()).containsExactly("HMGET", "h", "a", "b");
+    assertThat(LostWriteCheck.of(write(hset)).readCommand())
+        .containsExactly("HMGET", "h", "a", "b");
     assertThat(today(many("1", "2"), hset)).isEqualTo(LostWriteStatus.SAME);
     assertThat(today(many("1", null), hset)).isEqualTo(LostWriteStatus.GONE);
     assertThat(today(many("3", null), hset)).isEqualTo(LostWriteStatus.DIFFERS);
@@ -47,9 +49,10 @@ class LostWriteCheckTest {
   }
 
   @Test
-  void scoresAreNumbers() {
+  void comparesScoresNumerically() {
     String[] zadd = {"ZADD", "z", "GT", "1.50", "m", "+inf", "n"};
-    assertThat(LostWriteCheck.of(write(zadd)).question()).containsExactly("ZMSCORE", "z", "m", "n");
+    assertThat(LostWriteCheck.of(write(zadd)).readCommand())
+        .containsExactly("ZMSCORE", "z", "m", "n");
     assertThat(today(many("1.5", "inf"), zadd)).isEqualTo(LostWriteStatus.SAME);
     assertThat(today(many("2", null), zadd)).isEqualTo(LostWriteStatus.DIFFERS);
   }
@@ -68,26 +71,27 @@ class LostWriteCheckTest {
   @Test
   void anEntryIsPlayedBackWithoutTrimming() {
     LostWrite add = write("XADD", "s", "MAXLEN", "=", "1", "LIMIT", "5", "7-0", "f", "v");
-    assertThat(LostWriteCheck.of(add).question()).containsExactly("XRANGE", "s", "7-0", "7-0");
+    assertThat(LostWriteCheck.of(add).readCommand()).containsExactly("XRANGE", "s", "7-0", "7-0");
     assertThat(LostWriteCheck.again(add)).containsExactly("XADD", "s", "7-0", "f", "v");
     LostWrite plain = write("XADD", "s", "NOMKSTREAM", "7-0", "maxlen", "3");
     assertThat(LostWriteCheck.again(plain)).containsExactly("XADD", "s", "7-0", "maxlen", "3");
     Reply there =
         new Reply.Many(List.of(new Reply.Many(List.of(new Reply.Text("7-0"), many("f", "v")))));
-    assertThat(LostWriteCheck.of(add).judge().apply(there).today()).isEqualTo(LostWriteStatus.SAME);
-    assertThat(LostWriteCheck.of(add).judge().apply(many()).today())
+    assertThat(LostWriteCheck.of(add).replyClassifier().apply(there).today())
+        .isEqualTo(LostWriteStatus.SAME);
+    assertThat(LostWriteCheck.of(add).replyClassifier().apply(many()).today())
         .isEqualTo(LostWriteStatus.GONE);
   }
 
   @Test
-  void whatHasExpiredIsNotMissed() {
+  void extractsTheExpiryTimeOfALostWrite() {
     assertThat(LostWriteCheck.expiresAtMs(write("SET", "k", "PXAT", "PXAT", "99"))).isEqualTo(99);
     assertThat(LostWriteCheck.expiresAtMs(write("SET", "k", "v"))).isEqualTo(Long.MAX_VALUE);
     assertThat(LostWriteCheck.expiresAtMs(write("PEXPIREAT", "k", "7"))).isEqualTo(7);
   }
 
   @Test
-  void nothingThatATerminalObeysIsShown() {
+  void escapesTerminalControlCharacters() {
     assertThat(EscapedText.of("plain")).isEqualTo("plain");
     assertThat(EscapedText.of("")).isEqualTo("\"\"");
     assertThat(EscapedText.of("\u00c3\u00bcnal \"x\\")).isEqualTo("\"\u00fcnal \\\"x\\\\\"");

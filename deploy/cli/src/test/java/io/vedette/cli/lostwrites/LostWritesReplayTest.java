@@ -101,7 +101,7 @@ class LostWritesReplayTest {
     data.put("visits", "5");
     lose("INCR", "visits");
     replay(true);
-    Path replayed = directory.resolve("one.aof" + LostWritesHeader.PLAYED_SUFFIX);
+    Path replayed = directory.resolve("one.aof" + LostWritesHeader.REPLAYED_SUFFIX);
     Files.writeString(replayed, "\n\n", StandardOpenOption.APPEND);
     replay(true);
     assertThat(data).isEqualTo(Map.of("visits", "6"));
@@ -119,7 +119,7 @@ class LostWritesReplayTest {
   }
 
   @Test
-  void countersAreRaisedOnceAndNewerValuesOnlyWithLeave() throws IOException {
+  void replaysIncrOnceAndOverwritesNewerValuesOnlyOnRequest() throws IOException {
     data.put("visits", "5");
     data.put("balance", "75");
     lose("INCR", "visits");

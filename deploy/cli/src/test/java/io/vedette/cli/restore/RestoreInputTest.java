@@ -119,7 +119,7 @@ class RestoreInputTest {
   }
 
   @Test
-  void settingsOfTheOriginalClusterAreLeftOutAndTheOwnUserComesLast() {
+  void skipsClusterSpecificSettingsAndRestoresTheCurrentUserLast() {
     RestoreInput input =
         new RestoreInput(
             "backup",

@@ -110,14 +110,17 @@ public record CertificateDirectories(
   private Path makeClient(CertificateAuthority authority, Path own, List<String> names)
       throws IOException, GeneralSecurityException {
     issue(authority, own, names);
-    // Earlier releases wrote these for clients too.
+    // Earlier releases wrote the secret and the configuration for clients too.
     Files.deleteIfExists(own.resolve(SECRET));
     Files.deleteIfExists(own.resolve(CONFIGURATION));
     notice.accept(own + ": give its contents to that client");
     return own;
   }
 
-  /** Takes one step of a CA rotation. {@link #renewAll} then passes it on. */
+  /**
+   * Performs one step of a CA rotation. {@link #renewAll} then applies it to the host and client
+   * directories.
+   */
   public void rotateAuthority(AuthorityFiles.RotationStep step)
       throws IOException, GeneralSecurityException {
     new AuthorityFiles(directory, validity).rotate(step);

@@ -59,7 +59,7 @@ public record LoadBalancerNames(List<String> names) {
     }
   }
 
-  /** Returns a host's own names, followed by these. */
+  /** Returns a host's own names, followed by the load balancer's names. */
   List<String> after(List<String> own) {
     return Stream.concat(own.stream(), names.stream()).distinct().toList();
   }

@@ -146,7 +146,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
       }
     }
     for (Setting setting : options.settings()) {
-      if (setting.concerns(member.role()) || options.isClosed() && setting.isTlsSetting()) {
+      if (setting.appliesTo(member.role()) || options.isClosed() && setting.isTlsSetting()) {
         lines.add(setting.directive() + " " + value(setting));
       }
     }

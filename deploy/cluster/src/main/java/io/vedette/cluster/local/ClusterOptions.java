@@ -94,7 +94,7 @@ public record ClusterOptions(
     }
 
     /** Returns whether the setting applies to processes of this role. */
-    boolean concerns(ProcessRole role) {
+    boolean appliesTo(ProcessRole role) {
       if (directive.equals(WebDirectives.OPEN.name())) {
         return true;
       }
@@ -137,9 +137,9 @@ public record ClusterOptions(
         "--set availability-zone conflicts with --zones; add --zones 0");
     require(between(port, 1, 65535), "--port must be 1 to 65535, not " + port);
     if (settings.contains(CLOSED)) {
-      List<String> said = settings.stream().map(Setting::directive).toList();
+      List<String> explicitDirectives = settings.stream().map(Setting::directive).toList();
       require(
-          said.containsAll(REQUIRED_TLS_DIRECTIVES),
+          explicitDirectives.containsAll(REQUIRED_TLS_DIRECTIVES),
           "--set port=0 disables all non-TLS ports, so it requires "
               + String.join(", ", REQUIRED_TLS_DIRECTIVES));
     }

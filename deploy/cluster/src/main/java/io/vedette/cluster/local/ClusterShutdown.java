@@ -24,7 +24,7 @@ final class ClusterShutdown {
   static final Duration GRACE = Duration.ofSeconds(10);
   private static final Duration KILLED = Duration.ofSeconds(5);
   private static final int POLL_MS = 50;
-  private static final int TELL_AFTER_MS = 3_000;
+  private static final int REPORT_AFTER_MS = 3_000;
 
   /** The log message of a node that could not save and therefore keeps running. */
   private static final String REFUSAL = "Errors trying to shut down the server";
@@ -66,7 +66,7 @@ final class ClusterShutdown {
     }
     long startMs = nowMs();
     ProgressDetector progressDetector = new ProgressDetector(startMs);
-    boolean told = false;
+    boolean hasReported = false;
     while (true) {
       List<Found> left = processes.stream().filter(one -> one.id().isAlive()).toList();
       if (left.isEmpty()) {
@@ -79,9 +79,9 @@ final class ClusterShutdown {
       if (!force) {
         left.forEach(one -> requireSaving(one, logBytes.get(one), progressDetector, nowMs));
       }
-      if (!told && nowMs - startMs >= TELL_AFTER_MS) {
+      if (!hasReported && nowMs - startMs >= REPORT_AFTER_MS) {
         progress.accept("waiting for " + names(left) + " to stop");
-        told = true;
+        hasReported = true;
       }
       PollSleep.ms(POLL_MS);
     }
@@ -104,10 +104,10 @@ final class ClusterShutdown {
     node.id()
         .usedNanos()
         .ifPresent(cpuNs -> progressDetector.recordCpuTime(node.id().pid(), cpuNs, nowMs));
-    String said = Launcher.tailOf(log(node), logBytesBefore);
-    progressDetector.said(said.lines().toList(), nowMs);
-    if (said.contains(REFUSAL)
-        || Timeout.whileProgressing().isOver(0, progressDetector.quietMs(nowMs))) {
+    String recordOutput = Launcher.tailOf(log(node), logBytesBefore);
+    progressDetector.recordOutput(recordOutput.lines().toList(), nowMs);
+    if (recordOutput.contains(REFUSAL)
+        || Timeout.whileProgressing().hasExpired(0, progressDetector.quietMs(nowMs))) {
       throw new ClusterException(
           node.name()
               + " (pid "
@@ -115,7 +115,7 @@ final class ClusterShutdown {
               + ") did not stop because it could not save its data; last lines of its log ("
               + log(node)
               + "):\n"
-              + said
+              + recordOutput
               + "\nCheck its disk and retry, or run 'vedette down --force' to kill it and lose"
               + " the unsaved data.");
     }

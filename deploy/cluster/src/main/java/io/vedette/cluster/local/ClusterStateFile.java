@@ -116,15 +116,15 @@ public record ClusterStateFile(
    * were started.
    */
   ClusterStateFile with(List<ClusterProcesses.Found> found) {
-    ClusterStateFile now = this;
+    ClusterStateFile current = this;
     for (ClusterProcesses.Found one : found) {
       for (Running known : processes) {
         if (known.member().name().equals(one.name()) && !known.id().isAlive()) {
-          now = now.withRestarted(new Running(known.member(), one.id()));
+          current = current.withRestarted(new Running(known.member(), one.id()));
         }
       }
     }
-    return now;
+    return current;
   }
 
   /** Returns a copy with an additional process that has not started yet. */

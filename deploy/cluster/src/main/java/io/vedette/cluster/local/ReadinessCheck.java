@@ -60,10 +60,10 @@ final class ReadinessCheck {
               state.members(ProcessRole.SENTINEL).stream()
                   .filter(it -> voters.contains(it.member().controlAddress().toString()))
                   .count();
-          boolean areAllHeard =
+          boolean haveAllReported =
               view.gaps().isEmpty()
                   && view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable);
-          if (!view.group().hasMajority() && 2 * kept <= voters.size() && areAllHeard) {
+          if (!view.group().hasMajority() && 2 * kept <= voters.size() && haveAllReported) {
             progress.accept("the sentinels have new ports; recording them");
             new SentinelGroupClient(state.inventory(), timeout, progress).forgetStopped();
           }
@@ -82,7 +82,7 @@ final class ReadinessCheck {
       long nowMs = nowMs();
       observe(missing, nowMs);
       long quietMs = progressDetector.quietMs(nowMs);
-      if (timeout.isOver(nowMs - startMs, quietMs)) {
+      if (timeout.hasExpired(nowMs - startMs, quietMs)) {
         throw new ClusterException(
             String.format(
                 Locale.ROOT,
@@ -111,7 +111,7 @@ final class ReadinessCheck {
   }
 
   private void observe(List<String> missing, long nowMs) {
-    progressDetector.said(missing, nowMs);
+    progressDetector.recordOutput(missing, nowMs);
     if (nowMs - observedMs < OBSERVE_EVERY_MS) {
       return;
     }
@@ -120,7 +120,8 @@ final class ReadinessCheck {
       one.id()
           .usedNanos()
           .ifPresent(cpuNs -> progressDetector.recordCpuTime(one.id().pid(), cpuNs, nowMs));
-      progressDetector.said(Launcher.tailOf(one.member().logFile(dir)).lines().toList(), nowMs);
+      progressDetector.recordOutput(
+          Launcher.tailOf(one.member().logFile(dir)).lines().toList(), nowMs);
     }
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 final class SaveOnShutdown {
   static final String DIRECTIVE = "shutdown-on-sigterm";
   static final String VALUE = "save";
-  private static final String UNSAID = "default";
+  private static final String NOT_CONFIGURED = "default";
   private static final int TIMEOUT_MS = 2000;
 
   private SaveOnShutdown() {}
@@ -41,9 +41,9 @@ final class SaveOnShutdown {
 
   private static boolean ask(Address copy, ClientAccess access) {
     try (RespClient client = RespClient.connect(copy, TIMEOUT_MS, access)) {
-      List<Reply> told = client.call("CONFIG", "GET", DIRECTIVE).items();
-      return told.size() == 2
-          && told.get(1).is(UNSAID)
+      List<Reply> configReply = client.call("CONFIG", "GET", DIRECTIVE).items();
+      return configReply.size() == 2
+          && configReply.get(1).is(NOT_CONFIGURED)
           && client.call("CONFIG", "SET", DIRECTIVE, VALUE).is("OK");
     } catch (IOException _) {
       return false;

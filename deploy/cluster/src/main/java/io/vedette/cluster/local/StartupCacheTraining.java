@@ -88,7 +88,7 @@ public final class StartupCacheTraining {
     ClusterStateFile restarted = cluster.restart(state, crashing.member());
     cluster.awaitReady(restarted, Timeout.atMost(START), System.out::println);
     warm(restarted.proxy());
-    // The other sentinel leads the handover, so that the recorded one votes.
+    // Another sentinel leads the handover, so that the recorded sentinel runs the voting code.
     long epoch = firstShard(restarted).epoch();
     try (RespClient sentinel = RespClient.connect(restarted.sentinels().getLast(), TIMEOUT_MS)) {
       String shard = firstShard(restarted).name();

@@ -35,7 +35,7 @@ public final class ClusterSelection {
               + " process, such as /etc/vedette/sentinel.conf.")
   private Path configuration;
 
-  @Mixin private ConnectionOptions entrance;
+  @Mixin private ConnectionOptions connectionOptions;
 
   /** Returns the selected cluster's current inventory. */
   public ClusterInventory inventory() {
@@ -46,10 +46,10 @@ public final class ClusterSelection {
   public ClusterSurvey survey() {
     if (configuration != null) {
       MemberConfiguration member = MemberConfiguration.read(configuration);
-      return ClusterSurvey.through(addresses(member), entrance.orElse(member.access()));
+      return ClusterSurvey.through(addresses(member), connectionOptions.orElse(member.access()));
     }
     if (sentinels != null) {
-      return ClusterSurvey.through(addresses(), entrance.access());
+      return ClusterSurvey.through(addresses(), connectionOptions.access());
     }
     ClusterInventory inventory = directory.cluster().require().inventory();
     return ClusterSurvey.of(
@@ -57,7 +57,7 @@ public final class ClusterSelection {
             inventory.shards(),
             inventory.replicas(),
             inventory.processes(),
-            entrance.orElse(inventory.access())));
+            connectionOptions.orElse(inventory.access())));
   }
 
   private List<Address> addresses(MemberConfiguration member) {
@@ -93,7 +93,7 @@ public final class ClusterSelection {
 
   /** Returns the credentials and TLS settings for a standalone server. */
   public ClientAccess access() {
-    return entrance.access();
+    return connectionOptions.access();
   }
 
   private List<Address> addresses() {

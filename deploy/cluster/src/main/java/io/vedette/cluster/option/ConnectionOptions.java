@@ -69,8 +69,9 @@ final class ConnectionOptions {
 
   /** Like {@link #access}, with a fallback for omitted options. */
   ClientAccess orElse(ClientAccess otherwise) {
-    ClientAccess said = askpass || password != null ? access() : otherwise;
-    return new ClientAccess(said.logins(), tls ? access().encryption() : otherwise.encryption());
+    ClientAccess explicitAccess = askpass || password != null ? access() : otherwise;
+    return new ClientAccess(
+        explicitAccess.logins(), tls ? access().encryption() : otherwise.encryption());
   }
 
   private static String ask() {

@@ -67,13 +67,13 @@ public final class FreePorts {
   }
 
   /** Allocates the first free port at or above the preferred one. */
-  public int near(int wished) {
-    for (int port = wished; port <= 65535; port++) {
+  public int near(int preferredPort) {
+    for (int port = preferredPort; port <= 65535; port++) {
       if (take(port)) {
         return port;
       }
     }
-    throw new ClusterException("no free port at or above " + wished);
+    throw new ClusterException("no free port at or above " + preferredPort);
   }
 
   /** Tries to allocate a required port, even if another process has reserved it. */

@@ -65,9 +65,9 @@ public final class Launcher {
    * directory at or above the working directory that contains {@code deploy/vedette}.
    */
   public static Path checkout() {
-    String told = System.getProperty("vedette.home");
-    if (told != null) {
-      return Path.of(told);
+    String homeProperty = System.getProperty("vedette.home");
+    if (homeProperty != null) {
+      return Path.of(homeProperty);
     }
     for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
       if (Files.isRegularFile(at.resolve(IN_CHECKOUT))) {

@@ -26,9 +26,9 @@ public final class ProgressDetector {
   private record Mark(long atMs, long cpuNs) {}
 
   private final Map<Long, Mark> marks = new HashMap<>();
-  private final Set<String> said = new HashSet<>();
+  private final Set<String> recordOutput = new HashSet<>();
   private long lastMs;
-  private long lastForCertainMs;
+  private long lastDefiniteProgressMs;
 
   public ProgressDetector(long nowMs) {
     moved(nowMs);
@@ -43,16 +43,16 @@ public final class ProgressDetector {
     double share = (cpuNs - mark.cpuNs()) / (1e6 * (nowMs - mark.atMs()));
     if (share >= HIGH_CPU_SHARE) {
       moved(nowMs);
-    } else if (share >= BUSY && nowMs - lastForCertainMs < BUSY_GRACE_MS) {
+    } else if (share >= BUSY && nowMs - lastDefiniteProgressMs < BUSY_GRACE_MS) {
       lastMs = nowMs;
     }
     marks.put(pid, new Mark(nowMs, cpuNs));
   }
 
   /** Records log and report lines. A line that differs only in its numbers is not progress. */
-  public void said(Collection<String> lines, long nowMs) {
+  public void recordOutput(Collection<String> lines, long nowMs) {
     for (String line : lines) {
-      if (said.add(line.replaceAll("[0-9]+", "0"))) {
+      if (recordOutput.add(line.replaceAll("[0-9]+", "0"))) {
         moved(nowMs);
       }
     }
@@ -60,7 +60,7 @@ public final class ProgressDetector {
 
   private void moved(long nowMs) {
     lastMs = nowMs;
-    lastForCertainMs = nowMs;
+    lastDefiniteProgressMs = nowMs;
   }
 
   /** Returns the time since the last progress. */

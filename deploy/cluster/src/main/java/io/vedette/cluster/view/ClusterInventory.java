@@ -50,8 +50,8 @@ public record ClusterInventory(
       Optional<Address> http,
       long pid,
       Condition condition) {
-    Entry withHttp(Optional<Address> now) {
-      return new Entry(role, name, address, now, pid, condition);
+    Entry withHttp(Optional<Address> newHttp) {
+      return new Entry(role, name, address, newHttp, pid, condition);
     }
 
     /** Returns whether the process is running or suspended. */
@@ -75,8 +75,8 @@ public record ClusterInventory(
     return ClusterSurvey.through(sentinels, access).inventory();
   }
 
-  ClusterInventory withReplicas(int now) {
-    return new ClusterInventory(shards, now, processes, access);
+  ClusterInventory withReplicas(int newReplicas) {
+    return new ClusterInventory(shards, newReplicas, processes, access);
   }
 
   public List<Entry> members(ProcessRole role) {

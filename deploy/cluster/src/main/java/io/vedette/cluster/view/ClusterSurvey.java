@@ -74,15 +74,15 @@ public final class ClusterSurvey {
   private ClusterView view(UnaryOperator<ClusterInventory> completion) {
     Supplier<ClusterInventory> completed = Parallel.start(() -> completion.apply(inventory));
     List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
-    List<SentinelReport> reports = Parallel.each(sentinels, this::askSentinel);
+    List<SentinelReport> reports = Parallel.each(sentinels, this::querySentinel);
     Optional<SentinelReport> any = SentinelReport.newest(reports);
     Optional<SentinelReport> latest = any.filter(one -> !one.shards().isEmpty());
     List<Reply> listed = latest.map(SentinelReport::shards).orElse(List.of());
     Supplier<List<ShardView>> shards =
-        Parallel.start(() -> Parallel.each(listed, shard -> askShard(shard.fields())));
+        Parallel.start(() -> Parallel.each(listed, shard -> queryShard(shard.fields())));
     BooleanSupplier hasMasters =
         () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
-    Supplier<List<ProxyView>> proxies = Parallel.start(() -> askProxies(hasMasters));
+    Supplier<List<ProxyView>> proxies = Parallel.start(() -> queryProxies(hasMasters));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
     List<Optional<String>> refusals =
         Parallel.each(served, shard -> refusal(shard, inventory.access()));
@@ -105,46 +105,46 @@ public final class ClusterSurvey {
         any.map(SentinelReport::moves).orElse(List.of()));
   }
 
-  private SentinelReport askSentinel(Entry sentinel) {
+  private SentinelReport querySentinel(Entry sentinel) {
     return failed.stream()
         .filter(report -> report.from().equals(sentinel.address()))
         .findAny()
         .orElseGet(() -> SentinelReport.ask(sentinel.address(), inventory.access()));
   }
 
-  private ShardView askShard(Map<String, Reply> shard) {
+  private ShardView queryShard(Map<String, Reply> shard) {
     // Query the master before and after the replicas. The first offset defines "in sync" while
     // clients write; the second keeps replicas from appearing to be ahead of the master.
-    CopyInfo before = askCopy(shard.get("master"));
-    List<CopyInfo> replicas = Parallel.each(shard.get("replicas").items(), this::askCopy);
+    CopyInfo before = queryCopyInfo(shard.get("master"));
+    List<CopyInfo> replicas = Parallel.each(shard.get("replicas").items(), this::queryCopyInfo);
     return new ShardView(
         shard.get("name").text(),
         shard.get("slots").text(),
         Long.parseLong(shard.get("epoch").text()),
         before.offsetBytes(),
-        before.reachable() ? askCopy(shard.get("master")) : before,
+        before.reachable() ? queryCopyInfo(shard.get("master")) : before,
         replicas,
         Long.parseLong(shard.get("bytes").text()),
         Long.parseLong(shard.get("commands-per-second").text()));
   }
 
-  private CopyInfo askCopy(Reply copy) {
+  private CopyInfo queryCopyInfo(Reply copy) {
     return CopyInfo.ask(SentinelReport.address(copy.fields()), inventory.access());
   }
 
-  private List<ProxyView> askProxies(BooleanSupplier hasMasters) {
+  private List<ProxyView> queryProxies(BooleanSupplier hasMasters) {
     return Parallel.each(
         inventory.members(ProcessRole.PROXY),
         it ->
             new ProxyView(
-                it.address(), askProxy(it, hasMasters), it.condition() == Condition.SILENT));
+                it.address(), queryProxy(it, hasMasters), it.condition() == Condition.SILENT));
   }
 
   /**
    * @param hasMasters waits for the shards, and returns whether each has a master; if not, DBSIZE
    *     would block
    */
-  private String askProxy(Entry proxy, BooleanSupplier hasMasters) {
+  private String queryProxy(Entry proxy, BooleanSupplier hasMasters) {
     if (proxy.condition() != Condition.RUNNING) {
       return "process " + proxy.condition().text();
     }

@@ -58,7 +58,7 @@ public record CopyInfo(
     return role.equals("master");
   }
 
-  /** Whether it is a replica that follows its master. */
+  /** Whether the copy is a replica whose link to its master is up. */
   public boolean follows() {
     return role.equals("slave") && linkUp;
   }

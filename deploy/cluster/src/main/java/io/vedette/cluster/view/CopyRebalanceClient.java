@@ -69,12 +69,12 @@ public final class CopyRebalanceClient {
     ClusterView view = ClusterView.look(inventory);
     long changedNs = System.nanoTime();
     Map<?, ?> before = view.nodes();
-    String told = "";
+    String lastReported = "";
     while (remainingWork(view).isPresent() && System.nanoTime() - changedNs < QUIET_NS) {
-      String now = remainingWork(view).get();
-      if (!now.equals(told)) {
-        progress.accept("rebalancing shard copies: " + now);
-        told = now;
+      String current = remainingWork(view).get();
+      if (!current.equals(lastReported)) {
+        progress.accept("rebalancing shard copies: " + current);
+        lastReported = current;
       }
       PollSleep.ms(POLL_MS);
       view = ClusterView.look(inventory);

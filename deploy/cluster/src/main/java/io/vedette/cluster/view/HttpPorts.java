@@ -34,11 +34,11 @@ final class HttpPorts {
 
   private static Optional<Address> ask(Entry process, ClientAccess access) {
     try (RespClient client = RespClient.connect(process.address(), TIMEOUT_MS, access)) {
-      Reply told =
+      Reply configReply =
           process.role() == ProcessRole.SENTINEL
               ? client.call("SENTINEL", "CONFIG", "GET", DIRECTIVE)
               : client.call("CONFIG", "GET", DIRECTIVE);
-      return Optional.ofNullable(told.fields().get(DIRECTIVE))
+      return Optional.ofNullable(configReply.fields().get(DIRECTIVE))
           .map(port -> Integer.parseInt(port.text()))
           .filter(port -> port != 0)
           .map(port -> new Address(process.address().host(), port));

@@ -49,7 +49,7 @@ public record MemberView(String release, String state, long forMs, String zone) 
 
   /**
    * Returns the releases of the running processes. A sentinel's report about itself takes
-   * precedence, because an earlier release may still report the release of its predecessor.
+   * precedence, because an older sentinel may still report the release that ran before a restart.
    */
   private static Map<String, String> releases(List<SentinelReport> reports) {
     Map<String, String> releases = new HashMap<>();

@@ -19,7 +19,7 @@ public final class NodeHandover {
   private static final int TIMEOUT_MS = 2_000;
 
   /** Longer than a sentinel's handover timeout. */
-  private static final int ASK_AGAIN_MS = 3_000;
+  private static final int RESEND_INTERVAL_MS = 3_000;
 
   private final ClusterInventory inventory;
   private final Timeout timeout;
@@ -38,10 +38,10 @@ public final class NodeHandover {
   public List<String> run(String node) {
     List<String> masters = mastersOn(node);
     long startMs = nowMs();
-    long askedMs = startMs - ASK_AGAIN_MS;
+    long lastRequestMs = startMs - RESEND_INTERVAL_MS;
     for (List<String> left = masters; !left.isEmpty(); left = mastersOn(node)) {
       long nowMs = nowMs();
-      if (timeout.isOver(nowMs - startMs, nowMs - startMs)) {
+      if (timeout.hasExpired(nowMs - startMs, nowMs - startMs)) {
         throw new ClusterException(
             "handover timed out: "
                 + node
@@ -49,9 +49,9 @@ public final class NodeHandover {
                 + String.join(", ", left)
                 + "; check the replicas with 'vedette status'");
       }
-      if (nowMs - askedMs >= ASK_AGAIN_MS) {
+      if (nowMs - lastRequestMs >= RESEND_INTERVAL_MS) {
         ask(left);
-        askedMs = nowMs;
+        lastRequestMs = nowMs;
       }
       PollSleep.ms(POLL_MS);
     }

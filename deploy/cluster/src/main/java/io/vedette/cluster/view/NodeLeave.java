@@ -82,7 +82,7 @@ public final class NodeLeave {
   public void await(String node) {
     long startMs = nowMs();
     long movedMs = startMs;
-    List<String> told = List.of();
+    List<String> lastReported = List.of();
     while (true) {
       Map<String, Reply> topology = topology();
       List<String> left = shardsOn(node, topology);
@@ -95,15 +95,15 @@ public final class NodeLeave {
         }
         return;
       }
-      if (!left.equals(told)) {
+      if (!left.equals(lastReported)) {
         progress.accept(
             left.isEmpty()
                 ? node + " has no shard copies left and is stopping"
                 : node + " still has copies of " + String.join(", ", left));
-        told = left;
+        lastReported = left;
         movedMs = nowMs();
       }
-      if (timeout.isOver(nowMs() - startMs, nowMs() - movedMs)) {
+      if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
         throw new ClusterException(
             node
                 + (left.isEmpty()
@@ -123,12 +123,12 @@ public final class NodeLeave {
 
   private static List<String> shardsOn(String node, Map<String, Reply> topology) {
     List<String> shards = new ArrayList<>();
-    for (Reply told : topology.getOrDefault("shards", new Reply.Nil()).items()) {
-      Map<String, Reply> shard = told.fields();
-      boolean isHere =
+    for (Reply lastReported : topology.getOrDefault("shards", new Reply.Nil()).items()) {
+      Map<String, Reply> shard = lastReported.fields();
+      boolean isLocal =
           Stream.concat(Stream.of(shard.get("master")), shard.get("replicas").items().stream())
               .anyMatch(copy -> copy.fields().get("node").text().equals(node));
-      if (isHere) {
+      if (isLocal) {
         shards.add(shard.get("name").text());
       }
     }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param certificateDays days until the TLS certificate or its CA expires, by process name
  */
 public record NoticeView(List<String> warnings, SortedMap<String, Long> certificateDays) {
-  /** The alert rule uses the same limit. */
+  /** The Prometheus alert rule for certificate expiry uses the same threshold. */
   private static final int WARNING_DAYS = 30;
 
   static NoticeView of(List<SentinelReport> reports) {

@@ -101,7 +101,7 @@ public final class RecoveryClient {
         Stream.concat(Stream.of("SENTINEL", "RECOVER"), arguments.stream()).toArray(String[]::new);
     long startMs = nowMs();
     long sentMs = startMs - REPEAT_MS;
-    for (Survey now = survey(); !isDone.test(now); now = survey()) {
+    for (Survey current = survey(); !isDone.test(current); current = survey()) {
       if (nowMs() - startMs >= timeout.toMillis()) {
         throw new ClusterException(
             String.join(" ", command)
@@ -113,7 +113,7 @@ public final class RecoveryClient {
         boolean isFirst = sentMs < startMs;
         sentMs = nowMs();
         // A repeated request is refused if the first one has just taken effect.
-        if (call(now.source(), command) instanceof Reply.Failure(String message) && isFirst) {
+        if (call(current.source(), command) instanceof Reply.Failure(String message) && isFirst) {
           throw new ClusterException(message.substring(message.indexOf(' ') + 1));
         }
         if (!isFirst) {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 public final class ReshardClient {
   private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 200;
-  private static final int TELL_MS = 1_000;
+  private static final int REPORT_INTERVAL_MS = 1_000;
 
   /** How long the sentinels may take to begin. */
   private static final int BEGIN_MS = 5_000;
@@ -26,7 +26,7 @@ public final class ReshardClient {
    * A slot migration.
    *
    * @param phase {@code planned}, {@code copying}, {@code cleaning} or {@code dropping}
-   * @param trouble why it is stalled; empty if it is not
+   * @param problemReason why it is stalled; empty if it is not
    */
   public record Move(
       String slots,
@@ -35,7 +35,7 @@ public final class ReshardClient {
       String phase,
       long keys,
       long expectedKeys,
-      String trouble) {
+      String problemReason) {
     /** Describes the migration for the operator. */
     public String text() {
       String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
@@ -44,7 +44,7 @@ public final class ReshardClient {
       } else if (keys > 0) {
         what += String.format(Locale.ROOT, ", %,d keys", keys);
       }
-      return trouble.isEmpty() ? what : what + " (" + trouble + ")";
+      return problemReason.isEmpty() ? what : what + " (" + problemReason + ")";
     }
   }
 
@@ -105,7 +105,6 @@ public final class ReshardClient {
     return Optional.empty();
   }
 
-  /** Cancels the resharding. */
   public void cancel() {
     check(order("CANCEL"));
   }
@@ -131,24 +130,24 @@ public final class ReshardClient {
    */
   public void await(int shards) {
     long startMs = nowMs();
-    long toldMs = startMs - TELL_MS;
+    long lastReportMs = startMs - REPORT_INTERVAL_MS;
     String told = "";
     while (true) {
       Map<String, Reply> topology = topology();
       List<Move> moves = moves(topology);
       long nowMs = nowMs();
-      boolean isBegun =
+      boolean hasStarted =
           shards == 0
               || nowMs - startMs >= BEGIN_MS
               || topology.get("shards").items().size() == shards;
-      if (moves.isEmpty() && isBegun) {
+      if (moves.isEmpty() && hasStarted) {
         return;
       }
       String text = text(moves);
-      if (!text.isEmpty() && !text.equals(told) && nowMs - toldMs >= TELL_MS) {
+      if (!text.isEmpty() && !text.equals(told) && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
         progress.accept(text);
         told = text;
-        toldMs = nowMs;
+        lastReportMs = nowMs;
       }
       PollSleep.ms(POLL_MS);
     }

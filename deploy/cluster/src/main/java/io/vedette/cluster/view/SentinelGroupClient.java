@@ -30,7 +30,10 @@ public final class SentinelGroupClient {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
-  /** A sentinel that was down and does not answer is dropped, or it would delay every poll. */
+  /**
+   * The sentinels to poll. One that was down and does not answer is removed, or it would delay
+   * every poll.
+   */
   private final List<Entry> asked;
 
   public SentinelGroupClient(
@@ -41,7 +44,7 @@ public final class SentinelGroupClient {
     this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
-  /** Returns whether {@code leave} means a sentinel by this name or control address. */
+  /** Returns whether this name or control address identifies a sentinel and not a node. */
   public boolean isSentinel(String name) {
     boolean isNode =
         inventory.members(ProcessRole.NODE).stream().anyMatch(it -> it.name().equals(name));
@@ -87,13 +90,14 @@ public final class SentinelGroupClient {
     Predicate<SentinelReport> isChanged =
         isDone.and(report -> SentinelReport.AGE.compare(report, first) > 0);
     for (; ; reports = reports()) {
-      // One report is not enough, because it may be that of the sentinel that is about to stop.
+      // Require a majority of reports, because a single one may come from the sentinel that is
+      // about to stop.
       long done = reports.stream().filter(isChanged).count();
       if (2 * done > reports.size()) {
         return;
       }
       long waitedMs = nowMs() - startMs;
-      if (timeout.isOver(waitedMs, waitedMs) || reports.isEmpty()) {
+      if (timeout.hasExpired(waitedMs, waitedMs) || reports.isEmpty()) {
         throw new ClusterException(
             "the voting sentinels have not changed; run 'vedette status' for details");
       }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * One sentinel's description of its cluster.
  *
- * @param isThere whether the sentinel responded, even with an error
+ * @param hasResponded whether the sentinel responded, even with an error
  * @param refusal why there is no description; empty on success
  * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes} and
  *     {@code members}
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 record SentinelReport(
     Address from,
-    boolean isThere,
+    boolean hasResponded,
     String refusal,
     long epoch,
     long revision,
@@ -61,33 +61,35 @@ record SentinelReport(
                 ? "this is a Redis sentinel, not a Vedette sentinel: " + message
                 : message);
       }
-      Map<String, Reply> told = answer.fields();
+      Map<String, Reply> replyFields = answer.fields();
       return new SentinelReport(
           sentinel,
           true,
           "",
-          told.get("epoch") instanceof Reply.Number(long value) ? value : 0,
-          told.get("revision") instanceof Reply.Number(long value) ? value : 0,
-          told.getOrDefault("shards", new Reply.Nil()).items(),
-          told.getOrDefault("processes", new Reply.Nil()).items(),
-          told.getOrDefault("members", new Reply.Nil()).items(),
-          told.getOrDefault("zones", new Reply.Nil()).items().stream().map(ZoneView::of).toList(),
-          told.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
+          replyFields.get("epoch") instanceof Reply.Number(long value) ? value : 0,
+          replyFields.get("revision") instanceof Reply.Number(long value) ? value : 0,
+          replyFields.getOrDefault("shards", new Reply.Nil()).items(),
+          replyFields.getOrDefault("processes", new Reply.Nil()).items(),
+          replyFields.getOrDefault("members", new Reply.Nil()).items(),
+          replyFields.getOrDefault("zones", new Reply.Nil()).items().stream()
+              .map(ZoneView::of)
+              .toList(),
+          replyFields.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
-          RecoveryView.of(told.get("recovery")),
-          GroupView.of(told.get("sentinels")),
-          ReshardClient.moves(told),
+          RecoveryView.of(replyFields.get("recovery")),
+          GroupView.of(replyFields.get("sentinels")),
+          ReshardClient.moves(replyFields),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
-      return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
+      return silent(sentinel, !ConnectionFailure.isUnresponsive(e), String.valueOf(e.getMessage()));
     }
   }
 
-  private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
+  private static SentinelReport silent(Address sentinel, boolean hasResponded, String refusal) {
     return new SentinelReport(
         sentinel,
-        isThere,
+        hasResponded,
         refusal,
         0,
         0,
@@ -134,7 +136,7 @@ record SentinelReport(
         words.stream()
             .map(word -> "cannot query the sentinel at " + word.from + ": " + word.refusal)
             .collect(Collectors.joining("\n"));
-    return words.stream().anyMatch(SentinelReport::isThere)
+    return words.stream().anyMatch(SentinelReport::hasResponded)
         ? new ClusterException(refusals)
         : new NoSentinelReachableException(refusals);
   }

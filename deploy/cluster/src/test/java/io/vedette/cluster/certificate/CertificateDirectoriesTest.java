@@ -48,7 +48,7 @@ class CertificateDirectoriesTest {
   }
 
   @Test
-  void aHostThatComesLaterIsOfTheSameCluster() throws Exception {
+  void aHostAddedLaterSharesTheCaAndTheControlSecret() throws Exception {
     make(30, "db1");
     byte[] authority = Files.readAllBytes(directory.resolve("ca.crt"));
     make(2_000, "db2");
@@ -69,7 +69,7 @@ class CertificateDirectoriesTest {
   }
 
   @Test
-  void secretsAreTheirOwnersAlone() throws Exception {
+  void secretsAreReadableOnlyByTheirOwner() throws Exception {
     make(30, "db1");
     for (String secret :
         List.of("ca.key", "control.secret", "db1/host.key", "db1/control.secret")) {

@@ -93,12 +93,12 @@ class ClientAccessTest {
   }
 
   @Test
-  void aCertificateOpensTheDoor() throws IOException {
+  void connectsWithAClientCertificate() throws IOException {
     assertThat(ping(encrypting("+PONG\r\n"), encrypted("ours", true)).is("PONG")).isTrue();
   }
 
   @Test
-  void anotherAuthorityIsNamedAsTheReason() throws IOException {
+  void reportsAnUntrustedCaAsTheReason() throws IOException {
     Address at = encrypting("+PONG\r\n");
     assertThatThrownBy(() -> ping(at, encrypted("theirs", true)))
         .hasMessageContaining("not signed by a trusted CA");
@@ -130,7 +130,7 @@ class ClientAccessTest {
   }
 
   @Test
-  void whoWantsNoPasswordIsContent() throws IOException {
+  void connectsWithAPasswordToAServerThatRequiresNone() throws IOException {
     String answer = "-ERR AUTH <password> called without any password configured for ...\r\n";
     assertThat(
             ping(

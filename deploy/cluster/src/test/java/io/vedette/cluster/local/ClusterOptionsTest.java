@@ -27,7 +27,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void refusesNoSentinelNoShardAndOddPorts() {
+  void rejectsZeroSentinelsZeroShardsAndInvalidPorts() {
     assertThatThrownBy(() -> new ClusterOptions(3, 3, 2, 0, 6379, false, List.of()))
         .hasMessageContaining("--sentinels");
     assertThatThrownBy(() -> new ClusterOptions(3, 0, 2, 3, 6379, false, List.of()))
@@ -67,7 +67,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void aClosedClusterHasEncryptedPortsOnly() {
+  void aTlsOnlyClusterHasNoPlaintextPorts() {
     ClusterLayout layout =
         layout(
             withSettings("port=0", "tls-cert-file=/c", "tls-key-file=/k", "tls-ca-cert-file=/ca"));

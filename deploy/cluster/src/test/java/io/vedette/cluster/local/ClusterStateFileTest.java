@@ -28,7 +28,7 @@ class ClusterStateFileTest {
   @TempDir private Path dir;
 
   @Test
-  void whatIsSavedIsLoaded() throws IOException {
+  void savesLoadsAndDeletesTheState() throws IOException {
     ClusterStateFile state = new ClusterStateFile(dir, 3, 2, "pass word", List.of(NODE, PROXY));
     state.save();
     assertThat(ClusterStateFile.load(dir)).contains(state);
@@ -58,7 +58,7 @@ class ClusterStateFileTest {
   }
 
   @Test
-  void anotherProcessWithTheSameNumberIsNotOurs() {
+  void aReusedPidIsNotMistakenForTheOriginalProcess() {
     ProcessId self = ProcessId.of(ProcessHandle.current().pid());
     assertThat(self.isAlive()).isTrue();
     ProcessId earlier = new ProcessId(self.pid(), self.startTicks() - 1);

@@ -37,7 +37,7 @@ class MemberConfigurationTest {
   }
 
   @Test
-  void aClosedProcessShowsItsCertificate() throws Exception {
+  void aTlsOnlyConfigurationUsesTheHostCertificate() throws Exception {
     new CertificateDirectories(directory, directory.resolve("db"), Duration.ofDays(1))
         .make(List.of("db"));
     String include = "include " + directory.resolve("db/closed.conf");
@@ -50,7 +50,7 @@ class MemberConfigurationTest {
   }
 
   @Test
-  void aSentinelSaysWhereItListens() throws IOException {
+  void readsTheSentinelAddressFromItsConfiguration() throws IOException {
     assertThat(reading("quorum 2", "port 0", "tls-port 7", "bind 10.0.0.1 127.0.0.1").sentinel())
         .contains(new Address("10.0.0.1", 7));
     assertThat(reading("quorum 2", "bind * -::*").sentinel()).contains(Address.local(26379));

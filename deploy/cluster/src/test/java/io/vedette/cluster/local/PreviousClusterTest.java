@@ -44,7 +44,7 @@ class PreviousClusterTest {
           Map.of("port", "1"));
 
   @Test
-  void configurationsTellShapeAndPorts() {
+  void readsTheLayoutAndPortsFromConfigurationFiles() {
     PreviousCluster former = PreviousCluster.of(WRITTEN, true).orElseThrow();
     assertThat(former.shape()).isEqualTo(new Shape(2, 3, 1, 1));
     assertThat(former.proxyPort()).contains(6380);
@@ -103,7 +103,7 @@ class PreviousClusterTest {
   }
 
   @Test
-  void dataForbidAnotherShape() {
+  void rejectsADifferentLayoutIfDataExists() {
     Shape other = new Shape(2, 1, 1, 1);
     assertThatThrownBy(
             () -> PreviousCluster.of(WRITTEN, true).orElseThrow().requireNoData(other, DIR))

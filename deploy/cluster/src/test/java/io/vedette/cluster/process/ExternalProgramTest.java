@@ -13,14 +13,14 @@ class ExternalProgramTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   @Test
-  void tellsWhatItPrintedAndHowItEnded() {
+  void returnsTheOutputAndExitStatus() {
     assertThat(ExternalProgram.run(List.of("sh", "-c", "echo out; echo err >&2; exit 3"), LONG))
         .isEqualTo(new ExternalProgram.Output(3, "out\nerr\n"));
   }
 
   @Test
   @Timeout(120)
-  void neitherSilenceNorEndlessOutputOutlastTheBound() {
+  void timesOutOnASilentProgramAndOnEndlessOutput() {
     for (String endless : new String[] {"sleep 60", "yes"}) {
       assertThatThrownBy(
               () ->
@@ -32,7 +32,7 @@ class ExternalProgramTest {
   }
 
   @Test
-  void saysWhatCannotBeRun() {
+  void reportsAProgramThatCannotBeStarted() {
     assertThatThrownBy(() -> ExternalProgram.run(List.of("/no/such/program"), LONG))
         .isInstanceOf(ClusterException.class)
         .hasMessageContaining("/no/such/program");

@@ -13,7 +13,7 @@ class ProgressDetectorTest {
   private final ProgressDetector movement = new ProgressDetector(0);
 
   @Test
-  void whoIsALittleBusyAndSaysNothingIsNotAwaitedForEver() {
+  void lowCpuUseWithoutOutputCountsAsProgressOnlyForALimitedTime() {
     ProgressDetector idling = new ProgressDetector(0);
     ProgressDetector loading = new ProgressDetector(0);
     for (long nowMs = 0; nowMs <= 600_000; nowMs += 5_000) {
@@ -25,7 +25,7 @@ class ProgressDetectorTest {
   }
 
   @Test
-  void aProcessThatComputesMoves() {
+  void cpuUseCountsAsProgress() {
     for (int second = 0; second <= 60; second++) {
       movement.recordCpuTime(7, second * 100 * MS, second * 1000);
     }
@@ -41,19 +41,19 @@ class ProgressDetectorTest {
   }
 
   @Test
-  void onlyWhatWasNotSaidBeforeIsNews() {
-    movement.said(List.of("17:00:01 cannot reach 127.0.0.1:7000"), 1_000);
-    movement.said(List.of("17:00:09 cannot reach 127.0.0.1:7000"), 9_000);
+  void repeatedLogLinesDoNotCountAsProgress() {
+    movement.recordOutput(List.of("17:00:01 cannot reach 127.0.0.1:7000"), 1_000);
+    movement.recordOutput(List.of("17:00:09 cannot reach 127.0.0.1:7000"), 9_000);
     assertThat(movement.quietMs(10_000)).isEqualTo(9_000);
-    movement.said(List.of("17:00:10 loaded"), 10_000);
+    movement.recordOutput(List.of("17:00:10 loaded"), 10_000);
     assertThat(movement.quietMs(10_000)).isZero();
   }
 
   @Test
-  void timeoutEndsWhereItWasToldTo() {
-    assertThat(Timeout.whileProgressing().isOver(86_400_000, 1_000)).isFalse();
-    assertThat(Timeout.whileProgressing().isOver(40_000, 40_000)).isTrue();
-    assertThat(Timeout.atMost(Duration.ofSeconds(5)).isOver(4_000, 4_000)).isFalse();
-    assertThat(Timeout.atMost(Duration.ofSeconds(5)).isOver(5_000, 0)).isTrue();
+  void timeoutExpiresAtItsLimitOrWhenProgressStops() {
+    assertThat(Timeout.whileProgressing().hasExpired(86_400_000, 1_000)).isFalse();
+    assertThat(Timeout.whileProgressing().hasExpired(40_000, 40_000)).isTrue();
+    assertThat(Timeout.atMost(Duration.ofSeconds(5)).hasExpired(4_000, 4_000)).isFalse();
+    assertThat(Timeout.atMost(Duration.ofSeconds(5)).hasExpired(5_000, 0)).isTrue();
   }
 }

@@ -19,7 +19,7 @@ class ConnectivityCheckTest {
   }
 
   @Test
-  void namesEachPairWithTheOneThatIsDeaf() {
+  void reportsEachBrokenLinkWithItsDirection() {
     List<Reply> processes =
         List.of(process("node-1", 1, 0), process("node-2", 0, 0), process("proxy-1", 1, 4000));
     assertThat(
@@ -32,7 +32,7 @@ class ConnectivityCheckTest {
   }
 
   @Test
-  void processesThatNeedNotBeHeardAreNoGap() {
+  void ignoresProcessesThatAreNotRequired() {
     assertThat(ConnectivityCheck.gaps("sentinel-1", List.of(process("node-9", 0, 9000)), List.of()))
         .isEmpty();
   }

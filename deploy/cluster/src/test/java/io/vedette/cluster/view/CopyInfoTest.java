@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class CopyInfoTest {
   @Test
-  void readsACopysOwnWord() {
+  void parsesTheRoleReplyOfMastersAndReplicas() {
     Reply online =
         new Reply.Many(
             List.of(new Reply.Text("127.0.0.1"), new Reply.Text("2"), new Reply.Text("120")));

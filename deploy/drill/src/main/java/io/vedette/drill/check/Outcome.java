@@ -15,7 +15,10 @@ public enum Outcome {
   private static final Set<String> REFUSALS =
       Set.of("TRYAGAIN", "MASTERDOWN", "NOREPLICAS", "EXECABORT", "LOADING", "READONLY", "MISCONF");
 
-  /** Classifies a reply. An error that promises nothing, or one inside an array, is unknown. */
+  /**
+   * Classifies a reply. The outcome is unknown for an error that is not a known refusal, or an
+   * error inside an array.
+   */
   public static Outcome of(Reply reply) {
     if (reply instanceof Reply.Failure failure) {
       return REFUSALS.contains(failure.code()) ? REFUSED : UNKNOWN;

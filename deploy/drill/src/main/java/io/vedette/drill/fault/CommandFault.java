@@ -18,7 +18,7 @@ record CommandFault(
   private static final Duration HEAL_RETRIES = Duration.ofSeconds(20);
 
   @Override
-  public void strike() {
+  public void injectFault() {
     String error = send(start);
     if (!error.isEmpty()) {
       throw new ClusterException(error);

@@ -16,7 +16,7 @@ public interface FaultInjector {
   String victim();
 
   /** Injects the fault and returns once it is in effect. */
-  void strike();
+  void injectFault();
 
   /** Undoes the fault. */
   void heal();

@@ -14,7 +14,7 @@ import java.io.IOException;
 record FaultRequest(MasterFault fault, Address master, ClientAccess access, long lengthMs)
     implements FaultInjector {
   private static final int TIMEOUT_MS = 2_000;
-  private static final int IN_FORCE_MS = 5_000;
+  private static final int INJECTION_TIMEOUT_MS = 5_000;
 
   /** A healthy master replies within this time. */
   private static final int SILENT_MS = 250;
@@ -41,7 +41,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
       if (client.call(command()) instanceof Reply.Failure(String message)) {
         throw new ClusterException(master + " rejected the drill: " + message);
@@ -56,7 +56,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
   }
 
   private void awaitSilence(RespClient client) throws IOException {
-    long untilNanos = System.nanoTime() + IN_FORCE_MS * 1_000_000L;
+    long untilNanos = System.nanoTime() + INJECTION_TIMEOUT_MS * 1_000_000L;
     client.setReadTimeoutMs(SILENT_MS);
     while (System.nanoTime() < untilNanos) {
       try {

@@ -20,7 +20,7 @@ record HandoverFault(ClusterInventory roster, String shard) implements FaultInje
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     String refusal = "no sentinel is known";
     for (Address sentinel : roster.sentinels()) {
       try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, roster.access())) {

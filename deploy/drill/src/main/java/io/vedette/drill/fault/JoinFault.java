@@ -22,7 +22,7 @@ final class JoinFault implements FaultInjector {
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     added =
         CompletableFuture.supplyAsync(
             () ->

@@ -16,7 +16,7 @@ final class LeaveFault implements FaultInjector {
   private final Optional<LocalCluster> local;
   private final NodeLeave leave;
   private final String node;
-  private boolean isStruck;
+  private boolean isInjected;
 
   LeaveFault(Optional<LocalCluster> local, ClusterInventory roster, String node) {
     this.local = local;
@@ -30,16 +30,16 @@ final class LeaveFault implements FaultInjector {
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     leave.begin(node);
-    isStruck = true;
+    isInjected = true;
   }
 
   @Override
   public void heal() {
     leave.await(node);
     local.ifPresent(cluster -> cluster.restart(cluster.require(), member(cluster).member()));
-    isStruck = false;
+    isInjected = false;
   }
 
   private Running member(LocalCluster cluster) {
@@ -52,7 +52,7 @@ final class LeaveFault implements FaultInjector {
   /** Restores the node if the drill was aborted. */
   @Override
   public void release() {
-    if (isStruck) {
+    if (isInjected) {
       heal();
     }
   }

@@ -35,8 +35,8 @@ final class LostDiskFault implements FaultInjector {
   }
 
   @Override
-  public void strike() {
-    process.strike();
+  public void injectFault() {
+    process.injectFault();
   }
 
   @Override

@@ -45,12 +45,12 @@ public enum MasterFault {
   }
 
   /** Returns whether the fault must result in a new master. */
-  public boolean movesTheMaster() {
-    return !keepsTheMaster() && this != TOTAL_POWER_LOSS;
+  public boolean requiresFailover() {
+    return !needsNoFailover() && this != TOTAL_POWER_LOSS;
   }
 
   /** Returns whether the fault needs no failover. */
-  public boolean keepsTheMaster() {
+  public boolean needsNoFailover() {
     return this == SLOW_DISK || this == RESHARD || this == JOIN;
   }
 
@@ -65,12 +65,12 @@ public enum MasterFault {
   }
 
   /** Returns whether the old master's clocks reveal the fault. If not, it may serve stale reads. */
-  public boolean showsInClocks() {
+  public boolean isVisibleInClocks() {
     return this != FREEZE_MASTER;
   }
 
   /** Returns whether some processes keep serving clients during the fault. */
-  public boolean sparesClients() {
+  public boolean keepsServingClients() {
     return this != TOTAL_POWER_LOSS;
   }
 

@@ -21,7 +21,7 @@ record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     ProcessId.signal(kills ? "KILL" : "STOP", ids());
     if (!Await.until(SIGNAL_TIMEOUT, () -> ids().stream().allMatch(this::hasTakenEffect))) {
       throw new ClusterException(victim() + " did not react to the signal");

@@ -8,7 +8,7 @@ import io.vedette.cluster.view.ReshardClient;
 final class ReshardFault implements FaultInjector {
   private final ReshardClient moves;
   private final int shards;
-  private boolean isStruck;
+  private boolean isInjected;
 
   ReshardFault(ReshardClient moves, ClusterInventory roster) {
     this.moves = moves;
@@ -21,8 +21,8 @@ final class ReshardFault implements FaultInjector {
   }
 
   @Override
-  public void strike() {
-    isStruck = true;
+  public void injectFault() {
+    isInjected = true;
     moves.begin(shards + 1);
   }
 
@@ -34,7 +34,7 @@ final class ReshardFault implements FaultInjector {
 
   @Override
   public void release() {
-    if (isStruck) {
+    if (isInjected) {
       moves.cancel();
       moves.await(0);
       moves.begin(shards);

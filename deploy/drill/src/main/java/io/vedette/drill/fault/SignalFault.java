@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Kills or suspends the master's process with a signal. */
 record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
     implements FaultInjector {
-  private static final Duration IN_FORCE = Duration.ofSeconds(2);
+  private static final Duration INJECTION_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
   public String victim() {
@@ -17,9 +17,9 @@ record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
   }
 
   @Override
-  public void strike() {
+  public void injectFault() {
     process.id().signal(fault == MasterFault.KILL_MASTER ? "KILL" : "STOP");
-    if (!Await.until(IN_FORCE, process.id()::isHalted)) {
+    if (!Await.until(INJECTION_TIMEOUT, process.id()::isHalted)) {
       throw new ClusterException(fault.command() + " did not halt process " + process.id().pid());
     }
   }

@@ -48,13 +48,13 @@ record ZoneFault(String zone, LocalCluster cluster, List<Running> processes)
   }
 
   @Override
-  public void strike() {
-    signal(false).strike();
+  public void injectFault() {
+    signal(false).injectFault();
   }
 
   @Override
   public void heal() {
-    signal(true).strike();
+    signal(true).injectFault();
     signal(true).heal();
   }
 

@@ -54,17 +54,17 @@ final class LinearizabilityChecker {
     }
   }
 
-  private final Map<String, Life> lives = new HashMap<>();
+  private final Map<String, Life> valueLifetimes = new HashMap<>();
   private int operations;
 
   LinearizabilityChecker() {
-    Life nothing = life(NOTHING);
+    Life nothing = valueLifetime(NOTHING);
     nothing.calledNanos = Long.MIN_VALUE;
     nothing.add(Long.MIN_VALUE, Long.MIN_VALUE);
   }
 
-  private Life life(String value) {
-    return lives.computeIfAbsent(value, Life::new);
+  private Life valueLifetime(String value) {
+    return valueLifetimes.computeIfAbsent(value, Life::new);
   }
 
   /**
@@ -74,19 +74,19 @@ final class LinearizabilityChecker {
    * @param answerNanos {@link #NEVER} if the outcome is unknown
    */
   void wrote(String value, long callNanos, long answerNanos) {
-    Life life = life(value);
-    life.calledNanos = callNanos;
-    life.add(callNanos, answerNanos);
-    life.isSeen |= answerNanos != NEVER;
+    Life valueLifetime = valueLifetime(value);
+    valueLifetime.calledNanos = callNanos;
+    valueLifetime.add(callNanos, answerNanos);
+    valueLifetime.isSeen |= answerNanos != NEVER;
     operations++;
   }
 
   /** Records a completed read. */
   void read(String value, long callNanos, long answerNanos) {
-    Life life = life(value);
-    life.add(callNanos, answerNanos);
-    life.firstReadNanos = Math.min(life.firstReadNanos, answerNanos);
-    life.isSeen = true;
+    Life valueLifetime = valueLifetime(value);
+    valueLifetime.add(callNanos, answerNanos);
+    valueLifetime.firstReadNanos = Math.min(valueLifetime.firstReadNanos, answerNanos);
+    valueLifetime.isSeen = true;
     operations++;
   }
 
@@ -96,14 +96,14 @@ final class LinearizabilityChecker {
 
   /** Describes a violation; empty if the history is linearizable. */
   Optional<String> contradiction() {
-    for (Life life : lives.values()) {
-      if (life.firstReadNanos < life.calledNanos) {
-        return Optional.of("'" + life.value + "' was read before it was written");
+    for (Life valueLifetime : valueLifetimes.values()) {
+      if (valueLifetime.firstReadNanos < valueLifetime.calledNanos) {
+        return Optional.of("'" + valueLifetime.value + "' was read before it was written");
       }
     }
-    List<Life> held = lives.values().stream().filter(Life::isLong).toList();
+    List<Life> held = valueLifetimes.values().stream().filter(Life::isLong).toList();
     List<Life> ordered = new ArrayList<>(held);
-    ordered.sort(Comparator.comparingLong(life -> life.firstAnswerNanos));
+    ordered.sort(Comparator.comparingLong(valueLifetime -> valueLifetime.firstAnswerNanos));
     for (int i = 1; i < ordered.size(); i++) {
       if (ordered.get(i).firstAnswerNanos < ordered.get(i - 1).lastCallNanos) {
         return Optional.of(
@@ -114,17 +114,17 @@ final class LinearizabilityChecker {
                 ordered.get(i).value));
       }
     }
-    for (Life brief : lives.values()) {
+    for (Life brief : valueLifetimes.values()) {
       if (brief.isSeen && !brief.isLong()) {
-        for (Life life : held) {
-          if (brief.isWithin(life)) {
+        for (Life valueLifetime : held) {
+          if (brief.isWithin(valueLifetime)) {
             return Optional.of(
                 String.format(
                     Locale.ROOT,
                     "'%s' was written, but '%s' was the value both before and after that"
                         + " write",
                     brief.value,
-                    life.value));
+                    valueLifetime.value));
           }
         }
       }

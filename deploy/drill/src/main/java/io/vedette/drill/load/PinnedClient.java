@@ -141,7 +141,7 @@ public final class PinnedClient implements LoadThreads.Client {
           client.read();
           List<Reply> answers = client.read().items();
           page.reads++;
-          if (RegisterClient.isOfMaster(answers)) {
+          if (RegisterClient.isFromMaster(answers)) {
             String value = answers.getFirst().text();
             reads.add(
                 new RegisterClient.Operation(asked.key(), false, value, asked.callNanos(), now()));

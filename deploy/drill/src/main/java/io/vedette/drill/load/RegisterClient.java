@@ -115,7 +115,7 @@ final class RegisterClient implements LoadThreads.Client {
   }
 
   /** Returns whether the ROLE after a read reports a master. Replica reads may be stale. */
-  static boolean isOfMaster(List<Reply> answers) {
+  static boolean isFromMaster(List<Reply> answers) {
     return answers.size() == 2
         && !answers.get(1).items().isEmpty()
         && answers.get(1).items().getFirst().is("master");

@@ -15,9 +15,9 @@ public final class Write {
 
   /** The write's outcome as the client sees it. */
   public enum Fate {
-    /** Sent, and no answer came: it may or may not have happened. */
+    /** Sent without a reply: the write may or may not have been executed. */
     UNKNOWN,
-    /** Refused by an error that says it was not done. */
+    /** Rejected with an error that guarantees that the write was not executed. */
     REFUSED,
     ACKNOWLEDGED
   }

@@ -82,7 +82,7 @@ public record WriteLog(String route, List<Page> pages) {
     return pages.stream().mapToLong(page -> page.reads).sum();
   }
 
-  /** How often each kind of error came. */
+  /** Returns the number of errors of each kind. */
   public Map<String, Long> errorsByKind() {
     Map<String, Long> kinds = new TreeMap<>();
     errors().forEach(error -> kinds.merge(withoutTimes(error.kind()), 1L, Long::sum));
@@ -103,14 +103,14 @@ public record WriteLog(String route, List<Page> pages) {
    * Returns when the new master first acknowledged a write. To exclude delayed replies of the old
    * master, the write must have been sent after the fault or acknowledged after the promotion.
    *
-   * @param struckNanos when the fault took effect
+   * @param injectedNanos when the fault took effect
    * @param promotedNanos when the new master was announced, if it was
    */
-  public OptionalLong firstAfterFault(int shard, long struckNanos, OptionalLong promotedNanos) {
+  public OptionalLong firstAfterFault(int shard, long injectedNanos, OptionalLong promotedNanos) {
     long announced = promotedNanos.orElse(Long.MAX_VALUE);
     return writes()
         .filter(write -> write.shard == shard && write.acknowledged())
-        .filter(write -> write.startNanos >= struckNanos || write.endNanos >= announced)
+        .filter(write -> write.startNanos >= injectedNanos || write.endNanos >= announced)
         .mapToLong(write -> write.endNanos)
         .min();
   }
@@ -118,12 +118,12 @@ public record WriteLog(String route, List<Page> pages) {
   /**
    * Returns when the last shard acknowledged a write sent after the fault; empty if one never did.
    */
-  public OptionalLong lastShardAfterFault(long struckNanos) {
+  public OptionalLong lastShardAfterFault(long injectedNanos) {
     List<OptionalLong> firsts =
         writes()
             .map(write -> write.shard)
             .distinct()
-            .map(shard -> firstAfterFault(shard, struckNanos, OptionalLong.empty()))
+            .map(shard -> firstAfterFault(shard, injectedNanos, OptionalLong.empty()))
             .toList();
     return firsts.contains(OptionalLong.empty())
         ? OptionalLong.empty()

@@ -30,10 +30,10 @@ record PowerLoss(
     List<LoopDisk> disks,
     Consumer<String> progress)
     implements FaultInjector {
-  private static final Duration IN_FORCE = Duration.ofMinutes(1);
+  private static final Duration INJECTION_TIMEOUT = Duration.ofMinutes(1);
 
   @Override
-  public void strike() {
+  public void injectFault() {
     signal("STOP");
     require("been suspended", ProcessId::isHalted);
     disks.forEach(LoopDisk::cutPower);
@@ -46,11 +46,11 @@ record PowerLoss(
     require("exited", id -> !id.isAlive());
     disks.forEach(LoopDisk::restorePower);
     ClusterStateFile state = ClusterStateFile.load(cluster.dir()).orElseThrow();
-    boolean nobodyIsLeft = processes.size() == state.processes().size();
+    boolean affectsAllProcesses = processes.size() == state.processes().size();
     for (Running one : processes) {
       state = cluster.restart(state, one.member());
     }
-    if (nobodyIsLeft) {
+    if (affectsAllProcesses) {
       cluster.awaitReady(state, Timeout.whileProgressing(), progress);
     }
   }
@@ -60,7 +60,8 @@ record PowerLoss(
   }
 
   private void require(String what, Predicate<ProcessId> condition) {
-    if (!Await.until(IN_FORCE, () -> processes.stream().map(Running::id).allMatch(condition))) {
+    if (!Await.until(
+        INJECTION_TIMEOUT, () -> processes.stream().map(Running::id).allMatch(condition))) {
       throw new ClusterException("not all processes of " + victim + " have " + what);
     }
   }

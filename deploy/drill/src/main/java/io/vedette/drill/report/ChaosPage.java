@@ -41,7 +41,7 @@ public final class ChaosPage {
     ChaosPage page = new ChaosPage(report);
     return ReportPage.of(
         "Chaos drill",
-        report.isGreen(),
+        report.hasPassed(),
         "seed " + report.options().seed(),
         at,
         page.headlines()

@@ -31,12 +31,12 @@ public record ChaosReport(
     Statistics statistics,
     List<Result> checks) {
 
-  public boolean isGreen() {
+  public boolean hasPassed() {
     return checks.stream().noneMatch(result -> result.status() == Status.FAILED);
   }
 
   String verdict() {
-    return isGreen() ? "green" : "red";
+    return hasPassed() ? "green" : "red";
   }
 
   long injectedFaults() {

@@ -54,18 +54,18 @@ public record DrillOptions(
     return databaseConfirms() ? "confirm-writes " + confirmWrites : "WAIT 1";
   }
 
-  /** Bound for the time from the fault to the first write after it. */
+  /** Returns the target time from the fault to the first write after it. */
   public int firstWriteTargetMs() {
-    long without = fault.sparesClients() ? 0 : healAfterMs() - faultAfterMs();
+    long without = fault.keepsServingClients() ? 0 : healAfterMs() - faultAfterMs();
     return (int) without + fault.firstWriteTargetMs();
   }
 
-  /** From the start of the load to the fault. */
+  /** Returns the time from the start of the load to the fault. */
   public long faultAfterMs() {
     return seconds * 1000L / 3;
   }
 
-  /** From the start of the load until the process is brought back. */
+  /** Returns the time from the start of the load until the fault is undone. */
   public long healAfterMs() {
     return seconds * 1000L * 2 / 3;
   }

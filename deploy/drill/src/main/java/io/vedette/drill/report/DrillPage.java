@@ -63,8 +63,8 @@ public final class DrillPage {
         headlines(),
         injector(),
         legend(),
-        closely(),
-        wholly(),
+        plotFaultWindow(),
+        plotWholeRun(),
         ledger(),
         order(),
         settings());
@@ -115,7 +115,7 @@ public final class DrillPage {
   }
 
   /** Plots the interval from just before the fault until the shard accepts writes again. */
-  private String closely() {
+  private String plotFaultWindow() {
     double end = LEAD_MS;
     for (Moment moment : moments()) {
       end = Double.isNaN(moment.atMs()) ? end : Math.max(end, moment.atMs());
@@ -144,7 +144,7 @@ public final class DrillPage {
         .toList();
   }
 
-  private String wholly() {
+  private String plotWholeRun() {
     double backMs = options.healAfterMs() - options.faultAfterMs();
     return new WritePlot(
             options.shard(), report.faultNanos(), -options.faultAfterMs(), lastWriteMs())

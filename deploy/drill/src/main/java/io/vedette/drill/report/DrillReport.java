@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * the event was not observed.
  *
  * @param faultNanos {@link System#nanoTime} just before the fault
- * @param struckNanos when the fault was in effect; the master accepted nothing that was sent later
+ * @param injectedNanos when the fault was in effect; the master accepted nothing that was sent
+ *     later
  * @param detectionMs until the first sentinel considered the master down (SDOWN)
  * @param objectiveMs until the first sentinel saw a quorum agree (ODOWN)
  * @param electionMs until a leader was elected
@@ -32,7 +33,7 @@ public record DrillReport(
     String oldMaster,
     String newMaster,
     long faultNanos,
-    long struckNanos,
+    long injectedNanos,
     double detectionMs,
     double objectiveMs,
     double electionMs,
@@ -57,13 +58,13 @@ public record DrillReport(
     return Stream.of(viaProxy, viaSentinels).filter(one -> !one.pages().isEmpty()).toList();
   }
 
-  /** From the fault to the first acknowledged write of the shard on its new master. */
+  /** Returns the time from the fault to the shard's first acknowledged write on its new master. */
   public double firstWriteMs(WriteLog ledger) {
     OptionalLong promoted =
         Double.isNaN(promotionMs)
             ? OptionalLong.empty()
             : OptionalLong.of(faultNanos + Math.round(promotionMs * 1e6));
-    return since(faultNanos, ledger.firstAfterFault(options.shard(), struckNanos, promoted));
+    return since(faultNanos, ledger.firstAfterFault(options.shard(), injectedNanos, promoted));
   }
 
   /** Returns whether the fault affects the masters of other shards too, by design. */
@@ -71,9 +72,11 @@ public record DrillReport(
     return options.fault() == MasterFault.LOSE_ZONE;
   }
 
-  /** From the fault until every shard has acknowledged a write through the proxy. */
+  /**
+   * Returns the time from the fault until every shard has acknowledged a write through the proxy.
+   */
   public double lastShardMs() {
-    return since(faultNanos, viaProxy.lastShardAfterFault(struckNanos));
+    return since(faultNanos, viaProxy.lastShardAfterFault(injectedNanos));
   }
 
   /** The longest span without an acknowledged write of the shard. */
@@ -81,14 +84,14 @@ public record DrillReport(
     return ledger.longestGap(options.shard(), faultNanos).map(Gap::ms).orElse(Double.NaN);
   }
 
-  /** Why the drill failed; empty when it is green. */
+  /** Returns why the drill failed; empty if it passed. */
   public List<String> failures() {
     List<String> failures = new ArrayList<>();
     boolean isMoved = !newMaster.equals(oldMaster);
-    if (!isMoved && options.fault().movesTheMaster()) {
+    if (!isMoved && options.fault().requiresFailover()) {
       failures.add("no failover: " + oldMaster + " is still the master");
     }
-    if (isMoved && options.fault().keepsTheMaster()) {
+    if (isMoved && options.fault().needsNoFailover()) {
       failures.add("unnecessary failover: " + newMaster + " is now the master");
     }
     for (WriteLog ledger : routes()) {
@@ -118,11 +121,11 @@ public record DrillReport(
                 ledger.route()));
       }
     }
-    if (options.fault().sparesClients()
+    if (options.fault().keepsServingClients()
         && viaProxy.errors().anyMatch(WriteLog.ClientError::ofRead)) {
       failures.add("reads through the proxy failed");
     }
-    if (options.fault().sparesClients() && viaProxy.maxErrorsOfOneClient() > 1) {
+    if (options.fault().keepsServingClients() && viaProxy.maxErrorsOfOneClient() > 1) {
       failures.add(
           String.format(
               Locale.ROOT,

@@ -87,7 +87,7 @@ public final class DrillText {
         out,
         "rejoin",
         ms(report.rejoinMs())
-            + (options.fault().keepsTheMaster()
+            + (options.fault().needsNoFailover()
                 ? " until all copies were in sync"
                 : " until the old master was an in-sync replica"));
     out.append('\n');

@@ -6,7 +6,6 @@ import java.util.Locale;
 final class Markup {
   private Markup() {}
 
-  /** Escapes a value for HTML. */
   static String text(Object value) {
     StringBuilder out = new StringBuilder();
     for (char letter : String.valueOf(value).toCharArray()) {

@@ -23,8 +23,8 @@ final class ReportPage {
 
   /** Wraps the content in a page. The title and subtitle are escaped. */
   static String of(
-      String title, boolean isGreen, String subtitle, ZonedDateTime at, String contentHtml) {
-    String verdict = isGreen ? "green" : "red";
+      String title, boolean hasPassed, String subtitle, ZonedDateTime at, String contentHtml) {
+    String verdict = hasPassed ? "green" : "red";
     return fill(
         """
         <!doctype html>
@@ -49,7 +49,7 @@ final class ReportPage {
         Dashboard.style(),
         style(),
         text(title),
-        isGreen ? "well" : "bad",
+        hasPassed ? "well" : "bad",
         verdict,
         element("span", subtitle) + element("span", WHEN.format(at)),
         contentHtml);

@@ -38,12 +38,12 @@ public record RestoreDrillReport(
     }
   }
 
-  public boolean isGreen() {
+  public boolean hasPassed() {
     return violations.isEmpty();
   }
 
   private String verdict() {
-    return isGreen() ? "green" : "red";
+    return hasPassed() ? "green" : "red";
   }
 
   private long longestBackupMs() {
@@ -118,7 +118,7 @@ public record RestoreDrillReport(
     violations.forEach(text -> rows.add(List.of("FAILED", text)));
     return ReportPage.of(
         "Restore drill",
-        isGreen(),
+        hasPassed(),
         sourceShards + " shards into " + targetShards,
         at,
         section("Results", table(rows)));

@@ -148,11 +148,11 @@ public final class RestoreDrill {
   }
 
   private BackupContents backUp(RestoreWorkspace workspace) throws IOException {
-    long beganMs = elapsedMs();
+    long startedAtMs = elapsedMs();
     long transfersBefore = transfers();
     load.takeLongestStallMs();
     Path directory = workspace.backUp(options.clusterOptions());
-    long durationMs = elapsedMs() - beganMs;
+    long durationMs = elapsedMs() - startedAtMs;
     double stallMs = load.takeLongestStallMs();
     long transfers = transfers() - transfersBefore;
     BackupContents contents = BackupContents.read(directory, accounts);
@@ -173,14 +173,14 @@ public final class RestoreDrill {
     Address master = source.shards().getFirst().master().address();
     String databases = ChaosTarget.setting(master, source.inventory().access(), "databases");
     progress("starting a temporary cluster with " + targetShards() + " shards");
-    long beganMs = elapsedMs();
+    long startedAtMs = elapsedMs();
     workspace.startCluster(targetShards(), databases);
     long startedMs = elapsedMs();
     progress("restoring backup " + backups.size());
     workspace.restore();
     long restoreMs = elapsedMs() - startedMs;
     long keys = workspace.countKeys();
-    recovery = Optional.of(new Recovery(startedMs - beganMs, restoreMs, keys));
+    recovery = Optional.of(new Recovery(startedMs - startedAtMs, restoreMs, keys));
     backup.checkKeyCount(keys).ifPresent(problem -> fail("restored cluster: " + problem));
     backup
         .checkBalances(workspace.readBalances(accounts))

@@ -162,7 +162,7 @@ public final class ChaosLoad {
     clients.add(new ReceiptClient(workload, name, keys, targets, random, findings, elapsedMs));
   }
 
-  /** A reply of an impossible shape must not end a client unnoticed. */
+  /** Reports a client's exception, so that a malformed reply cannot stop the client unnoticed. */
   private void reportCrash(ChaosClient client, RuntimeException cause) {
     findings.add(
         new Violation(

@@ -74,7 +74,7 @@ final class SnapshotClient implements ChaosClient {
     Result result = session.transaction(reads);
     if (result.isConfirmed()) {
       Optional<Violation> violation = invariant.apply(result.reply().items());
-      // Lasting damage shows in every later read, but it is one violation.
+      // Persistent corruption appears in every later read, so report it only once.
       if (!violation.equals(previous)) {
         violation.ifPresent(findings::add);
       }

@@ -25,13 +25,14 @@ public final class Statistics {
 
   public synchronized void addOperation(ChaosWorkload workload, Outcome outcome) {
     counts[workload.ordinal()][outcome.ordinal()]++;
-    int now = (int) (elapsedMs.getAsLong() / 1000);
-    while (seconds.size() <= now) {
+    int current = (int) (elapsedMs.getAsLong() / 1000);
+    while (seconds.size() <= current) {
       seconds.add(new Second(0, 0));
     }
-    Second before = seconds.get(now);
+    Second before = seconds.get(current);
     int confirmed = outcome == Outcome.CONFIRMED ? 1 : 0;
-    seconds.set(now, new Second(before.confirmed() + confirmed, before.failed() + 1 - confirmed));
+    seconds.set(
+        current, new Second(before.confirmed() + confirmed, before.failed() + 1 - confirmed));
   }
 
   public synchronized void addError(String kind) {

@@ -37,7 +37,7 @@ class InvariantsTest {
     "CONFIRMED, true, false, DURABILITY",
     "REFUSED, false, true, AT_MOST_ONCE"
   })
-  void comparesBothNamesWithTheOutcome(
+  void checksBothKeysOfARenameAgainstItsOutcome(
       Outcome outcome, boolean hasOld, boolean hasNew, Check failed) {
     assertThat(
             Invariants.rename("a", "b", outcome, hasOld, hasNew).map(Violation::check).orElse(null))

@@ -25,7 +25,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aWriteOfUnknownFateMayComeLateOrNever() {
+  void anIndeterminateWriteMayTakeEffectLateOrNever() {
     history.wrote("a", 1, LinearizabilityChecker.NEVER);
     history.read(LinearizabilityChecker.NOTHING, 10, 11);
     assertThat(history.contradiction()).isEmpty();

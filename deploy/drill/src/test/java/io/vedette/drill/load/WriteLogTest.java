@@ -40,7 +40,7 @@ class WriteLogTest {
   }
 
   @Test
-  void theLongestGapIsOfTheShardAndAfterTheFault() {
+  void measuresTheLongestGapPerShardAfterTheFault() {
     for (int ms : new int[] {0, 300, 310, 330, 700, 710}) {
       acknowledged(proxy, 0, ms);
       acknowledged(proxy, 1, ms / 2 + 5);
@@ -63,7 +63,7 @@ class WriteLogTest {
   }
 
   @Test
-  void eachBrokenPromiseIsRed() {
+  void eachViolatedGuaranteeFailsTheDrill() {
     healthyFailover();
     assertThat(report("a:1", "a:1", 900).failures()).anyMatch(it -> it.contains("no failover"));
     assertThat(report("a:1", "b:1", Double.NaN).failures())
@@ -84,7 +84,7 @@ class WriteLogTest {
   }
 
   @Test
-  void lossOfWritesNobodyConfirmedIsReportedOnly() {
+  void lostUnconfirmedWritesAreReportedButDoNotFailTheDrill() {
     healthyFailover();
     proxy.pages().getFirst().writes.getFirst().readBack("");
     DrillReport report = report("a:1", "b:1", 900);
@@ -93,7 +93,7 @@ class WriteLogTest {
   }
 
   @Test
-  void anAnswerUnderWayAtTheFaultIsNotTheFirstWrite() {
+  void aReplyInFlightAtTheFaultDoesNotCountAsRecovery() {
     healthyFailover();
     acknowledged(proxy, 0, 499, 503);
     acknowledged(proxy, 0, 430, 519);
@@ -118,7 +118,7 @@ class WriteLogTest {
   }
 
   @Test
-  void whatTheOldMasterConfirmedToWhoStayedMustBeThereToo() {
+  void losingAWriteConfirmedByTheOldMasterFailsTheDrill() {
     healthyFailover();
     assertThat(report("a", "b", 1).failures()).isEmpty();
     Write write = acknowledged(staying, 0, 900);

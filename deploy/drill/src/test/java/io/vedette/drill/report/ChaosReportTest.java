@@ -43,7 +43,7 @@ class ChaosReportTest {
   @Test
   void onlyAViolationTurnsTheVerdictRed() {
     findings.skip(Check.LOCK_TABLES, "not reported");
-    assertThat(report().isGreen()).isTrue();
+    assertThat(report().hasPassed()).isTrue();
     findings.add(new Violation(Check.ATOMICITY, "half a transfer"));
     assertThat(report().text())
         .contains(

@@ -52,7 +52,7 @@ class DrillPageTest {
   }
 
   @Test
-  void drawsTheRunWithItsMomentsAndVerdict() {
+  void rendersTheTimelineAndTheVerdict() {
     assertThat(DrillPage.of(report(3_000), NOON))
         .contains("<p id=\"state\" class=\"well\">green</p>", "a:1 → b:1", "2026-12-21 12:00:00")
         .contains(">fault</span>", ">detected, 100 ms<", ">elected, 200 ms<", ">promoted, 250 ms<")

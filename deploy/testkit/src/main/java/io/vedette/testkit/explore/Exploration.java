@@ -77,7 +77,10 @@ final class Exploration {
     return seeds + " seeds run, " + replayCommands.size() + " failed";
   }
 
-  /** Returns the seeds of each class that takes any, the totals, and the replay commands. */
+  /**
+   * Returns the seed and failure counts of each class that uses seeds, the totals, and the replay
+   * commands.
+   */
   synchronized List<String> summary() {
     Map<String, List<Counts>> classes = new TreeMap<>();
     tests.forEach(

@@ -20,7 +20,8 @@ public final class ShutdownHandoverAccess {
     shutdown.setHandover(handover);
   }
 
-  public Optional<Endpoint> sentinelToAsk(Topology topology, Set<Endpoint> reached, long nowMs) {
-    return handover.sentinelToAsk(topology, reached, nowMs);
+  public Optional<Endpoint> nextHandoverSentinel(
+      Topology topology, Set<Endpoint> reached, long nowMs) {
+    return handover.nextHandoverSentinel(topology, reached, nowMs);
   }
 }

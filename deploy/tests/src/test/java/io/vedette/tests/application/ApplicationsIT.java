@@ -55,7 +55,7 @@ class ApplicationsIT {
   @Order(1)
   @ParameterizedTest
   @EnumSource(ApplicationKind.class)
-  void atAServer(ApplicationKind kind) {
+  void applicationsWorkAgainstAStandaloneServer(ApplicationKind kind) {
     startServers();
     List<String> copies =
         List.of(
@@ -69,7 +69,7 @@ class ApplicationsIT {
   @Order(2)
   @ParameterizedTest
   @EnumSource(ApplicationKind.class)
-  void throughTheProxy(ApplicationKind kind) {
+  void applicationsWorkThroughTheProxy(ApplicationKind kind) {
     startCluster();
     run(kind, ofCluster(prefix(kind, "proxy")), "through the proxy");
   }
@@ -84,7 +84,7 @@ class ApplicationsIT {
   /** Runs last, because it leaves the cluster degraded. */
   @Order(3)
   @Test
-  void whileTheirMastersAreKilled() {
+  void applicationsKeepWorkingWhileMastersAreKilled() {
     startCluster();
     Map<ApplicationKind, Application> running = new EnumMap<>(ApplicationKind.class);
     try {

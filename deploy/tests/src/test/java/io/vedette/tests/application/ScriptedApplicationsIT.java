@@ -19,7 +19,7 @@ class ScriptedApplicationsIT {
 
   @ParameterizedTest
   @EnumSource(ScriptedApplication.class)
-  void atAServer(ScriptedApplication application) throws Throwable {
+  void applicationsWorkAgainstAStandaloneServer(ScriptedApplication application) throws Throwable {
     if (atServer == null) {
       try (TestServer server = TestServer.start("scripted-server")) {
         atServer = new ScriptedRuns(server.address());
@@ -30,7 +30,7 @@ class ScriptedApplicationsIT {
 
   @ParameterizedTest
   @EnumSource(ScriptedApplication.class)
-  void throughTheProxy(ScriptedApplication application) throws Throwable {
+  void applicationsWorkThroughTheProxy(ScriptedApplication application) throws Throwable {
     if (atProxy == null) {
       try (TestDeployment cluster = TestDeployment.startSmall("scripted-proxy", 3)) {
         addBacklog(cluster.proxy());

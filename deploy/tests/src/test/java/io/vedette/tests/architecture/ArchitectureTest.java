@@ -68,7 +68,7 @@ class ArchitectureTest {
       };
 
   @Test
-  void nodeAndSentinelMeetOnlyInProtocol() {
+  void nodeDoesNotDependOnSentinel() {
     check(
         noClasses()
             .that()
@@ -79,7 +79,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void sentinelKnowsNoNode() {
+  void sentinelDoesNotDependOnNode() {
     check(
         noClasses()
             .that()
@@ -110,7 +110,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void serversKnowNothingAboveThem() {
+  void serversDoNotDependOnHigherLayers() {
     check(
         noClasses()
             .that()
@@ -122,7 +122,7 @@ class ArchitectureTest {
 
   /** Only the command line may depend on benchmarks and drills. */
   @Test
-  void benchmarksAndDrillsStandApart() {
+  void onlyTheCliDependsOnBenchmarksAndDrills() {
     check(
         noClasses()
             .that()

@@ -79,7 +79,7 @@ class ManifestsTest {
   }
 
   @Test
-  void probesAskPortsThatAreThere() throws IOException {
+  void probesUseDeclaredContainerPorts() throws IOException {
     int probes = 0;
     for (JsonObject document : kubernetes()) {
       if (!document.get("kind").getAsString().equals("StatefulSet")) {
@@ -100,7 +100,7 @@ class ManifestsTest {
   }
 
   @Test
-  void processesKnowTheirOptions() throws IOException {
+  void containersUseOnlyValidOptions() throws IOException {
     for (JsonObject document : kubernetes()) {
       if (document.get("kind").getAsString().equals("StatefulSet")) {
         containers(document).forEach(container -> checkOptions(container, "args"));
@@ -171,7 +171,7 @@ class ManifestsTest {
 
   /** Docker and Podman start a container at boot only if its restart policy says so. */
   @Test
-  void servicesOfComposeOutliveTheMachinesRestart() throws IOException {
+  void composeServicesAlwaysRestart() throws IOException {
     JsonObject services = at(documents("image/compose.yaml").getFirst(), "services");
     for (String name : services.keySet()) {
       assertThat(at(services, name).get("restart").getAsString()).isEqualTo("always");

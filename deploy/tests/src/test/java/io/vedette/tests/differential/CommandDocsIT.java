@@ -54,7 +54,7 @@ class CommandDocsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"2", "3"})
-  void factsAndShapeAreThoseOfRedis(String protocol) throws IOException {
+  void commandDocsMatchRedisInMetadataAndStructure(String protocol) throws IOException {
     try (RespConnection toRedis = new RespConnection(redis.address());
         RespConnection toVedette = new RespConnection(vedette.address())) {
       toRedis.call("HELLO", protocol);

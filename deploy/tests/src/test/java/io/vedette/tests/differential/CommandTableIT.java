@@ -61,7 +61,7 @@ class CommandTableIT {
     "events, 2",
     "files, 2",
   })
-  void repliesAreRediss(String table, int protocol) throws IOException {
+  void repliesMatchRedis(String table, int protocol) throws IOException {
     List<String> differences = new ArrayList<>();
     try (Clients clients = new Clients(protocol)) {
       clients.call("FLUSHALL");

@@ -18,7 +18,7 @@ class LuaProgramIT {
   private static final int PROGRAMS = Integer.getInteger("differential.programs", 1000);
 
   @Test
-  void programsEndAsInRedis() throws IOException {
+  void randomProgramsGiveTheSameResultsAsInRedis() throws IOException {
     long seed = Seeds.one();
     Random random = new Random(seed);
     LuaEnvironment world = new LuaEnvironment(() -> {});

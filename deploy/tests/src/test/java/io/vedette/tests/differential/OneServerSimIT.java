@@ -62,12 +62,12 @@ class OneServerSimIT {
           "FCALL f 1 k# | FCALL f 1 j#");
 
   @Test
-  void repliesMessagesAndDataAreThoseOfOneServer() {
+  void repliesMessagesAndDataMatchAStandaloneServer() {
     runSeeds((scheduler, log) -> new Comparison(scheduler, log).run());
   }
 
   @Test
-  void underEvictionAKeyIsWholeOrGone() {
+  void evictionNeverLeavesAPartialValue() {
     runSeeds(OneServerSimIT::runCache);
   }
 

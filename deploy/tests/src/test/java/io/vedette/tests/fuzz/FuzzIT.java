@@ -23,7 +23,7 @@ class FuzzIT {
   private static final int DUMP_FOOTER_BYTES = 10;
 
   @Test
-  void requestsAreUnderstoodHoweverTheyAreCut() throws Exception {
+  void requestsParseTheSameHoweverTheyAreFragmented() throws Exception {
     Fuzzing fuzzing = new Fuzzing(RequestParserFuzz.class);
     for (String requests :
         new String[] {
@@ -42,7 +42,7 @@ class FuzzIT {
   }
 
   @Test
-  void restoredValuesAreWholeOrRefused() throws Exception {
+  void restoreLoadsAValueCompletelyOrRejectsIt() throws Exception {
     Fuzzing fuzzing = new Fuzzing(RestoreFuzz.class);
     try (RealRedis redis = RealRedis.start("fuzz-redis")) {
       seedFromRedis(fuzzing, redis.address());

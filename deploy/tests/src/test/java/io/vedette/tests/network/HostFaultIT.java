@@ -76,7 +76,7 @@ class HostFaultIT {
   /** A remote operator needs a user, a password and the CA certificate. */
   @Test
   @Order(2)
-  void operatorsWorkFromElsewhere() throws IOException {
+  void operatorCommandsWorkFromAnotherHost() throws IOException {
     hosts.addOperator(3);
     // The new user reaches the processes asynchronously.
     assertThat(Await.until(START, () -> isReportedReady(1))).isTrue();
@@ -105,7 +105,7 @@ class HostFaultIT {
 
   @Test
   @Order(3)
-  void aFullMachineAndLargeValuesAreNoFault() throws IOException {
+  void cpuSaturationAndLargeValuesCauseNoFailover() throws IOException {
     String[] write = {"SET", "large", "x".repeat(LARGE_BYTES)};
     String before = hosts.topology(1);
     int written = 0;

@@ -101,7 +101,7 @@ class BadInputIT {
   }
 
   @Test
-  void announcedBytesCostNothingUntilTheyCome() throws IOException {
+  void declaredLengthsAllocateNoMemoryUntilTheDataArrives() throws IOException {
     long before = residentBytes();
     for (int i = 0; i < 500; i++) {
       open().getOutputStream().write(ascii("*2147483647\r\n$536870912\r\nabc"));
@@ -111,7 +111,7 @@ class BadInputIT {
   }
 
   @Test
-  void largeValuesAreTakenRightAfterConnecting() throws IOException {
+  void largeValuesAreAcceptedRightAfterConnecting() throws IOException {
     for (int size : new int[] {100_000, 100_000_000}) {
       try (RespClient client = server.connect()) {
         assertThat(client.call("SET", "large", "v".repeat(size))).isEqualTo(new Reply.Text("OK"));
@@ -182,7 +182,7 @@ class BadInputIT {
   }
 
   @Test
-  void browsersAreTurnedAway() throws IOException {
+  void anHttpRequestClosesTheConnection() throws IOException {
     Socket socket = open();
     socket
         .getOutputStream()

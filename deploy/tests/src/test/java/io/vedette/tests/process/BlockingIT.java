@@ -40,7 +40,7 @@ class BlockingIT {
   }
 
   @Test
-  void clientsOfTheProxyWaitAndOutliveAFailover() throws IOException {
+  void blockingPopsThroughTheProxyWorkAcrossAFailover() throws IOException {
     try (TestDeployment cluster = TestDeployment.startSmall("blocking-proxy", 1);
         RespClient worker = cluster.connect();
         RespClient producer = cluster.connect()) {

@@ -121,7 +121,7 @@ class ClientLibrariesIT {
   }
 
   @Test
-  void theDatabasesNameIsTheProxy() {
+  void sentinelsResolveTheDatabaseNameToTheProxy() {
     try (JedisSentinelPool pool = new JedisSentinelPool("vedette", sentinels())) {
       assertThat(pool.getCurrentHostMaster().getPort()).isEqualTo(cluster.proxy().port());
     }

@@ -137,7 +137,7 @@ class ClusterClientsIT {
 
   @Test
   @Order(2)
-  void theyDoNotNoticeHandoversAndMovesOfSlots() throws Exception {
+  void clientsSeeNoErrorsDuringHandoversAndSlotMigrations() throws Exception {
     String sentinel = cluster.sentinels().getFirst().toString();
     Writer one = new Writer("jedis:", jedis::set);
     Writer other = new Writer("lettuce:", commands::set);
@@ -266,7 +266,7 @@ class ClusterClientsIT {
 
   @Test
   @Order(3)
-  void theyFollowToTheNextMaster() throws Exception {
+  void clientsFindTheNewMasterAfterAFailover() throws Exception {
     Writer writer = new Writer("killed:", jedis::set);
     try (writer) {
       writer.awaitMore(100);

@@ -62,7 +62,7 @@ class ClusterFaultIT {
 
   @Test
   @Order(1)
-  void aPlannedFailoverLosesNothingAndTakesAMoment() throws Exception {
+  void aPlannedFailoverLosesNoWritesAndCausesNoErrors() throws Exception {
     SteadyWriter writer = SteadyWriter.start(cluster.proxy());
     try {
       for (int round = 0; round < PLANNED; round++) {
@@ -115,7 +115,7 @@ class ClusterFaultIT {
   @Test
   @Order(2)
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  void allAreRestartedAndClientsOfTheProxyDoNotNotice() throws Exception {
+  void aRollingRestartCausesNoErrorsForProxyClients() throws Exception {
     List<SteadyWriter> writers = new ArrayList<>();
     for (int i = 0; i < WRITERS; i++) {
       writers.add(SteadyWriter.start(cluster.proxy(), "restart-" + i, WRITERS * WRITE_EVERY_NS));
@@ -171,7 +171,7 @@ class ClusterFaultIT {
   /** The master rejects writes until the majority returns, but keeps its role and data. */
   @Test
   @Order(2)
-  void aMasterThatHadNoLeaseForAMomentConfirmsWhatItHas() throws Exception {
+  void aMasterConfirmsItsWritesAfterBrieflyLosingItsLease() throws Exception {
     Address master = cluster.masterOf(0);
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
     try (RespClient client = cluster.connect();
@@ -301,7 +301,7 @@ class ClusterFaultIT {
    */
   @Test
   @Order(6)
-  void oneCopyAloneTakesNoWrites() throws Exception {
+  void aSingleSurvivingCopyAcceptsNoWrites() throws Exception {
     try (RespClient direct = RespClient.connect(cluster.masterOf(0), TIMEOUT_MS)) {
       assertThat(direct.call("SAVE")).isEqualTo(new Reply.Text("OK"));
     }
@@ -350,7 +350,7 @@ class ClusterFaultIT {
   /** Without persistence the data is lost, but the cluster serves again. */
   @Test
   @Order(7)
-  void itServesAgainAfterAllNodesDied() {
+  void theClusterAcceptsWritesAfterAllNodesCrashAndRestart() {
     List<Running> nodes = cluster.state().members(ProcessRole.NODE);
     nodes.forEach(cluster::kill);
     await().atMost(WAIT_TIMEOUT).until(() -> nodes.stream().noneMatch(node -> node.id().isAlive()));

@@ -29,7 +29,7 @@ class ConfigurationIT {
       Set.of("bind", "port", "dir", "save", "logfile", "pidfile", "unixsocket", "unixsocketperm");
 
   @Test
-  void changesPlacesWithRedisOnItsFiles() throws IOException {
+  void isInterchangeableWithRedisOnTheSameConfigAndDataFiles() throws IOException {
     Path directory = TestDirectory.of("configuration-places");
     int port = Servers.ports(1);
     Path file =
@@ -124,7 +124,7 @@ class ConfigurationIT {
   }
 
   @Test
-  void goesToTheBackgroundWhenItServes() throws IOException {
+  void daemonizesOnceItAcceptsConnections() throws IOException {
     Path directory = TestDirectory.of("configuration-daemon");
     int port = Servers.ports(1);
     Path pidFile = directory.resolve("redis.pid");

@@ -67,7 +67,7 @@ class ConfirmedWritesIT {
   }
 
   @Test
-  void oneUserAndOneConnectionWantMoreThanOthers() throws IOException {
+  void aUserOrConnectionCanHaveAStricterConfirmPolicy() throws IOException {
     Address at = master.address();
     call(at, "ACL", "SETUSER", "ledger", "on", "nopass", "~*", "+@all");
     set("confirm-writes-users", "ledger=replica");
@@ -91,7 +91,7 @@ class ConfirmedWritesIT {
   }
 
   @Test
-  void lessIsConfirmedUntilMoreCanBeHadAgain() throws IOException {
+  void usesTheFallbackPolicyUntilTheReplicaReturns() throws IOException {
     Address at = master.address();
     try (TestServer replica = TestServer.start("confirmed-by-less")) {
       follow(replica.address(), at);

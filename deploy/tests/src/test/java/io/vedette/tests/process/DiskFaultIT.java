@@ -20,7 +20,7 @@ class DiskFaultIT {
   private static final String VALUE = "v".repeat(10_000);
 
   @Test
-  void nothingIsAcknowledgedByAFailedFsyncAndTheWayBackIsAutomatic() throws Exception {
+  void aFailedFsyncAcknowledgesNothingAndRecoveryIsAutomatic() throws Exception {
     Strace.require();
     Path directory = TestDirectory.of("fault-fsync");
     String[] directives = {"--appendonly", "yes", "--appendfsync", "always", "--save", ""};

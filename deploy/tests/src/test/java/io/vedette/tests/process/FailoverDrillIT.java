@@ -52,7 +52,7 @@ class FailoverDrillIT {
   }
 
   @Test
-  void noClientNeedsToAskWhereTheDatabaseConfirms() {
+  void aKilledMasterIsReplacedWithoutLossUnderTheMajorityPolicy() {
     DrillOptions options =
         new DrillOptions(MasterFault.KILL_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));

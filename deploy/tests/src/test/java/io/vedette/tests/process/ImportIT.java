@@ -41,7 +41,7 @@ class ImportIT {
   }
 
   @Test
-  void writersChangeOverAndTheOldServerFollows() throws Exception {
+  void writersCutOverAndTheSourceCanReplicateFromTheTarget() throws Exception {
     try (RealRedis redis = RealRedis.start("import-source");
         TestServer server = TestServer.start("import-target");
         RespClient there = redis.connect();

@@ -42,7 +42,7 @@ class JoinIT {
   }
 
   @Test
-  void aNodeJoinsByTheAddressOfAnotherAndNeedsItNoMore() throws Exception {
+  void aNodeJoinsThroughASeedNodeAndRestartsWithoutIt() throws Exception {
     cluster = TestDeployment.startSmall("join", 1);
     port = Servers.ports(2);
     try (RespClient client = cluster.connect()) {

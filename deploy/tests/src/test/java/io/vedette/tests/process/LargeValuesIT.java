@@ -34,7 +34,7 @@ class LargeValuesIT {
   }
 
   @Test
-  void everyWayToWriteThemReachesReplicasAndFiles() throws IOException {
+  void largeValuesFromEveryKindOfWriteAreReplicatedAndPersisted() throws IOException {
     try (TestServer replica =
             TestServer.start(
                 "long-values-replica",
@@ -94,7 +94,7 @@ class LargeValuesIT {
   }
 
   @Test
-  void aSlowReaderGetsWhatThereWasWhenItAsked() throws IOException {
+  void aSlowReaderGetsTheOriginalValueDespiteAnOverwrite() throws IOException {
     String before = value(VERY_LONG, 3);
     String after = value(VERY_LONG, 4);
     try (RespClient slow = master.connect();

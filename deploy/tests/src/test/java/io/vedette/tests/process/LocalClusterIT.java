@@ -132,7 +132,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void statusSpeaksToToolsAndPeople() {
+  void statusPrintsJsonAndText() {
     String json = vedette("status", "--json").ofSuccess();
     assertThat(json)
         .startsWith("{\"proxy\":\"" + cluster.proxy() + "\",\"sentinels\":[\"127.0.0.1:")
@@ -142,7 +142,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void aSentinelIsEnoughToWorkOnAnyCluster() {
+  void cliCommandsNeedOnlyASentinelAddress() {
     String sentinel = cluster.sentinels().getLast().toString();
     Path elsewhere = TestDirectory.of("local-cluster-elsewhere");
     // Another test's process may just have left, and sentinels take three seconds to notice.
@@ -171,7 +171,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void aNodeMayHoldAProxyOfItsOwn() throws IOException {
+  void aNodeCanRunAnEmbeddedProxy() throws IOException {
     Address proxy = Address.local(Servers.ports(1));
     ProcessId node = startNodeWithProxy("node-4", proxy);
     try {
@@ -257,7 +257,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void downEndsEveryProcessOfItsOwnCluster() {
+  void downStopsEveryProcessOfItsOwnClusterOnly() {
     try (TestDeployment other = TestDeployment.startSmall("local-cluster-down", 1)) {
       ClusterStateFile state = other.state();
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");

@@ -74,7 +74,7 @@ class ManyShardsIT {
 
   @Test
   @Order(1)
-  void longValuesGoThereAndBackAndToReplicas() throws IOException {
+  void largeValuesRoundTripThroughTheProxy() throws IOException {
     try (RespClient client = cluster.connect()) {
       client.require("DBSIZE");
       awaitMuxes();
@@ -115,7 +115,7 @@ class ManyShardsIT {
 
   @Test
   @Order(2)
-  void aShardThatTakesNothingHoldsUpNoOther() throws IOException {
+  void aPausedShardDoesNotBlockOtherShards() throws IOException {
     String value = "v".repeat(200_000);
     int writes = 20;
     try (RespClient master = Servers.connect(cluster.masterOf(0));

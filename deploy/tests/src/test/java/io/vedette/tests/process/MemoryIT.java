@@ -41,7 +41,7 @@ class MemoryIT {
   }
 
   @Test
-  void directivesAndRefusalsAreThoseOfRedis() throws IOException {
+  void memoryDirectivesAndErrorsMatchRedis() throws IOException {
     try (RespClient theirs = redis.connect();
         RespClient ours = vedette.connect()) {
       String[][] commands = {

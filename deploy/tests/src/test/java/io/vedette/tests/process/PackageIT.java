@@ -204,7 +204,7 @@ class PackageIT {
    * those in the package's service files.
    */
   @Test
-  void aProxyThatTakesOverIsLikeTheFormer() {
+  void aTakeoverKeepsTheArgumentsAndWatchdogOfTheOldProxy() {
     String launcher = launcherWithJava("echo", "#!/bin/sh\\necho \"$WATCHDOG_USEC $*\"\\n");
     String takeOver =
         "WATCHDOG_USEC=4000000 bash -c 'env -u WATCHDOG_USEC bash \"%s\" take-over $$; :'"
@@ -218,7 +218,7 @@ class PackageIT {
 
   /** The package includes the license of every jar. */
   @Test
-  void licencesComeAlong() {
+  void thePackageIncludesLicences() {
     assertThat(installed.resolve("legal/copyright")).content().contains("lib/netty-*.jar");
     assertThat(installed.resolve("legal/slf4j-api/META-INF/LICENSE.txt")).isNotEmptyFile();
     assertThat(installed.resolve("runtime/legal/java.base/LICENSE")).isNotEmptyFile();

@@ -106,7 +106,7 @@ class PersistenceFilesIT {
   }
 
   @Test
-  void aBackupOfEitherLoadsInTheOther() throws IOException {
+  void backupsAreInterchangeableWithRedis() throws IOException {
     Map<String, String> expected;
     Path ofOurs = TestDirectory.of("backup-ours");
     try (TestServer ours = TestServer.start("backup-from", "--save", "");

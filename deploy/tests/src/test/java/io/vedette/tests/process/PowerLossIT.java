@@ -60,7 +60,7 @@ class PowerLossIT {
     "POWER_LOSS, majority-disk",
     "TOTAL_POWER_LOSS, majority-disk"
   })
-  void nothingIsLostHoweverOften(MasterFault fault, String policy) {
+  void repeatedPowerLossesLoseNoWrites(MasterFault fault, String policy) {
     Assumptions.assumeTrue(RUNS > 0, "many times only with -Dvedette.powerloss.runs=N");
     for (int run = 0; run < RUNS; run++) {
       assertGreen(fault, policy);

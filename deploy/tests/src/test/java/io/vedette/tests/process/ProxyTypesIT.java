@@ -125,7 +125,7 @@ class ProxyTypesIT {
   }
 
   @Test
-  void keysMeetWhereverTheyAre() throws IOException {
+  void multiKeyCommandsWorkWithinAndAcrossShards() throws IOException {
     for (String form :
         List.of(
             "SADD {x}a 1 2 3",
@@ -331,7 +331,7 @@ class ProxyTypesIT {
   }
 
   @Test
-  void theFirstKeyWithSomethingGivesWhereverTheOthersAre() throws IOException {
+  void blockingPopsUseTheFirstNonEmptyKeyAcrossShards() throws IOException {
     for (int i = 0; i < KEYS; i++) {
       same("RPUSH", "l" + i, "a" + i, "b", "c", "d");
       same("ZADD", "z" + i, "1", "a", "2.5", "b" + i, "3", "c", "4", "d");
@@ -437,7 +437,7 @@ class ProxyTypesIT {
   }
 
   @Test
-  void slowCommandsOfAllShardsAreOneLog() throws IOException {
+  void slowlogMergesTheEntriesOfAllShards() throws IOException {
     assertThat(proxied.call("SLOWLOG", "RESET")).isEqualTo(new Reply.Text("OK"));
     proxied.call("KEYS", "slow*");
     assertThat(((Reply.Number) proxied.call("SLOWLOG", "LEN")).value()).isGreaterThanOrEqualTo(3);

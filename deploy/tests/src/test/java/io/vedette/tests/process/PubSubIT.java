@@ -64,7 +64,7 @@ class PubSubIT {
   }
 
   @Test
-  void throughTheProxyEveryMessageComesFromEverywhereAndAfterAFailover() throws Exception {
+  void proxySubscribersGetMessagesFromAllShardsAndAfterAFailover() throws Exception {
     try (TestDeployment cluster = TestDeployment.startSmall("cluster-pubsub", 2);
         RespClient subscriber = cluster.connect();
         RespClient publisher = cluster.connect()) {

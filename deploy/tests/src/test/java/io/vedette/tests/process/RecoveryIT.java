@@ -198,7 +198,7 @@ class RecoveryIT {
   }
 
   @Test
-  void eachLoadsWhatTheOtherWrote() throws Exception {
+  void aofFilesAreInterchangeableWithRedis() throws Exception {
     String digest;
     Path directory;
     try (TestServer ours = TestServer.start("recovery-ours", AOF)) {

@@ -216,7 +216,7 @@ class RedisSentinelIT {
   }
 
   @Test
-  void sentinelsOfRedisVoteWithOursAndEachTakesOverTheOthersFile() throws Exception {
+  void redisAndVedetteSentinelsVoteTogetherAndCanSwapConfigFiles() throws Exception {
     startServers("redis-sentinel-mixed");
     AutoCloseable ours = startOurs(sentinelFile(0));
     AutoCloseable theirs = startTheirs(sentinelFile(1));

@@ -137,7 +137,7 @@ class ReplicationIT {
   }
 
   @Test
-  void aChainOfBothKinds() throws IOException {
+  void replicatesThroughAChainOfRedisAndVedetteServers() throws IOException {
     populate(redis.address());
     follow(vedette.address(), redis.address());
     follow(secondRedis.address(), vedette.address());
@@ -200,7 +200,7 @@ class ReplicationIT {
   }
 
   @Test
-  void aReplicaThatIsThereCountsAtOnce() throws IOException {
+  void aNewReplicaCountsTowardMinReplicasImmediately() throws IOException {
     follow(redis.address(), vedette.address());
     try (RespClient client = connect(vedette.address())) {
       client.call("CONFIG", "SET", "min-replicas-to-write", "1");
@@ -291,7 +291,7 @@ class ReplicationIT {
 
   /** Sends the transaction with which Redis Sentinel reconfigures a server. */
   @Test
-  void obeysTheTransactionOfARealSentinel() throws IOException {
+  void executesTheReconfigurationTransactionOfRedisSentinel() throws IOException {
     try (RespClient sentinel = vedette.connect();
         RespClient other = vedette.connect()) {
       // Disconnected clients stay listed until the server notices.

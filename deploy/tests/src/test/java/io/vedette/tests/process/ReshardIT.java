@@ -119,7 +119,7 @@ class ReshardIT {
 
   @Test
   @Order(1)
-  void clientsDoNotNotice() throws Exception {
+  void reshardingIsTransparentToClients() throws Exception {
     List<Waiter> waiters = new ArrayList<>();
     for (int i = 0; i < QUEUES; i++) {
       waiters.add(new Waiter(i));
@@ -162,7 +162,7 @@ class ReshardIT {
 
   @Test
   @Order(2)
-  void nothingConfirmedIsLostWhenAMasterDiesMeanwhile() throws Exception {
+  void noConfirmedWriteIsLostWhenAMasterDiesDuringAReshard() throws Exception {
     try (RespClient client = cluster.connect()) {
       client.require("CONFIG", "SET", "confirm-writes", "majority");
     }

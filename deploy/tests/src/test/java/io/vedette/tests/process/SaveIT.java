@@ -91,7 +91,7 @@ class SaveIT {
   }
 
   @Test
-  void saveWhileOthersWait() throws IOException {
+  void saveBlocksOtherClientsUntilItFinishes() throws IOException {
     try (RespClient client = start("save", "--save", "");
         RespClient other = server.connect()) {
       assertThat(client.call("DEBUG", "POPULATE", LARGE, "large", "300").text()).isEqualTo("OK");
@@ -178,7 +178,7 @@ class SaveIT {
   }
 
   @Test
-  void syncOfAReplica() throws IOException {
+  void redisCliDownloadsASnapshotAndFunctions() throws IOException {
     try (RespClient client = start("sync", "--save", "")) {
       RealTools.require("redis-cli", "redis-tools");
       String digest = digest(client);

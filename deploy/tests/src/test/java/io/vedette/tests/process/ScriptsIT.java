@@ -42,12 +42,12 @@ class ScriptsIT {
   }
 
   @Test
-  void aRealRedisTakesScriptsEffectsAndFunctions() throws IOException {
+  void scriptEffectsAndFunctionsReplicateToRedis() throws IOException {
     assertFollowed(vedette.address(), redis.address());
   }
 
   @Test
-  void functionsOfARealRedisAreTaken() throws IOException {
+  void scriptEffectsAndFunctionsReplicateFromRedis() throws IOException {
     assertFollowed(redis.address(), vedette.address());
   }
 
@@ -75,7 +75,7 @@ class ScriptsIT {
   }
 
   @Test
-  void filesHoldFunctionsForEither() throws IOException {
+  void persistedFunctionsLoadInVedetteAndRedis() throws IOException {
     Path directory = TestDirectory.of("scripts-files");
     // The server is killed, so every acknowledged write must already be in the file.
     String[] kept = {"--appendonly", "yes", "--appendfsync", "always"};
@@ -129,7 +129,7 @@ class ScriptsIT {
   }
 
   @Test
-  void throughTheProxyScriptsAreKnownEverywhere() throws IOException {
+  void scriptsLoadedThroughTheProxyRunOnEveryShard() throws IOException {
     try (TestDeployment cluster = TestDeployment.startSmall("scripts-proxy", 3);
         RespClient client = cluster.connect()) {
       String sha = client.require("SCRIPT", "LOAD", "return redis.call('incr', KEYS[1])").text();

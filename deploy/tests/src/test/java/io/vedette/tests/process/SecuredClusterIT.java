@@ -275,7 +275,7 @@ class SecuredClusterIT {
 
   @Test
   @Order(4)
-  void aNodeWithoutDataGetsThemAllAndSoDoesABackup() throws Exception {
+  void fullResyncAndBackupWorkInASecuredCluster() throws Exception {
     String key = "kept";
     try (Jedis proxy = connect(cluster.proxy(), "second")) {
       proxy.set(key, "value");

@@ -93,7 +93,7 @@ class ServerIT {
   }
 
   @Test
-  void leavesOnSigterm() {
+  void exitsOnSigterm() {
     try (TestServer another = TestServer.start("server-sigterm")) {
       another.terminate();
     }
@@ -101,7 +101,7 @@ class ServerIT {
 
   /** Simulates a background start from a script whose terminal then closes. */
   @Test
-  void outlivesItsTerminalAndLeavesOnSigint() throws IOException {
+  void ignoresSighupAndExitsOnSigint() throws IOException {
     Launcher script =
         Launcher.ofCheckout().behind("sh", "-c", "trap '' INT; exec \"$@\"", "script");
     Path directory = TestDirectory.of("server-signals");
@@ -116,7 +116,7 @@ class ServerIT {
   }
 
   @Test
-  void leavesOnShutdown() throws IOException {
+  void exitsOnShutdown() throws IOException {
     try (TestServer another = TestServer.start("server-shutdown")) {
       try (RespClient client = another.connect()) {
         client.send("SHUTDOWN", "NOSAVE");

@@ -32,7 +32,7 @@ final class Survival {
   /** The fault that crashes a server. */
   @FunctionalInterface
   interface Blow {
-    void strike(TestServer server) throws Exception;
+    void injectFault(TestServer server) throws Exception;
   }
 
   private final Path directory;
@@ -53,10 +53,10 @@ final class Survival {
 
   /** Crashes and checks the server {@code runs} times. */
   void prove(int runs, Blow injector) {
-    assertTimeoutPreemptively(MAX_PER_RUN.multipliedBy(runs), () -> strike(runs, injector));
+    assertTimeoutPreemptively(MAX_PER_RUN.multipliedBy(runs), () -> injectFault(runs, injector));
   }
 
-  private void strike(int runs, Blow injector) throws Exception {
+  private void injectFault(int runs, Blow injector) throws Exception {
     boolean confirms = policy.equals(DISK);
     String[] directives = {
       "--appendonly",
@@ -74,7 +74,7 @@ final class Survival {
       for (int run = 0; run < runs; run++) {
         List<CountingWriter> writers = load();
         long struckAt = System.nanoTime();
-        injector.strike(server);
+        injector.injectFault(server);
         for (CountingWriter writer : writers) {
           writer.awaitEnd();
         }

@@ -67,7 +67,7 @@ final class SimBackups {
     private final Map<String, Map<String, List<String>>> atOwnPause = new HashMap<>();
     private final Map<String, Map<String, List<String>>> atLastPause = new HashMap<>();
     private final CutAttempt attempt;
-    private boolean isOver;
+    private boolean isFinished;
 
     Backup() {
       cluster.topology().shards().forEach(shard -> masters.put(shard.name(), shard.masterCopy()));
@@ -92,7 +92,7 @@ final class SimBackups {
     }
 
     private void on(String shard, List<Reply> reply, Map<String, Reply> replies) {
-      if (isOver) {
+      if (isFinished) {
         return;
       }
       if (attempt.state() == CutAttempt.State.PAUSING) {
@@ -102,7 +102,7 @@ final class SimBackups {
       replies.put(shard, reply.getFirst());
       if (replies.size() == attempt.shards().size()) {
         attempt.onReplies(replies, clients.wallMs());
-        if (attempt.isOver()) {
+        if (attempt.isFinished()) {
           finish();
         } else {
           nextRound();
@@ -111,8 +111,8 @@ final class SimBackups {
     }
 
     private void finish() {
-      if (!isOver) {
-        isOver = true;
+      if (!isFinished) {
+        isFinished = true;
         undrained = attempt.partialTransactions();
         connections.values().forEach(SimRespConnection::close);
         if (attempt.state() == CutAttempt.State.DONE) {

@@ -95,7 +95,7 @@ final class ChunkWriter {
   /** Emits the dispatch to the function bodies for an argument count; -1 means an array. */
   private void lead(CodeBuilder code, int arguments) {
     if (functions.size() == 1) {
-      leadTo(code, functions.getFirst(), arguments);
+      emitDelegatingCall(code, functions.getFirst(), arguments);
       return;
     }
     List<SwitchCase> cases = new ArrayList<>(functions.size());
@@ -106,14 +106,14 @@ final class ChunkWriter {
     code.aload(0).getfield(Jvm.CLOSURE, "id", Jvm.INT);
     code.tableswitch(1, functions.size() - 1, first, cases);
     code.labelBinding(first);
-    leadTo(code, functions.getFirst(), arguments);
+    emitDelegatingCall(code, functions.getFirst(), arguments);
     for (SwitchCase one : cases) {
       code.labelBinding(one.target());
-      leadTo(code, functions.get(one.caseValue()), arguments);
+      emitDelegatingCall(code, functions.get(one.caseValue()), arguments);
     }
   }
 
-  private static void leadTo(CodeBuilder code, FunctionBody function, int arguments) {
+  private static void emitDelegatingCall(CodeBuilder code, FunctionBody function, int arguments) {
     code.aload(0);
     if (takesArray(function)) {
       if (arguments < 0) {

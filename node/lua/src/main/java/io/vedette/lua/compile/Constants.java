@@ -24,7 +24,7 @@ final class Constants {
     return field;
   }
 
-  /** The field of a string or boxed number; equal ones share it. */
+  /** Returns the field for a string or boxed number. Equal values share one field. */
   Field of(Object value, ClassDesc type) {
     Field field = fields.get(value);
     if (field == null) {

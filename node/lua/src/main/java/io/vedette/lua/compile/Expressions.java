@@ -83,7 +83,7 @@ final class Expressions {
       case Closure(FunctionBody function) -> closure(function);
       case Concatenation concatenation -> concatenate(concatenation);
       case Choice choice -> choose(choice);
-      case Comparison _, Not _ -> truth(expression);
+      case Comparison _, Not _ -> emitBoolean(expression);
       case Constructor constructor -> construct(constructor);
       case Length _ -> {
         number(expression);
@@ -217,7 +217,7 @@ final class Expressions {
     out.code.labelBinding(end);
   }
 
-  private void truth(Expression condition) {
+  private void emitBoolean(Expression condition) {
     Label isFalse = out.code.newLabel();
     Label end = out.code.newLabel();
     conditions.jump(condition, false, isFalse);

@@ -7,7 +7,7 @@ import io.vedette.lua.runtime.LuaString;
 /** Implements {@code string.format}. */
 final class Format {
   private static final String FLAGS = "-+ #0";
-  private static final int LONGEST_PLAIN = 100;
+  private static final int MAX_PLAIN_LENGTH = 100;
 
   private final LuaString format;
   private int at;
@@ -66,7 +66,7 @@ final class Format {
     return new Printf(flags.toString(), Math.max(0, width), precision);
   }
 
-  /** At most two digits; -1 if there are none. */
+  /** Reads a number of at most two digits; returns -1 if there are none. */
   private int readNumber() {
     int number = -1;
     for (int i = 0; i < 2 && isDigit(peek()); i++) {
@@ -98,7 +98,7 @@ final class Format {
       case 'q' -> quote(result, Arguments.string(args, argument));
       case 's' -> {
         LuaString text = Arguments.string(args, argument);
-        if (spec.precision() < 0 && text.length() >= LONGEST_PLAIN) {
+        if (spec.precision() < 0 && text.length() >= MAX_PLAIN_LENGTH) {
           result.add(text);
         } else {
           result.add(spec.text(text.toString()));

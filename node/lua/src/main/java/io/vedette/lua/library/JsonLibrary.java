@@ -46,7 +46,7 @@ final class JsonLibrary {
         json,
         "encode_max_depth",
         args -> {
-          checkMost(args, 1);
+          checkMaxArguments(args, 1);
           setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.maxEncodeLevels = n);
           return (double) settings.maxEncodeLevels;
         });
@@ -54,7 +54,7 @@ final class JsonLibrary {
         json,
         "decode_max_depth",
         args -> {
-          checkMost(args, 1);
+          checkMaxArguments(args, 1);
           setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.maxDecodeLevels = n);
           return (double) settings.maxDecodeLevels;
         });
@@ -62,7 +62,7 @@ final class JsonLibrary {
         json,
         "encode_number_precision",
         args -> {
-          checkMost(args, 1);
+          checkMaxArguments(args, 1);
           setInteger(args, 0, 1, 14, n -> settings.numberPrecision = n);
           return (double) settings.numberPrecision;
         });
@@ -70,7 +70,7 @@ final class JsonLibrary {
         json,
         "encode_keep_buffer",
         args -> {
-          checkMost(args, 1);
+          checkMaxArguments(args, 1);
           settings.keepsBuffer = option(args, 0, settings.keepsBuffer);
           return settings.keepsBuffer;
         });
@@ -79,7 +79,7 @@ final class JsonLibrary {
         json,
         "decode_invalid_numbers",
         args -> {
-          checkMost(args, 1);
+          checkMaxArguments(args, 1);
           settings.decodesInvalidNumbers = option(args, 0, settings.decodesInvalidNumbers);
           return settings.decodesInvalidNumbers;
         });
@@ -92,7 +92,7 @@ final class JsonLibrary {
     }
   }
 
-  private static void checkMost(Object[] args, int maximum) {
+  private static void checkMaxArguments(Object[] args, int maximum) {
     if (args.length > maximum) {
       throw Arguments.bad(maximum, "found too many arguments");
     }
@@ -124,7 +124,7 @@ final class JsonLibrary {
   }
 
   private Object sparseArray(Object[] args) {
-    checkMost(args, 3);
+    checkMaxArguments(args, 3);
     settings.convertsSparseLists = option(args, 0, settings.convertsSparseLists);
     setInteger(args, 1, 0, Integer.MAX_VALUE, n -> settings.sparseRatio = n);
     setInteger(args, 2, 0, Integer.MAX_VALUE, n -> settings.sparseSafe = n);
@@ -134,16 +134,16 @@ final class JsonLibrary {
   }
 
   private Object encodeInvalidNumbers(Object[] args) {
-    checkMost(args, 1);
+    checkMaxArguments(args, 1);
     if (args.length > 0 && LuaString.of("null").equals(args[0])) {
       settings.encodeInvalidNumbers = InvalidNumbers.NULL;
     } else if (!Arguments.isNoneOrNil(args, 0)) {
       settings.encodeInvalidNumbers =
           option(args, 0, false) ? InvalidNumbers.ON : InvalidNumbers.OFF;
     }
-    InvalidNumbers now = settings.encodeInvalidNumbers;
-    return now == InvalidNumbers.NULL
-        ? LuaString.of(now.name().toLowerCase(Locale.ROOT))
-        : (Object) (now == InvalidNumbers.ON);
+    InvalidNumbers current = settings.encodeInvalidNumbers;
+    return current == InvalidNumbers.NULL
+        ? LuaString.of(current.name().toLowerCase(Locale.ROOT))
+        : (Object) (current == InvalidNumbers.ON);
   }
 }

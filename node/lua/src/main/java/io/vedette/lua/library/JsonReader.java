@@ -7,7 +7,7 @@ import io.vedette.lua.runtime.LuaTable;
 
 /** Implements {@code cjson.decode}. */
 final class JsonReader {
-  private static final int DEEPEST = 2000;
+  private static final int MAX_DEPTH = 2000;
 
   /** Names of tokens, as messages show them. */
   private static final String OBJECT_BEGIN = "T_OBJ_BEGIN";
@@ -77,7 +77,7 @@ final class JsonReader {
 
   private void descend() {
     level++;
-    if (level > settings.maxDecodeLevels || level > DEEPEST) {
+    if (level > settings.maxDecodeLevels || level > MAX_DEPTH) {
       throw LuaError.here(
           "Found too many nested data structures (" + level + ") at character " + at);
     }

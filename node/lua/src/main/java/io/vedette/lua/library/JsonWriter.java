@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /** Implements {@code cjson.encode}. */
 final class JsonWriter {
-  private static final int DEEPEST = 2000;
+  private static final int MAX_DEPTH = 2000;
   private static final byte[][] ESCAPES = new byte[256][];
 
   static {
@@ -102,7 +102,7 @@ final class JsonWriter {
   }
 
   private void write(LuaTable table, int level) {
-    if (level > settings.maxEncodeLevels || level > DEEPEST) {
+    if (level > settings.maxEncodeLevels || level > MAX_DEPTH) {
       throw LuaError.here("Cannot serialise, excessive nesting (" + level + ")");
     }
     int length = listLength(table);

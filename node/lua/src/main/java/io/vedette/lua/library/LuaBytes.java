@@ -39,7 +39,7 @@ final class LuaBytes {
   /** Appends a number as text. */
   void add(double number) {
     if (LuaNumber.isPlain(number)) {
-      ensure(LuaNumber.LONGEST_PLAIN);
+      ensure(LuaNumber.MAX_PLAIN_LENGTH);
       length = LuaNumber.write((long) number, array, length);
     } else {
       add(LuaNumber.text(number));

@@ -11,7 +11,7 @@ final class Matcher {
   private static final int UNFINISHED = -1;
   private static final int POSITION = -2;
   private static final int MAX_LEVELS = 200;
-  private static final int STEPS_AT_ONCE = 1000;
+  private static final int STEPS_PER_BATCH = 1000;
   private static final String SPECIAL = "^$%.[()";
   private static final String OPTIONAL = "*?-";
 
@@ -148,11 +148,11 @@ final class Matcher {
 
   /** Counts one step toward the script's limits, because matching can take as long as any loop. */
   private void countStep() {
-    if (++steps == STEPS_AT_ONCE) {
+    if (++steps == STEPS_PER_BATCH) {
       steps = 0;
       ResourceMeter running = ResourceMeter.running();
       if (running != null) {
-        running.spend(STEPS_AT_ONCE);
+        running.spend(STEPS_PER_BATCH);
       }
     }
   }
@@ -378,7 +378,10 @@ final class Matcher {
     };
   }
 
-  /** Returns {@code before} followed by all captures, or the whole match if both are empty. */
+  /**
+   * Returns {@code before} followed by all captures, or the whole match if there is neither a
+   * prefix nor a capture.
+   */
   Object[] captures(int from, int to, Object... before) {
     int count = captures == 0 && before.length == 0 ? 1 : captures;
     Object[] all = Arrays.copyOf(before, before.length + count);

@@ -82,20 +82,20 @@ final class NumberText {
   static Double parse(byte[] text, int from, int to) {
     if (to - from <= 16) {
       long digits = 0;
-      int behindPoint = -1;
+      int fractionDigits = -1;
       int at = text[from] == '-' ? from + 1 : from;
       for (; at < to; at++) {
         int c = text[at];
         if (c == '.') {
-          behindPoint = 0;
+          fractionDigits = 0;
         } else if (c >= '0' && c <= '9') {
           digits = digits * 10 + c - '0';
-          behindPoint += behindPoint < 0 ? 0 : 1;
+          fractionDigits += fractionDigits < 0 ? 0 : 1;
         } else {
           return LuaNumber.parse(Arrays.copyOfRange(text, from, to));
         }
       }
-      double size = behindPoint > 0 ? digits / POWERS[behindPoint] : digits;
+      double size = fractionDigits > 0 ? digits / POWERS[fractionDigits] : digits;
       return text[from] == '-' ? -size : size;
     }
     return LuaNumber.parse(Arrays.copyOfRange(text, from, to));

@@ -26,12 +26,12 @@ final class PatternFunctions {
     BaseLibrary.add(string, "gsub", PatternFunctions::replace);
   }
 
-  private static Object find(Object[] args, boolean wantsPlace) {
+  private static Object find(Object[] args, boolean returnsPosition) {
     LuaString text = Arguments.string(args, 0);
     LuaString pattern = Arguments.string(args, 1);
     int from = StringLibrary.place(Arguments.integer(args, 2, 1), text.length()) - 1;
     from = Math.clamp(from, 0, text.length());
-    if (wantsPlace && (args.length > 3 && Comparisons.isTrue(args[3]) || isPlain(pattern))) {
+    if (returnsPosition && (args.length > 3 && Comparisons.isTrue(args[3]) || isPlain(pattern))) {
       int found = indexOf(text.bytes(), pattern.bytes(), from);
       return found < 0 ? null : new Object[] {found + 1.0, (double) (found + pattern.length())};
     }
@@ -40,7 +40,7 @@ final class PatternFunctions {
     for (int at = matcher.candidate(from); at <= text.length(); at = matcher.candidate(at + 1)) {
       int end = matcher.match(at, anchored ? 1 : 0);
       if (end >= 0) {
-        return wantsPlace
+        return returnsPosition
             ? matcher.captures(at, end, at + 1.0, (double) end)
             : matcher.captures(at, end);
       }

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaString;
 
 /** Iterates over the options of a {@code struct} format string. */
 final class StructFormat {
-  private static final int LONGEST_INTEGER = 32;
+  private static final int MAX_INTEGER_SIZE = 32;
   private static final int NATURAL_ALIGNMENT = 8;
 
   private final LuaString format;
@@ -52,9 +52,9 @@ final class StructFormat {
       case 'c' -> readNumber(1);
       case 'i', 'I' -> {
         int bytes = readNumber(4);
-        if (bytes > LONGEST_INTEGER) {
+        if (bytes > MAX_INTEGER_SIZE) {
           throw LuaError.here(
-              "integral size " + bytes + " is larger than limit of " + LONGEST_INTEGER);
+              "integral size " + bytes + " is larger than limit of " + MAX_INTEGER_SIZE);
         }
         yield bytes;
       }

@@ -4,7 +4,7 @@ package io.vedette.lua.runtime;
 public final class Access {
   private static final LuaString INDEX = LuaString.of("__index");
   private static final LuaString NEW_INDEX = LuaString.of("__newindex");
-  private static final int LONGEST_CHAIN = 100;
+  private static final int MAX_CHAIN_LENGTH = 100;
 
   private Access() {}
 
@@ -45,7 +45,7 @@ public final class Access {
 
   private static Object inherited(Object object, Object key) {
     Object at = object;
-    for (int i = 0; i < LONGEST_CHAIN; i++) {
+    for (int i = 0; i < MAX_CHAIN_LENGTH; i++) {
       Object handler = Metatables.event(at, INDEX);
       if (handler == null) {
         if (at instanceof LuaTable) {
@@ -96,7 +96,7 @@ public final class Access {
 
   private static void setOther(Object object, Object key, Object value) {
     Object at = object;
-    for (int i = 0; i < LONGEST_CHAIN; i++) {
+    for (int i = 0; i < MAX_CHAIN_LENGTH; i++) {
       Object handler = null;
       if (at instanceof LuaTable table) {
         if (table.metatable() != null && table.get(key) == null) {

@@ -14,7 +14,7 @@ public final class ChunkDebugInfo {
   /** The prefix of a function body's method name, followed by the function's number. */
   public static final String FUNCTION = "f";
 
-  private static final int LONGEST_NAME = 79;
+  private static final int MAX_NAME_LENGTH = 79;
 
   private static final ClassValue<ChunkDebugInfo> NOTES =
       new ClassValue<>() {
@@ -50,14 +50,14 @@ public final class ChunkDebugInfo {
   /** Returns a chunk's name for messages: a file name, or the start of its source text. */
   public static String displayName(String source) {
     if (source.startsWith("=")) {
-      return source.substring(1, Math.min(source.length(), LONGEST_NAME + 1));
+      return source.substring(1, Math.min(source.length(), MAX_NAME_LENGTH + 1));
     }
     if (source.startsWith("@")) {
       String name = source.substring(1);
-      int maximum = LONGEST_NAME - 7;
+      int maximum = MAX_NAME_LENGTH - 7;
       return name.length() > maximum ? "..." + name.substring(name.length() - maximum) : name;
     }
-    int maximum = LONGEST_NAME - 16;
+    int maximum = MAX_NAME_LENGTH - 16;
     int end = 0;
     while (end < source.length() && "\n\r\0".indexOf(source.charAt(end)) < 0) {
       end++;

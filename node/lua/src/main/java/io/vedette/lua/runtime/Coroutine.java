@@ -72,7 +72,7 @@ public final class Coroutine {
     status = Status.RUNNING;
     passed = arguments;
     fiber.run();
-    if (fiber.mustEnd()) {
+    if (fiber.needsExplicitEnd()) {
       meter.leaves(fiber);
     }
     stackBytes = meter.stackBytesSince(before);

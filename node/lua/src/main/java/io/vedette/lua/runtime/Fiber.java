@@ -62,7 +62,10 @@ public final class Fiber {
     PAUSE = pause;
   }
 
-  /** A continuation scope. {@link #pause} suspends its innermost fiber and all nested in that. */
+  /**
+   * A continuation scope. {@link #pause} suspends the scope's innermost fiber and all fibers nested
+   * in it.
+   */
   public static final class Scope {
     private final Object scope;
 
@@ -90,11 +93,11 @@ public final class Fiber {
   private final Object continuation;
 
   /** Null if continuations are available. */
-  private final ThreadFiber strand;
+  private final ThreadFiber threadFiber;
 
   public Fiber(Scope scope, Runnable body) {
-    strand = PAUSE == null ? new ThreadFiber(scope, body) : null;
-    if (strand != null) {
+    threadFiber = PAUSE == null ? new ThreadFiber(scope, body) : null;
+    if (threadFiber != null) {
       continuation = null;
       return;
     }
@@ -107,8 +110,8 @@ public final class Fiber {
 
   /** Runs the fiber on this thread until it pauses or ends. */
   public void run() {
-    if (strand != null) {
-      strand.run();
+    if (threadFiber != null) {
+      threadFiber.run();
       return;
     }
     try {
@@ -119,8 +122,8 @@ public final class Fiber {
   }
 
   public boolean isDone() {
-    if (strand != null) {
-      return strand.isDone();
+    if (threadFiber != null) {
+      return threadFiber.isDone();
     }
     try {
       return (boolean) IS_DONE.invokeExact(continuation);
@@ -130,13 +133,13 @@ public final class Fiber {
   }
 
   /** Returns whether the fiber leaks a thread unless it completes or is {@linkplain #end ended}. */
-  boolean mustEnd() {
-    return strand != null && !strand.isDone();
+  boolean needsExplicitEnd() {
+    return threadFiber != null && !threadFiber.isDone();
   }
 
   /** Aborts the suspended fiber. */
   void end() {
-    strand.end();
+    threadFiber.end();
   }
 
   private static RuntimeException unchecked(Throwable thrown) {

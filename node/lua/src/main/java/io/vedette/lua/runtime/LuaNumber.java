@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Converts between numbers and text by the rules of C Lua ({@code %.14g} and {@code strtod}). */
 public final class LuaNumber {
   /** The longest text of a number that {@link #isPlain}, with its sign. */
-  public static final int LONGEST_PLAIN = 15;
+  public static final int MAX_PLAIN_LENGTH = 15;
 
   private static final int DIGITS = 14;
   private static final double PLAIN_BELOW = 1e14;
@@ -53,11 +53,11 @@ public final class LuaNumber {
     if (!isPlain(number)) {
       return LuaString.of(text(number));
     }
-    byte[] digits = new byte[LONGEST_PLAIN];
+    byte[] digits = new byte[MAX_PLAIN_LENGTH];
     return LuaString.copyOf(digits, 0, write((long) number, digits, 0));
   }
 
-  /** Whether the text is just an integer's digits, at most {@link #LONGEST_PLAIN} of them. */
+  /** Whether the text is just an integer's digits, at most {@link #MAX_PLAIN_LENGTH} of them. */
   public static boolean isPlain(double number) {
     long whole = (long) number;
     return whole == number

@@ -298,7 +298,10 @@ public final class LuaTable extends TableNodes {
     layOut(arraySize, total - inArray);
   }
 
-  /** Counts a key that could lie in the array: {@code counts[i]} are those in (2^(i-1), 2^i]. */
+  /**
+   * Counts a key that could be stored in the array part. {@code counts[i]} is the number of keys in
+   * (2^(i-1), 2^i].
+   */
   private static int count(Object key, int[] counts) {
     if (key instanceof Double number) {
       int index = number.intValue();

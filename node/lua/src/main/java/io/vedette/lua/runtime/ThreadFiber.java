@@ -64,11 +64,11 @@ final class ThreadFiber {
       body.run();
     } finally {
       done = true;
-      giveBack();
+      yieldToRunner();
     }
   }
 
-  private void giveBack() {
+  private void yieldToRunner() {
     works = false;
     LockSupport.unpark(runner);
   }
@@ -81,7 +81,7 @@ final class ThreadFiber {
     }
     current.paused = Thread.currentThread();
 
-    current.giveBack();
+    current.yieldToRunner();
     while (!current.works) {
       if (current.ended) {
         throw new Ended();

@@ -16,7 +16,7 @@ public final class FunctionBody {
 
   public final List<Local> parameters = new ArrayList<>(4);
 
-  /** Variables of enclosing functions that it or a function inside it uses. */
+  /** The variables of enclosing functions that this function or a nested one uses. */
   public final List<Local> captures = new ArrayList<>(4);
 
   public boolean isVararg;

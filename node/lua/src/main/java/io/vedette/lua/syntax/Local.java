@@ -12,13 +12,13 @@ public final class Local {
   /** The function that initializes the variable. Calls are direct unless it is reassigned. */
   public FunctionBody function;
 
-  /** Whether inner functions use it. */
+  /** Whether inner functions use the variable. */
   public boolean captured;
 
-  /** Whether it gets another value after its declaration. */
+  /** Whether the variable is assigned after its declaration. */
   public boolean reassigned;
 
-  /** Whether it always holds a number. */
+  /** Whether the variable always holds a number. */
   public boolean numeric;
 
   /** All expressions assigned to the variable; null stands for an unknown value. */

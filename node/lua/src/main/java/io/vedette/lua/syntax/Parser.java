@@ -39,7 +39,7 @@ public final class Parser extends ExpressionParser {
   }
 
   /**
-   * All functions of a chunk by their numbers, itself first.
+   * Returns all functions of a chunk, indexed by number, starting with the chunk itself.
    *
    * @throws io.vedette.lua.runtime.LuaError for a syntax error
    */

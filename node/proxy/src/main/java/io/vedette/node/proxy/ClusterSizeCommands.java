@@ -96,7 +96,7 @@ final class ClusterSizeCommands {
     PendingCommand place = session.begin(Kind.READ, 0);
     session.pauseUntilAnswered();
     settings
-        .askSentinel(subject, text)
+        .querySentinel(subject, text)
         .whenCompleteAsync(
             (answer, failure) -> {
               if (failure != null) {

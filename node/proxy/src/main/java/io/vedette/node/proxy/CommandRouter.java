@@ -110,11 +110,11 @@ final class CommandRouter implements CommandDispatch {
       return route(session, batch, command, spec);
     }
     int db = session.db();
-    boolean isBegun = route(session, batch, command, spec);
-    if (isBegun) {
+    boolean hasStarted = route(session, batch, command, spec);
+    if (hasStarted) {
       monitors.feed(core, spec, info, db, batch, command);
     }
-    return isBegun;
+    return hasStarted;
   }
 
   private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
@@ -180,7 +180,7 @@ final class CommandRouter implements CommandDispatch {
           if (spec.name().equals("script|flush")) {
             scripts.forget();
           }
-          if (Scatter.isAboutRunningScripts(spec) && session.hasUnanswered()) {
+          if (Scatter.isScriptControlCommand(spec) && session.hasUnanswered()) {
             return false;
           }
           scatter.all(
@@ -280,11 +280,11 @@ final class CommandRouter implements CommandDispatch {
             List.of(),
             null,
             spec.keySpecs().isEmpty() ? 0 : 1);
-    boolean isBegun = core.across().start(session, joint);
-    if (isBegun && spec.runsScript()) {
+    boolean hasStarted = core.across().start(session, joint);
+    if (hasStarted && spec.runsScript()) {
       scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
     }
-    return isBegun;
+    return hasStarted;
   }
 
   /**

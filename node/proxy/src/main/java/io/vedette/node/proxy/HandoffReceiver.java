@@ -29,9 +29,9 @@ final class HandoffReceiver {
   private static void take(Listener acceptor, ProxyPort port) {
     int count = 0;
     try (acceptor) {
-      Optional<SocketHandoffChannel> come = acceptor.await(BEGIN_MS);
-      if (come.isPresent()) {
-        try (SocketHandoffChannel way = come.get()) {
+      Optional<SocketHandoffChannel> acceptedChannel = acceptor.await(BEGIN_MS);
+      if (acceptedChannel.isPresent()) {
+        try (SocketHandoffChannel way = acceptedChannel.get()) {
           for (Optional<Arrival> next = way.receive(); next.isPresent(); next = way.receive()) {
             count += adopt(next.get(), port) ? 1 : 0;
           }
@@ -51,13 +51,13 @@ final class HandoffReceiver {
       return true;
     } catch (IOException | RuntimeException e) {
       LOG.warn("Cannot take over a client connection from the previous proxy process", e);
-      hangUp(client);
+      closeConnection(client);
       return false;
     }
   }
 
   /** Closes a connection that was not adopted, so that its client does not hang. */
-  private static void hangUp(Arrival client) {
+  private static void closeConnection(Arrival client) {
     try {
       new Socket(client.descriptor()).close();
     } catch (IOException _) {

@@ -21,17 +21,17 @@ final class HandoffSender {
 
   private static final Logger LOG = LoggerFactory.getLogger(HandoffSender.class);
 
-  private final long idleAtATime;
+  private final long maxIdleClosesPerTick;
   private final long sinceMs;
   private SocketHandoffChannel way;
 
   /**
-   * @param idleAtATime the maximum number of idle clients closed per tick, to avoid a reconnect
-   *     storm
+   * @param maxIdleClosesPerTick the maximum number of idle clients closed per tick, to avoid a
+   *     reconnect storm
    * @param way the channel to the new process; null if no process takes the connections
    */
-  HandoffSender(long idleAtATime, SocketHandoffChannel way, long nowMs) {
-    this.idleAtATime = idleAtATime;
+  HandoffSender(long maxIdleClosesPerTick, SocketHandoffChannel way, long nowMs) {
+    this.maxIdleClosesPerTick = maxIdleClosesPerTick;
     this.way = way;
     this.sinceMs = nowMs;
   }
@@ -43,7 +43,7 @@ final class HandoffSender {
       if (way != null && nowMs - sinceMs < MOVE_MS && client.isMovable()) {
         move(client);
       } else {
-        closed += client.closeForShutdown(closed < idleAtATime) ? 1 : 0;
+        closed += client.closeForShutdown(closed < maxIdleClosesPerTick) ? 1 : 0;
       }
     }
   }

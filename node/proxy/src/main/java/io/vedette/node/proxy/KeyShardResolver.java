@@ -26,7 +26,7 @@ final class KeyShardResolver implements ShardResolver {
   private static final int ANY = SlotRouting.ANY_SHARD;
 
   /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
-  private static final int CARRIED = 4;
+  private static final int WRAPPED_COMMAND_INDEX = 4;
 
   private static final String AS =
       (ProxyCommands.VEDETTE + "|" + ProxyCommands.AS).toLowerCase(Locale.ROOT);
@@ -129,7 +129,7 @@ final class KeyShardResolver implements ShardResolver {
 
   private static CommandBatch carried(CommandBatch batch, int command) {
     CommandBatch carried = new CommandBatch();
-    for (int i = CARRIED; i < batch.argumentCount(command); i++) {
+    for (int i = WRAPPED_COMMAND_INDEX; i < batch.argumentCount(command); i++) {
       carried.add(batch.copy(command, i, Integer.MAX_VALUE));
     }
     carried.complete();
@@ -150,22 +150,24 @@ final class KeyShardResolver implements ShardResolver {
   }
 
   @Override
-  public boolean splitByShard(PendingCommand stray, CommandBatch request, UpstreamConnection from) {
+  public boolean splitByShard(
+      PendingCommand misroutedCommand, CommandBatch request, UpstreamConnection from) {
     int last = request.size() - 1;
     CommandSpec spec = specOf(request, last);
     if (routes.of(spec) == Route.BLOCKING) {
-      return pops.takeOver(stray, request, last, spec, from);
+      return pops.takeOver(misroutedCommand, request, last, spec, from);
     }
     if (splitsIntoTransaction(spec)) {
-      CrossShardCommands joint = joint(request, stray.lacked);
-      return joint != null && core.across().takeOver(stray, joint, from);
+      CrossShardCommands joint = joint(request, misroutedCommand.missingKeys);
+      return joint != null && core.across().takeOver(misroutedCommand, joint, from);
     }
     ReplyBuffer preface = new ReplyBuffer();
     for (int i = 0; i < last; i++) {
       ProxyCore.append(preface, request, i);
     }
-    from.release(stray);
-    scatter.spread(stray, from, last == 0 ? null : preface.toByteArray(), request, last, spec);
+    from.release(misroutedCommand);
+    scatter.spread(
+        misroutedCommand, from, last == 0 ? null : preface.toByteArray(), request, last, spec);
     return true;
   }
 
@@ -173,7 +175,7 @@ final class KeyShardResolver implements ShardResolver {
    * Extracts a single command, or a transaction without MULTI and EXEC. Returns null if the request
    * is neither.
    */
-  private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
+  private CrossShardCommands joint(CommandBatch request, List<byte[]> missingKeys) {
     // Skip the client ID that may precede the commands. It was meant for the original shard.
     int first = specOf(request, 0).name().equals(AS) ? 1 : 0;
     boolean isTransaction =
@@ -190,7 +192,7 @@ final class KeyShardResolver implements ShardResolver {
       callsScripts |= spec.runsScript();
       ProxyCore.append(commands, request, i);
     }
-    List<byte[]> found = lacked == null ? List.of() : lacked;
+    List<byte[]> found = missingKeys == null ? List.of() : missingKeys;
     return new CrossShardCommands(
         commands.toByteArray(), isTransaction, true, callsScripts, found, null, 0);
   }

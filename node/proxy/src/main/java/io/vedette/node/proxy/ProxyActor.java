@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
@@ -33,6 +35,8 @@ import java.util.function.Consumer;
  * has.
  */
 public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Command> {
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
   /**
@@ -124,10 +128,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     port.onTopology(published);
     topology = published;
     config.sentinels().follow(published);
-    getContext()
-        .getLog()
-        .info(
-            "Received topology {} with {} shards", published.version(), published.shards().size());
+    LOG.info("Received topology {} with {} shards", published.version(), published.shards().size());
     announce();
   }
 
@@ -140,18 +141,18 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   }
 
   private void updateWarnings() {
-    List<String> now = new ArrayList<>();
+    List<String> updated = new ArrayList<>();
     if (acceptsRemoteClients && !isLoginRequired()) {
-      now.add("accepts clients from other machines without a password; set 'requirepass'");
+      updated.add("accepts clients from other machines without a password; set 'requirepass'");
     }
     if (config.sentinels().isLostAtRestart()) {
-      now.add(
+      updated.add(
           "would find no sentinel after a restart; update 'sentinels' in its configuration, or set 'dir'");
     }
-    now.stream()
+    updated.stream()
         .filter(it -> !warnings.contains(it))
-        .forEach(it -> getContext().getLog().warn("{} {}", config.name(), it));
-    warnings = now;
+        .forEach(it -> LOG.warn("{} {}", config.name(), it));
+    warnings = updated;
   }
 
   private boolean isLoginRequired() {
@@ -179,7 +180,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 port.port(),
                 ProcessHandle.current().pid(),
                 topology.version())
-            .withTrouble(Watchdog.ofProcess().trouble())
+            .withProblem(Watchdog.ofProcess().problemReason())
             .withZone(config.zone())
             .withNotices(
                 Notices.ofProcess(warnings).withUnreachableShards(port.unreachableShards()));

@@ -75,13 +75,13 @@ final class ProxyConfigCommands {
       return;
     }
     Map<String, String> found = new TreeMap<>();
-    boolean isAllOwn = true;
+    boolean areAllProxySettings = true;
     for (int i = 2; i < call.arguments(); i++) {
       String pattern = call.latin1(i).toLowerCase(Locale.ROOT);
-      isAllOwn &= own.has(pattern);
+      areAllProxySettings &= own.has(pattern);
       found.putAll(own.matching(pattern));
     }
-    if (isAllOwn || core.routing().shards() == 0) {
+    if (areAllProxySettings || core.routing().shards() == 0) {
       ReplyBuffer out = call.out();
       out.map(found.size());
       found.forEach(
@@ -124,7 +124,7 @@ final class ProxyConfigCommands {
     } else if (names.stream().anyMatch(GUARDED::contains)) {
       call.error("ERR CONFIG SET failed - can't set protected config through the proxy");
     } else {
-      atEveryNode(call, keeper(pairs));
+      atEveryNode(call, publishAction(pairs));
     }
   }
 
@@ -132,13 +132,13 @@ final class ProxyConfigCommands {
    * Returns an action that publishes the settings database-wide, also for nodes that join later;
    * empty if any of them is node-local.
    */
-  private Optional<Runnable> keeper(List<String> pairs) {
+  private Optional<Runnable> publishAction(List<String> pairs) {
     Map<String, String> shared = new TreeMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = pairs.get(i + 1);
       databaseDirectives.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
     }
-    // A node-local setting cannot be published for later, so it must reach every node now.
+    // A node-local setting is not stored database-wide, so it must reach every node now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
         : Optional.of(() -> shared.forEach(own::publishSetting));
@@ -162,11 +162,11 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void atEveryNode(LocalCall call, Optional<Runnable> keeper) {
+  private void atEveryNode(LocalCall call, Optional<Runnable> publishAction) {
     if (core.routing().shards() == 0) {
       call.error(CommandErrors.NO_TOPOLOGY);
     } else {
-      NodeBroadcast.ask(core, call.session(), request(call), keeper);
+      NodeBroadcast.ask(core, call.session(), request(call), publishAction);
     }
   }
 

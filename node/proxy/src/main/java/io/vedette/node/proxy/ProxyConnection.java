@@ -46,9 +46,9 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private static final int QUIET_MS = 100;
 
   /**
-   * How long after reading stops until no read that was already submitted can still deliver data.
+   * How long to wait after reading stops, so that reads already submitted can deliver their data.
    */
-  private static final int STILL_MS = 10;
+  private static final int READ_QUIESCE_MS = 10;
 
   private final ProxyLoop loop;
 
@@ -126,7 +126,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   /**
-   * @param isLoginOutdated whether the client may have logged in against outdated users
+   * @param isLoginOutdated whether the client may have authenticated against outdated ACL users
    */
   void closeIfForbidden(boolean isLoginOutdated) {
     if (session != null
@@ -337,7 +337,9 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     } else if (stoppedMs == 0 || channel.config().isAutoRead()) {
       channel.config().setAutoRead(false);
       stoppedMs = nowMs;
-    } else if (nowMs - stoppedMs >= STILL_MS && !session.hasUnanswered() && queuedBytes() == 0) {
+    } else if (nowMs - stoppedMs >= READ_QUIESCE_MS
+        && !session.hasUnanswered()
+        && queuedBytes() == 0) {
       way.send(fileDescriptor(), SessionSnapshot.capture(session).toBytes());
       channel.close();
     }
@@ -405,7 +407,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   @Override
-  public boolean hasRoom() {
+  public boolean hasOutputCapacity() {
     boolean taken = out == null || out.readableBytes() < ProxyPort.OUTPUT_HIGH;
     return taken && channel.isWritable() || allowsBacklog(queuedBytes());
   }

@@ -91,7 +91,7 @@ public final class ProxyGuardian {
             CoordinatedShutdown.PhaseServiceUnbind(),
             "close-proxy-port",
             () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
-    // Done last, because the old process gets no topology updates from here on.
+    // Take over last, because the old process gets no topology updates from then on.
     Optional<ProxyTakeover> former =
         takesOver ? ProxyTakeover.begin(config, peerAuthentication) : Optional.empty();
     if (former.isPresent()) {

@@ -42,12 +42,12 @@ final class ProxyHttpRoutes {
   /**
    * Opens the port.
    *
-   * @param beside whether to share the port with a process that already listens on it
+   * @param reusePort whether to share the port with a process that already listens on it
    * @throws IOException if it cannot be bound
    */
-  void listen(boolean beside) throws IOException {
+  void listen(boolean reusePort) throws IOException {
     Tls.Entry entry = values.get(ProxyDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
-    port = WebPort.open(values, config.bind(), entry, users, routes, beside);
+    port = WebPort.open(values, config.bind(), entry, users, routes, reusePort);
   }
 
   private WebRoutes routes() {

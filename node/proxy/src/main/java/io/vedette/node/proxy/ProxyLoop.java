@@ -287,13 +287,13 @@ final class ProxyLoop implements ProxyCore.Shell {
   private void flush() {
     flushScheduled = false;
     core.flush();
-    List<ProxyConnection> now = touched;
+    List<ProxyConnection> current = touched;
     touched = flushing;
-    flushing = now;
-    for (int i = 0; i < now.size(); i++) {
-      now.get(i).flushOutput();
+    flushing = current;
+    for (int i = 0; i < current.size(); i++) {
+      current.get(i).flushOutput();
     }
-    now.clear();
+    current.clear();
   }
 
   @Override
@@ -364,8 +364,8 @@ final class ProxyLoop implements ProxyCore.Shell {
     loop.execute(
         () -> {
           updateClock();
-          long idleAtATime = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
-          drainClients(new HandoffSender(idleAtATime, way, core.nowMs()), gone);
+          long maxIdleClosesPerTick = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
+          drainClients(new HandoffSender(maxIdleClosesPerTick, way, core.nowMs()), gone);
         });
     return gone;
   }

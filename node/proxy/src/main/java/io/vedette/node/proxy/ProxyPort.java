@@ -50,7 +50,7 @@ public final class ProxyPort implements AutoCloseable {
   static final int OUTPUT_LOW = 256 * 1024;
 
   /** How long clients have to receive their outstanding replies when the proxy stops. */
-  private static final long LAST_ANSWERS_MS = 1_500;
+  private static final long FINAL_REPLIES_TIMEOUT_MS = 1_500;
 
   /**
    * How long clients have to receive their outstanding replies when the proxy stops and a successor
@@ -182,25 +182,25 @@ public final class ProxyPort implements AutoCloseable {
             });
   }
 
-  private ProxyConnection connection(Channel client, SessionSnapshot brought) {
+  private ProxyConnection connection(Channel client, SessionSnapshot handedOffSession) {
     // Read all input, even after the client disconnects or half-closes.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
     client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(OUTPUT_LOW, OUTPUT_HIGH));
-    return new ProxyConnection(loops.get(client.eventLoop()), brought);
+    return new ProxyConnection(loops.get(client.eventLoop()), handedOffSession);
   }
 
   /** Adopts a connection that another process has {@linkplain HandoffSender handed off}. */
   void adopt(SocketHandoffChannel.Arrival arrival) throws IOException {
     Channel client = transport.adopt(arrival.descriptor());
-    SessionSnapshot brought = SessionSnapshot.of(arrival.about());
+    SessionSnapshot handedOffSession = SessionSnapshot.of(arrival.about());
     client
         .pipeline()
         .addLast(
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel adopted) {
-                ProxyConnection connection = connection(adopted, brought);
+                ProxyConnection connection = connection(adopted, handedOffSession);
                 ReceiveBuffers.install(adopted, connection::incomplete);
                 adopted.pipeline().addLast(connection);
               }
@@ -220,10 +220,10 @@ public final class ProxyPort implements AutoCloseable {
   /**
    * Allows another process of the same OS user to listen on this port.
    *
-   * @param door the address at which that process receives handoffs; empty for none
+   * @param handoffAddress the address at which that process receives handoffs; empty for none
    */
-  void share(String door) {
-    takeoverListener = door;
+  void share(String handoffAddress) {
+    takeoverListener = handoffAddress;
     channels.forEach(SharedPort::allow);
   }
 
@@ -306,15 +306,15 @@ public final class ProxyPort implements AutoCloseable {
   /** Closes the port, then each connection once its commands are answered. Blocks until done. */
   @Override
   public void close() {
-    close(LAST_ANSWERS_MS, 0, null);
+    close(FINAL_REPLIES_TIMEOUT_MS, 0, null);
   }
 
   /** Like {@link #close()}, but drains gradually, since the new process already listens. */
   void closeAfterTakeover() {
-    String door = takeoverListener;
+    String handoffAddress = takeoverListener;
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
-    if (!door.isEmpty()) {
-      try (SocketHandoffChannel way = SocketHandoffChannel.to(Path.of(door))) {
+    if (!handoffAddress.isEmpty()) {
+      try (SocketHandoffChannel way = SocketHandoffChannel.to(Path.of(handoffAddress))) {
         close(HANDOFF_TIMEOUT_MS, IDLE_OVER_MS, way);
         return;
       } catch (IOException e) {

@@ -51,7 +51,7 @@ final class ProxySettings {
   }
 
   /** Asks any sentinel, see {@link io.vedette.control.wire.SentinelClient#ask}. */
-  CompletableFuture<String> askSentinel(String subject, String text) {
+  CompletableFuture<String> querySentinel(String subject, String text) {
     return sentinel.apply(subject, text);
   }
 

@@ -31,7 +31,7 @@ final class ProxyUsers {
   private final AccessGuard access;
   private final UserReplication shared;
   private final String zone;
-  private BiConsumer<String, String> outlet = (name, rules) -> {};
+  private BiConsumer<String, String> changePublisher = (name, rules) -> {};
 
   /** Initially, only cluster members and the {@code default} user can log in. */
   ProxyUsers(ProxyConfig config, ClientRegistry clients, ProxyCore core) {
@@ -40,7 +40,7 @@ final class ProxyUsers {
     authenticator.admitMembers(config.members());
     this.zone = config.zone();
     this.access = new AccessGuard(clients.denialLog(), core::nowMs, () -> core.wallMicros() / 1000);
-    this.shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
+    this.shared = new UserReplication(users, (name, rules) -> changePublisher.accept(name, rules));
   }
 
   Users users() {
@@ -59,7 +59,7 @@ final class ProxyUsers {
 
   /** Sets the callback that publishes local user changes to other processes. */
   void setChangePublisher(BiConsumer<String, String> others) {
-    outlet = others;
+    changePublisher = others;
   }
 
   /** Applies ACL user changes from other processes; returns whether anything changed. */

@@ -47,7 +47,7 @@ enum Route {
   IMPOSSIBLE;
 
   /** Whether the command is routed by its keys, and must therefore have some. */
-  boolean goesByKeys() {
+  boolean isRoutedByKeys() {
     return this == ONE_SHARD || this == SORT || this == MANY_KEYS || this == BLOCKING;
   }
 }

@@ -70,7 +70,7 @@ final class RouteTable {
     for (int id = 0; id < routes.length; id++) {
       CommandSpec spec = table.byId(id);
       routes[id] = routeOf(spec);
-      if (routes[id].goesByKeys() && spec.keySpecs().isEmpty()) {
+      if (routes[id].isRoutedByKeys() && spec.keySpecs().isEmpty()) {
         throw new IllegalStateException(spec + " has no keys to route by");
       }
       queueModes[id] = QueueMode.of(spec, routes[id]);
@@ -120,7 +120,7 @@ final class RouteTable {
 
   private static Route byPolicy(CommandSpec spec) {
     String response = spec.responsePolicy();
-    boolean aboutConnection = spec.has(CommandCategory.CONNECTION);
+    boolean isConnectionCommand = spec.has(CommandCategory.CONNECTION);
     return switch (spec.requestPolicy()) {
       case "multi_shard" -> Route.MANY_KEYS;
       case "special" -> Route.SCAN;
@@ -128,9 +128,9 @@ final class RouteTable {
           switch (response) {
             case "agg_min" -> Route.WAIT;
             case "special" -> Route.IMPOSSIBLE;
-            default -> aboutConnection ? Route.LOCAL : Route.ALL_SHARDS;
+            default -> isConnectionCommand ? Route.LOCAL : Route.ALL_SHARDS;
           };
-      default -> aboutConnection ? Route.LOCAL : byKeys(spec);
+      default -> isConnectionCommand ? Route.LOCAL : byKeys(spec);
     };
   }
 

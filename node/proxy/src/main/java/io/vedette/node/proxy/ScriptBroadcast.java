@@ -25,8 +25,8 @@ final class ScriptBroadcast {
   static final long REMEMBERED_MS = 1000;
 
   private final ProxyCore core;
-  private final long[] told = new long[REMEMBERED];
-  private long toldSinceMs;
+  private final long[] recentlyBroadcast = new long[REMEMBERED];
+  private long broadcastSinceMs;
 
   ScriptBroadcast(ProxyCore core) {
     this.core = core;
@@ -34,8 +34,8 @@ final class ScriptBroadcast {
 
   /** Clears the cache of recently sent scripts. Called when the shards' scripts are flushed. */
   void forget() {
-    Arrays.fill(told, 0);
-    toldSinceMs = core.nowMs();
+    Arrays.fill(recentlyBroadcast, 0);
+    broadcastSinceMs = core.nowMs();
   }
 
   /**
@@ -49,17 +49,17 @@ final class ScriptBroadcast {
     if (core.routing().shards() < 2 || !isEval(spec)) {
       return;
     }
-    if (core.nowMs() - toldSinceMs >= REMEMBERED_MS) {
+    if (core.nowMs() - broadcastSinceMs >= REMEMBERED_MS) {
       forget();
     }
     int offset = batch.offset(command, 1);
     int length = batch.length(command, 1);
     int hash = HashedBytes.hash(batch.bytes(), offset, length);
     long known = (long) hash << 32 | length;
-    if (told[hash & REMEMBERED - 1] == known) {
+    if (recentlyBroadcast[hash & REMEMBERED - 1] == known) {
       return;
     }
-    told[hash & REMEMBERED - 1] = known;
+    recentlyBroadcast[hash & REMEMBERED - 1] = known;
     ReplyBuffer request = core.request();
     request.clear();
     request.array(3);

@@ -21,7 +21,7 @@ final class SortPatterns {
     for (int i = FIRST_OPTION; i < count && routing.shards() > 1; i++) {
       String word = CommandErrors.text(batch, command, i, 6);
       if (word.equalsIgnoreCase("BY") || word.equalsIgnoreCase("GET")) {
-        if (++i < count && !isHere(routing, batch, command, i)) {
+        if (++i < count && !isOnSameShard(routing, batch, command, i)) {
           return true;
         }
       } else if (word.equalsIgnoreCase("LIMIT")) {
@@ -45,7 +45,7 @@ final class SortPatterns {
   }
 
   /** Whether a pattern refers to no keys, or only to keys on the sorted key's shard. */
-  private static boolean isHere(
+  private static boolean isOnSameShard(
       SlotRouting routing, CommandBatch batch, int command, int argument) {
     byte[] bytes = batch.bytes();
     int from = batch.offset(command, argument);

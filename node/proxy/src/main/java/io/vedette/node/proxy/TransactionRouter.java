@@ -141,16 +141,17 @@ final class TransactionRouter {
     }
     boolean needsShardAclCheck =
         spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
-    CommandBatch judged =
+    CommandBatch aclWrapped =
         needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     transaction.publishes |= route == Route.PUBLISH;
     transaction.callsScripts |= spec.runsScript();
-    transaction.roams |= spec.runsScript() && core.crossShardScripts().has(batch, command);
+    transaction.needsUndeclaredKeys |=
+        spec.runsScript() && core.crossShardScripts().has(batch, command);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE;
-    if (judged == null) {
+    if (aclWrapped == null) {
       transaction.queue(batch, command, shard, writes);
     } else {
-      transaction.queue(judged, 0, shard, writes);
+      transaction.queue(aclWrapped, 0, shard, writes);
     }
     if (spec.runsScript() && core.routing().shards() > 1) {
       session.crossShard.noteScript(core.crossShardScripts(), batch, command);

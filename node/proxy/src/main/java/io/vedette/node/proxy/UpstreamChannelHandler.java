@@ -38,7 +38,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private final SocketOwner upstream;
   private ShardTarget target;
   private final ReplyScanner scanner = new ReplyScanner();
-  private Runnable hangUp;
+  private Runnable closeConnection;
   private Channel channel;
   private ByteBuf out;
   private byte[] in = new byte[INITIAL_BYTES];
@@ -69,7 +69,8 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   /** Begins to connect; see {@link Dialer.Call#muxLogin}. */
   void dial(Dialer dialer, Optional<byte[]> muxLogin) {
     int timeoutMs = (int) ShardConnection.CONNECT_TIMEOUT_MS;
-    hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
+    closeConnection =
+        dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
   }
 
   @Override
@@ -117,7 +118,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
         receiveLong(bytes);
       }
       int n = bytes.readableBytes();
-      makeRoom(n);
+      ensureCapacity(n);
       bytes.readBytes(in, limit, n);
       limit += n;
       takeReplies();
@@ -143,7 +144,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     if (reply.isComplete()) {
       arriving = null;
       int more = reply.surplus();
-      makeRoom(more);
+      ensureCapacity(more);
       reply.copyTo(reply.length(), in, limit, more);
       limit += more;
       if (!upstream.onReply(reply)) {
@@ -154,7 +155,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   /** If the incomplete reply is a large bulk string, receives the rest directly into pages. */
-  private void beginLong() {
+  private void beginLargeBulk() {
     long length = ready ? ReplyScanner.bulkReplyBytes(in, start, limit) : 0;
     if (length >= PagedBytes.MIN_BYTES && length <= Integer.MAX_VALUE) {
       arriving = PagedBytes.expecting((int) length);
@@ -172,7 +173,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     while (start < limit && !closed) {
       int end = scanner.scan(in, start, limit);
       if (end < 0) {
-        beginLong();
+        beginLargeBulk();
         return;
       }
       int from = start;
@@ -216,7 +217,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  private void makeRoom(int more) {
+  private void ensureCapacity(int more) {
     if (in.length - limit >= more) {
       return;
     }
@@ -290,6 +291,6 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   @Override
   public void close() {
     closed = true;
-    hangUp.run();
+    closeConnection.run();
   }
 }

@@ -32,7 +32,7 @@ class EveryCommandTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void goesSomewhere(CommandSpec spec) {
+  void theProxyHandlesEveryCommandInsideAndOutsideMulti(CommandSpec spec) {
     String name = spec.name().replace('|', ' ');
     QueueMode mode = ROUTES.queueModeOf(spec);
     boolean isDeferred = mode == QueueMode.DEFERRED || mode == QueueMode.DEFERRED_IF_SHARDED;

@@ -28,7 +28,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void helloSwitchesTheVersionAfterEverythingBefore() {
+  void helloSwitchesTheProtocolAfterEarlierCommandsFinish() {
     proxy.topology(topology(1, 1, 1));
     client.send("GET a", "HELLO 3", "GET b");
     proxy.accept();
@@ -54,7 +54,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void aPasswordIsAskedFor() {
+  void requiresAuthenticationWhenAPasswordIsSet() {
     ProxyHarness locked = new ProxyHarness("secret");
     ProxyHarness.FakeClient guest = locked.client();
     guest.send("GET a", "AUTH wrong", "AUTH nobody secret", "AUTH default secret", "PING");
@@ -74,7 +74,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void whatRedisAloneHasIsRefusedWithTheReason() {
+  void unsupportedRedisCommandsAreRejectedWithAReason() {
     client.send("MODULE LOAD x", "CLUSTER INFO", "CLIENT FOO");
     assertThat(client.replies())
         .isEqualTo(
@@ -96,7 +96,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void quitAnswersAndEnds() {
+  void quitRepliesAndClosesTheConnection() {
     client.send("QUIT", "PING");
     assertThat(client.replies()).isEqualTo("+OK");
     assertThat(client.closed).isTrue();
@@ -132,7 +132,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void commandsThatMakeNoSenseHereAreRefusedClearly() {
+  void nodeAdminCommandsAreRejectedWithAReason() {
     proxy.topology(topology(1, 1, 1));
     client.send("REPLICAOF a 1", "SHUTDOWN", "DEBUG RELOAD");
     assertThat(client.replies())
@@ -156,7 +156,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void aMonitorSeesWhatOtherClientsAskAndNoPasswords() {
+  void monitorShowsOtherClientsCommandsAndRedactsPasswords() {
     proxy.topology(topology(1, 1, 1));
     ProxyHarness.FakeClient monitor = proxy.client();
     monitor.send("MONITOR");
@@ -224,7 +224,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void aClientThatDoesNotReadIsNotServedOn() {
+  void appliesBackpressureToAClientThatDoesNotRead() {
     proxy.topology(topology(1, 1, 1));
     client.writable = false;
     client.send("PING", "GET a");
@@ -239,7 +239,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void aClientHasOnlySoManyCommandsInFlight() {
+  void limitsTheCommandsInFlightPerClient() {
     proxy.topology(topology(1, 1, 1));
     proxy.exchange(client, "GET a", 0, "$-1");
     int first = InFlightWindow.FIRST_COMMANDS;
@@ -269,7 +269,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void browsersAreHungUpOn() {
+  void anHttpRequestClosesTheConnection() {
     client.send("POST / HTTP/1.1");
     assertThat(client.closed).isTrue();
     assertThat(client.replies()).isEmpty();

@@ -42,7 +42,7 @@ class MovingSlotsSimTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void eachClientSeesOneRedis(long seed) {
+  void clientsSeeSingleServerBehaviorWhileSlotsMove(long seed) {
     run(seed);
   }
 
@@ -63,7 +63,7 @@ class MovingSlotsSimTest {
     actors.add(popper);
     actors.add(new Scanner());
     for (int step = 0; step < STEPS; step++) {
-      if (shards.isAtRest() && random.nextInt(100) == 0) {
+      if (shards.isQuiescent() && random.nextInt(100) == 0) {
         shards.reshape(keys);
       }
       Actor actor = actors.get(random.nextInt(actors.size()));

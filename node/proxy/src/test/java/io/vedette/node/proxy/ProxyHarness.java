@@ -475,7 +475,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
 
     @Override
-    public boolean hasRoom() {
+    public boolean hasOutputCapacity() {
       return writable;
     }
 

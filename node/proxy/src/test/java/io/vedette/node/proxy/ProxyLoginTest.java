@@ -34,7 +34,7 @@ class ProxyLoginTest {
   }
 
   @Test
-  void manyArgumentsFollowTheLogin() throws IOException {
+  void acceptsManyArgumentsPipelinedAfterAuth() throws IOException {
     client.send("AUTH password\r\n" + ELEVEN_WORDS + LONG_WORD);
     assertThat(client.reply()).isEqualTo("+OK");
     assertThat(client.reply()).startsWith("-LOADING");
@@ -42,14 +42,14 @@ class ProxyLoginTest {
   }
 
   @Test
-  void aLongArgumentFollowsTheLogin() throws IOException {
+  void acceptsALargeArgumentPipelinedAfterAuth() throws IOException {
     client.send("AUTH password\r\n" + LONG_WORD);
     assertThat(client.reply()).isEqualTo("+OK");
     assertThat(client.reply()).hasSize(20_000);
   }
 
   @Test
-  void theyWaitForCommandsBetween() throws IOException {
+  void acceptsManyArgumentsAtTheEndOfALongPipelineAfterAuth() throws IOException {
     try (ScriptedShard shard = new ScriptedShard()) {
       proxy.onTopology(ProxyPorts.topology(List.of(shard), 1));
       try (SocketClient first = new SocketClient(proxy.port())) {
@@ -67,7 +67,7 @@ class ProxyLoginTest {
   }
 
   @Test
-  void aWrongPasswordAllowsNothing() throws IOException {
+  void aFailedAuthKeepsTheUnauthenticatedRequestLimits() throws IOException {
     client.send("AUTH guess\r\n" + ELEVEN_WORDS);
     assertThat(client.reply()).startsWith("-WRONGPASS");
     assertThat(client.reply()).isEqualTo("-ERR Protocol error: unauthenticated multibulk length");
@@ -75,7 +75,7 @@ class ProxyLoginTest {
   }
 
   @Test
-  void whatNobodyMaySendIsNotReadTwice() throws IOException {
+  void aMalformedRequestAfterAuthGetsOneErrorAndADisconnect() throws IOException {
     client.send("AUTH password\r\nECHO \"a b\" \"c\r\n");
     assertThat(client.reply()).isEqualTo("+OK");
     assertThat(client.reply()).isEqualTo("-ERR Protocol error: unbalanced quotes in request");

@@ -121,7 +121,7 @@ class ProxyPortTest {
 
   /** Unanswered commands were not executed, so clients can safely retry them. */
   @Test
-  void aProxyThatEndsAnswersWhatItHasTaken() throws Exception {
+  void aStoppingProxyAnswersTheCommandsThatItHasAccepted() throws Exception {
     ScriptedShard shard = shardOf("foo");
     ProxyPort ending = ProxyPorts.open(0, 1);
     ending.onTopology(ProxyPorts.topology(shards, 1));
@@ -141,7 +141,7 @@ class ProxyPortTest {
 
   /** Both proxies run in one process, which makes no difference to the kernel. */
   @Test
-  void anotherProxyTakesThePortAndTheClientsWithAllThatTheyChose() throws Exception {
+  void aNewProxyTakesOverThePortAndClientsWithTheirSessionState() throws Exception {
     Optional<SocketHandoffChannel.Listener> acceptor = SocketHandoffChannel.open(Transport.best());
     assumeThat(acceptor).as("a transport that can give sockets away").isPresent();
     ProxyPort old = ProxyPorts.open(0, 2);
@@ -211,7 +211,7 @@ class ProxyPortTest {
   }
 
   @Test
-  void onlyReadsAreAskedAgainWhenAConnectionBreaks() throws IOException {
+  void onlyReadsAreRetriedWhenAConnectionBreaks() throws IOException {
     ScriptedShard shard = shardOf("foo");
     shard.put("foo", "old");
     try (SocketClient client = new SocketClient(proxy.port())) {

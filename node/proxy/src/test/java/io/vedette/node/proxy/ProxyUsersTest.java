@@ -26,7 +26,7 @@ class ProxyUsersTest {
   }
 
   @Test
-  void aClientIsJudgedByItsOwnUser() {
+  void enforcesTheAclRulesOfTheClientsUser() {
     operator.send("ACL SETUSER anna on >pw ~a* +get +ping");
     assertThat(operator.replies()).isEqualTo("+OK");
     FakeClient anna = proxy.client();
@@ -41,7 +41,7 @@ class ProxyUsersTest {
   }
 
   @Test
-  void theShardJudgesWhatACommandDoesNotName() {
+  void theShardChecksAclRulesForScriptsAndSortPatterns() {
     operator.send("ACL SETUSER anna on nopass ~a* +@all", "AUTH anna x", "EVAL x 0");
     proxy.accept();
     assertThat(proxy.link(0).received())

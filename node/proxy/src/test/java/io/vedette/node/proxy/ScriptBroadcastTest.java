@@ -36,7 +36,7 @@ class ScriptBroadcastTest {
    * could arrive after the client's next command.
    */
   @Test
-  void theScriptGoesAheadOfWhatItsClientAsksNext() {
+  void aScriptIsBroadcastBeforeTheClientsNextCommand() {
     client.send("HELLO 3");
     client.replies();
     client.send("EVAL s 1 foo", "EVALSHA d 1 bar");

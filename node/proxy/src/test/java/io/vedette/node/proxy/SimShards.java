@@ -96,7 +96,7 @@ final class SimShards {
 
   // ---- what sentinels do
 
-  boolean isAtRest() {
+  boolean isQuiescent() {
     return news.isEmpty();
   }
 

@@ -42,8 +42,8 @@ public final class ClientPause {
     if (timeoutMs < 0) {
       throw new CommandError("ERR timeout is negative");
     }
-    long now = clock.monotonicMs();
-    long end = timeoutMs > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + timeoutMs;
+    long currentMs = clock.monotonicMs();
+    long end = timeoutMs > Long.MAX_VALUE - currentMs ? Long.MAX_VALUE : currentMs + timeoutMs;
     // A later CLIENT PAUSE can neither shorten the pause nor weaken it from ALL to WRITE.
     untilMs = active ? Math.max(untilMs, end) : end;
     all = active && all || !writesOnly;

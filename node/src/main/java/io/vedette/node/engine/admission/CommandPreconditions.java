@@ -184,7 +184,7 @@ public final class CommandPreconditions {
     }
     // On a replica, a script's own flags decide whether it may read stale data.
     if (!spec.has(CommandFlag.STALE)
-        || executed != null && !executed.allHave(CommandFlag.STALE)
+        || executed != null && !executed.allCommandsHave(CommandFlag.STALE)
         || runsScript(spec, executed) && !copy.isReplica()) {
       Refusal refusal = copy.readRefusal(session);
       if (refusal != null) {
@@ -200,7 +200,7 @@ public final class CommandPreconditions {
     }
     boolean allowed =
         spec.has(CommandFlag.LOADING)
-            && (executed == null || executed.allHave(CommandFlag.LOADING));
+            && (executed == null || executed.allCommandsHave(CommandFlag.LOADING));
     return allowed ? null : LOADING;
   }
 
@@ -224,7 +224,10 @@ public final class CommandPreconditions {
         || transaction != null && !TransactionCommands.runsAtOnce(spec);
   }
 
-  /** Whether the command may leave something in memory that is not data. */
+  /**
+   * Whether the command may store client state in memory, such as a subscription, a watched key or
+   * a cached script.
+   */
   private static boolean addsClientState(CommandSpec spec) {
     return switch (spec.name()) {
       case "subscribe", "psubscribe", "ssubscribe", "watch", "client|tracking" -> true;

@@ -38,8 +38,9 @@ public interface CopyState {
   Refusal writeRefusal(Session client);
 
   /**
-   * Like {@link #writeRefusal}, for a request that is already running. It may use the last part of
-   * the lease, because refusing it there would leave a transaction partly executed.
+   * Like {@link #writeRefusal}, for a request that is already running. Such a request may write
+   * even if the lease is about to expire, because refusing it would leave a transaction partly
+   * executed.
    */
   default Refusal admittedWriteRefusal(Session client) {
     return writeRefusal(client);

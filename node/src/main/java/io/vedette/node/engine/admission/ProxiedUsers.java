@@ -59,7 +59,7 @@ public final class ProxiedUsers {
     }
     String name = text(batch, command, NAME);
     String rights = text(batch, command, RIGHTS);
-    session.actFor(known.computeIfAbsent(name + ' ' + rights, _ -> Users.with(name, rights)));
+    session.impersonate(known.computeIfAbsent(name + ' ' + rights, _ -> Users.with(name, rights)));
     batch.dropFirst(command, COMMAND);
     return commands.resolveNamed(batch, command);
   }

@@ -18,7 +18,7 @@ public final class TransactionCommands {
   private static final String EXEC = Transaction.EXEC;
 
   /** Commands that a transaction does not queue. */
-  private static final Set<String> AT_ONCE =
+  private static final Set<String> NOT_QUEUED =
       Set.of(EXEC, "discard", "multi", "watch", "quit", "reset");
 
   private TransactionCommands() {}
@@ -34,7 +34,7 @@ public final class TransactionCommands {
 
   /** Whether the command is executed even between MULTI and EXEC. */
   public static boolean runsAtOnce(CommandSpec spec) {
-    return AT_ONCE.contains(spec.name());
+    return NOT_QUEUED.contains(spec.name());
   }
 
   /**

@@ -13,7 +13,7 @@ final class AwaitedKey implements WatchListener {
   final byte[] key;
   private final Set<BlockedClient> clients = new LinkedHashSet<>();
   private final Consumer<AwaitedKey> whenReady;
-  private int wantGone;
+  private int unblockOnNoKeyCount;
   private boolean ready;
 
   AwaitedKey(Database database, byte[] key, Consumer<AwaitedKey> whenReady) {
@@ -38,7 +38,7 @@ final class AwaitedKey implements WatchListener {
 
   boolean add(BlockedClient client) {
     boolean added = clients.add(client);
-    wantGone += added && client.wantsGoneKeys() ? 1 : 0;
+    unblockOnNoKeyCount += added && client.unblocksOnNoKey() ? 1 : 0;
     return added;
   }
 
@@ -50,7 +50,7 @@ final class AwaitedKey implements WatchListener {
 
   /** Updates the counters after a client was removed from {@link #clients} through its iterator. */
   void removed(BlockedClient client) {
-    wantGone -= client.wantsGoneKeys() ? 1 : 0;
+    unblockOnNoKeyCount -= client.unblocksOnNoKey() ? 1 : 0;
   }
 
   Collection<BlockedClient> clients() {
@@ -59,11 +59,11 @@ final class AwaitedKey implements WatchListener {
 
   /** Returns whether a client could be served. The entry is null if the key does not exist. */
   boolean mayServe(Object entry) {
-    return entry != null || wantGone > 0;
+    return entry != null || unblockOnNoKeyCount > 0;
   }
 
   /** Whether a blocked client must be notified when the key is deleted. */
-  boolean isAwaitedGone() {
-    return wantGone > 0;
+  boolean hasUnblockOnNoKeyClient() {
+    return unblockOnNoKeyCount > 0;
   }
 }

@@ -75,12 +75,12 @@ public final class BlockedClient {
     return muted;
   }
 
-  boolean wantsGoneKeys() {
-    return wait.alsoWhenGone();
+  boolean unblocksOnNoKey() {
+    return wait.unblockOnNoKey();
   }
 
   /** Returns whether to retry the command. The entry is null if the key does not exist. */
   boolean isServedBy(Object entry) {
-    return wait.alsoWhenGone() || entry != null && Entry.type(entry) == wait.type();
+    return wait.unblockOnNoKey() || entry != null && Entry.type(entry) == wait.type();
   }
 }

@@ -235,7 +235,7 @@ public final class BlockedClients {
   }
 
   /** Returns the number of keys with a blocked client that must be notified of their deletion. */
-  public long keysAwaitedGone() {
-    return awaited.values().stream().filter(AwaitedKey::isAwaitedGone).count();
+  public long unblockOnNoKeyCount() {
+    return awaited.values().stream().filter(AwaitedKey::hasUnblockOnNoKeyClient).count();
   }
 }

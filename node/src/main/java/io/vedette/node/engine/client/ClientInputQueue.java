@@ -90,8 +90,8 @@ public final class ClientInputQueue {
     return session.isBlocked();
   }
 
-  public void setBlocked(boolean now) {
-    session.blocked(now);
+  public void setBlocked(boolean isOn) {
+    session.blocked(isOn);
   }
 
   /** Records that the client has ended its input; returns this queue. */

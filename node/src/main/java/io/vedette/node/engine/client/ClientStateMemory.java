@@ -25,7 +25,10 @@ public final class ClientStateMemory {
     return bytes;
   }
 
-  /** Returns the limit of a structure that grows with reads, and can drop entries at any time. */
+  /**
+   * Returns the memory limit for a cache that grows with reads and can drop entries at any time,
+   * such as the tracking table.
+   */
   public long maxCacheBytes() {
     return maxCacheBytes;
   }

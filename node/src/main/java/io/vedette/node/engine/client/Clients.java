@@ -272,15 +272,15 @@ public final class Clients {
    * proxy's subscription connection is closed, because a replica would repeat the new master's
    * messages on it.
    *
-   * @param guided whether clients stay connected because they follow redirections
+   * @param redirectsClients whether clients stay connected because they follow redirections
    */
-  public void disconnectAll(boolean guided) {
+  public void disconnectAll(boolean redirectsClients) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
       if (session.kind() == ClientKind.NORMAL && session.proxy() != null) {
         session.proxy().onDemoted();
         leaving.accept(session);
-      } else if ((!guided || session.proxy() != null)
+      } else if ((!redirectsClients || session.proxy() != null)
           && (session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB)) {
         session.socket().close();
       }
@@ -311,8 +311,8 @@ public final class Clients {
   }
 
   /** Sets the master's session; null if there is no link. */
-  public void setMasterSession(Session now) {
-    master = now;
+  public void setMasterSession(Session master) {
+    this.master = master;
   }
 
   /** Returns the connections that CLIENT LIST shows, including the master's, ordered by ID. */

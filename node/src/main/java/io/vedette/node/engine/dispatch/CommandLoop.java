@@ -65,7 +65,7 @@ final class CommandLoop {
   void run(ClientInputQueue client) {
     long startedNs = clock.monotonicNs();
     keyspace.advanceTo(clock.wallMs());
-    invoker.takeWrote();
+    invoker.getAndClearDirty();
     invoker.takeExposedOffset();
     steps.beginInput(client);
     if (executeAll(client, false)) {
@@ -95,7 +95,7 @@ final class CommandLoop {
       prefetcher.reached(batch, command, keyspace.database(session.db()));
       CommandSpec spec = steps.resolve(session, batch, command);
       boolean isScript = spec != null && spec.runsScript();
-      if (postponePolicy.concerns(session, spec, batch, command)) {
+      if (postponePolicy.appliesTo(session, spec, batch, command)) {
         session.postponed(true);
         break;
       }

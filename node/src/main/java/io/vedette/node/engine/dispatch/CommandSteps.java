@@ -226,7 +226,7 @@ final class CommandSteps {
   /** Completes the command's reply. */
   void end(Session session, CommandSpec spec) {
     if (session.replyMode() != ReplyMode.ON
-        && (spec == null || !SubscriberRules.answersByConfirmation(spec))) {
+        && (spec == null || !SubscriberRules.repliesWithSubscriptionAck(spec))) {
       dropReply(session);
     }
     pushes.appendOwn(reply);

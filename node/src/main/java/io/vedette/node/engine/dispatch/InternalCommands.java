@@ -151,7 +151,7 @@ public final class InternalCommands {
     serveBlocked();
   }
 
-  /** Serves the blocked clients that a released lock has kept waiting. */
+  /** Serves the blocked clients that were waiting for a lock that has now been released. */
   public void serveBlocked() {
     blocking.retryLockedOut();
     core.serveWoken();
@@ -171,10 +171,10 @@ public final class InternalCommands {
     return takeReply(x.reply());
   }
 
-  /** See {@link CommandInvoker#callPrivately}. */
-  public void callPrivately(
+  /** See {@link CommandInvoker#callInWorkspace}. */
+  public void callInWorkspace(
       Execution x, Session session, CommandBatch batch, CommandSpec spec, long nowMs) {
-    invoker.callPrivately(x, session, batch, spec, nowMs);
+    invoker.callInWorkspace(x, session, batch, spec, nowMs);
   }
 
   /** Returns the error for a queued command that its user may not run; null if there is none. */

@@ -21,7 +21,7 @@ record PostponePolicy(
     CommandPreconditions preconditions,
     TransactionHooks.Admission locks) {
 
-  boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
+  boolean appliesTo(Session session, CommandSpec spec, CommandBatch batch, int command) {
     if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;
     }
@@ -33,7 +33,7 @@ record PostponePolicy(
     }
     boolean holdsWrites = copy.holdsWrites() || awaitsSuccessor;
     return isHeld(session, spec, copy.holdsCommands(), holdsWrites)
-            && !isForTheMaster(session, spec)
+            && !isWriteOnReplica(session, spec)
         // A command that will be rejected anyway need not wait for the pause to end.
         || isHeld(session, spec, pause.holdsAll(), pause.holdsWrites())
             && (pause.holdsAll() || !onlyReads(session, spec, batch, command))
@@ -60,7 +60,7 @@ record PostponePolicy(
    * Whether this is a write that a replica must reject. It is rejected without waiting, so that a
    * proxy can retry on the new master even if this process is about to exit.
    */
-  private boolean isForTheMaster(Session session, CommandSpec spec) {
+  private boolean isWriteOnReplica(Session session, CommandSpec spec) {
     return copy.isReplica()
         && CommandPreconditions.mayReplicate(session, spec)
         && copy.writeRefusal(session) != null;

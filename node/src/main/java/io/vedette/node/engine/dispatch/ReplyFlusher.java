@@ -72,7 +72,7 @@ final class ReplyFlusher {
 
   void flush(ClientInputQueue client) {
     replyRecorder.endBatch();
-    boolean wrote = invoker.takeWrote();
+    boolean wrote = invoker.getAndClearDirty();
     long written = stream.writtenOffset();
     long exposed = invoker.takeExposedOffset();
     if (reply.isEmpty()) {

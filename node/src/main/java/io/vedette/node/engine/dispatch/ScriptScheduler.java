@@ -46,7 +46,7 @@ public final class ScriptScheduler {
   private boolean wrote;
   private long shown;
   private boolean busy;
-  private long restAtNs;
+  private long yieldAtNs;
 
   /** Whether a pausable task is executing. */
   private boolean running;
@@ -59,7 +59,7 @@ public final class ScriptScheduler {
     this.clock = clock;
     this.runtime = copy.ports();
     this.resumeAll = copy.ports().resumeAll();
-    scripts.onInterval(this::restIfDue);
+    scripts.onInterval(this::yieldIfDue);
   }
 
   /** Connects the loop in which scripts run. */
@@ -94,25 +94,25 @@ public final class ScriptScheduler {
 
   /** Runs a client's commands, which may pause. */
   void begin(ClientInputQueue of, Runnable commands) {
-    restAtNs = clock.monotonicNs() + SLICE_NS;
+    yieldAtNs = clock.monotonicNs() + SLICE_NS;
     running = true;
     PausableTask rest = PausableTask.run(commands);
     running = false;
     if (rest != null) {
       paused = rest;
       client = of;
-      stepAside();
+      suspendScript();
     }
   }
 
-  private void restIfDue() {
-    if (running && clock.monotonicNs() >= restAtNs) {
+  private void yieldIfDue() {
+    if (running && clock.monotonicNs() >= yieldAtNs) {
       PausableTask.pause();
     }
   }
 
-  private void stepAside() {
-    wrote = invoker.takeWrote();
+  private void suspendScript() {
+    wrote = invoker.getAndClearDirty();
     shown = invoker.takeExposedOffset();
     steps.leave();
     boolean before = busy;
@@ -133,12 +133,12 @@ public final class ScriptScheduler {
     client.session().markActive(clock.wallMs());
     invoker.wrote(wrote);
     invoker.shown(shown);
-    restAtNs = clock.monotonicNs() + SLICE_NS;
+    yieldAtNs = clock.monotonicNs() + SLICE_NS;
     running = true;
     boolean ended = paused.resume();
     running = false;
     if (!ended) {
-      stepAside();
+      suspendScript();
       return;
     }
     paused = null;

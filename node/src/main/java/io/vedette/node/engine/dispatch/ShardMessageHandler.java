@@ -21,7 +21,7 @@ import java.util.Objects;
  * decisions. Confined to the shard's thread.
  */
 public final class ShardMessageHandler {
-  private static final int TICKS_A_SECOND = 10;
+  private static final int TICKS_PER_SECOND = 10;
 
   private final ShardCopyContext copy;
   private final TickPacer ticks;
@@ -33,8 +33,8 @@ public final class ShardMessageHandler {
   private final Clients clients;
   private final WriteStream stream;
   private final List<Subsystem> subsystems;
-  private final Runnable[] behindEach;
-  private int ticksToCheck = TICKS_A_SECOND;
+  private final Runnable[] afterMessageHooks;
+  private int ticksToCheck = TICKS_PER_SECOND;
 
   /** Starts a copy whose subsystems are installed and connected. */
   public ShardMessageHandler(
@@ -54,7 +54,7 @@ public final class ShardMessageHandler {
     this.clients = copy.clients();
     this.stream = stream;
     this.subsystems = copy.subsystems();
-    this.behindEach =
+    this.afterMessageHooks =
         subsystems.stream()
             .map(Subsystem::afterMessageHook)
             .filter(Objects::nonNull)
@@ -103,10 +103,13 @@ public final class ShardMessageHandler {
 
   private void handle(ShardMessage message) {
     BackgroundScheduler background = copy.background();
-    boolean earnsSlices = background.hasWork() && !(message instanceof BackgroundScheduler.Message);
-    long startedNs = earnsSlices ? copy.clock().monotonicNs() : 0;
+    boolean accruesBackgroundTime =
+        background.hasWork() && !(message instanceof BackgroundScheduler.Message);
+    long startedNs = accruesBackgroundTime ? copy.clock().monotonicNs() : 0;
     dispatch(message);
-    if (earnsSlices && !scriptScheduler.isPaused() && background.afterClientWork(startedNs)) {
+    if (accruesBackgroundTime
+        && !scriptScheduler.isPaused()
+        && background.afterClientWork(startedNs)) {
       core.serveWoken();
       endTurn();
     }
@@ -132,7 +135,7 @@ public final class ShardMessageHandler {
         core.tick();
         ticksToCheck -= ticks.coveredTicks();
         if (ticksToCheck <= 0) {
-          ticksToCheck = TICKS_A_SECOND;
+          ticksToCheck = TICKS_PER_SECOND;
           clients.closeIdleAndSlow(copy.clock().wallMs());
         }
         subsystems.forEach(Subsystem::tick);
@@ -154,7 +157,7 @@ public final class ShardMessageHandler {
   }
 
   private void endTurn() {
-    for (Runnable each : behindEach) {
+    for (Runnable each : afterMessageHooks) {
       each.run();
     }
   }

@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class ShardRunner implements ShardInbox {
   private final ScheduledExecutorService loop;
   private final ChildActorsAdapter children;
-  private volatile ShardInbox way = this::tellLoop;
+  private volatile ShardInbox way = this::sendToLoop;
   // Confined to the shard's thread.
   private ShardMessageHandler handler;
   private boolean isActor;
@@ -31,16 +31,16 @@ public final class ShardRunner implements ShardInbox {
    * @param ticker the ticker of that loop
    * @param assembly builds the copy on its thread
    * @param failed called if building it fails
-   * @param actorWanted called when a task needs the copy's actor to start
+   * @param requestActorStart called when a task needs the copy's actor to start
    */
   public ShardRunner(
       ScheduledExecutorService loop,
       LoopTicker ticker,
       Function<ShardRuntime, ShardMessageHandler> assembly,
       Consumer<Throwable> failed,
-      Runnable actorWanted) {
+      Runnable requestActorStart) {
     this.loop = loop;
-    this.children = new ChildActorsAdapter(actorWanted);
+    this.children = new ChildActorsAdapter(requestActorStart);
     loop.execute(
         () -> {
           try {
@@ -75,7 +75,7 @@ public final class ShardRunner implements ShardInbox {
   }
 
   /** A message that was sent just before the actor started is forwarded to the actor. */
-  private void tellLoop(ShardMessage message) {
+  private void sendToLoop(ShardMessage message) {
     loop.execute(
         () -> {
           if (isActor) {

@@ -208,7 +208,7 @@ public final class BlockedClientHandler {
       lockedOut.add(client);
       return false;
     }
-    long shownByOthers = invoker.takeExposedOffset();
+    long offsetExposedByOthers = invoker.takeExposedOffset();
     reply.clear();
     reply.protocol(session.protocol());
     Refusal refusal = preconditions.refusal(client.spec(), session, client.command(), 0);
@@ -231,12 +231,12 @@ public final class BlockedClientHandler {
       }
       pushes.endDeferring();
       if (execution.waiting() != null) {
-        invoker.shown(shownByOthers);
+        invoker.shown(offsetExposedByOthers);
         return false;
       }
     }
     answer(client, changed, invoker.takeExposedOffset());
-    invoker.shown(shownByOthers);
+    invoker.shown(offsetExposedByOthers);
     return true;
   }
 
@@ -275,18 +275,19 @@ public final class BlockedClientHandler {
     for (BlockedClient client = blocked.pollOverdue(nowMs);
         client != null;
         client = blocked.pollOverdue(nowMs)) {
-      answerNothing(client);
+      replyNullArray(client);
     }
     arm();
   }
 
-  private void answerNothing(BlockedClient client) {
+  private void replyNullArray(BlockedClient client) {
     reply.clear();
     reply.protocol(client.session().protocol());
     reply.nullArray();
     long shown = invoker.offsetExposedByTimeout(client.spec(), client.command());
     if (pushes.isRunning(proxied.connectionOf(client.session()))) {
-      // The proxy has ended the wait itself, so this reply follows those of its running batch.
+      // The proxy has ended the wait itself, so this reply is sent after the replies to the proxy's
+      // running batch.
       invoker.shown(Math.max(shown, invoker.takeExposedOffset()));
     }
     answer(client, false, shown);
@@ -320,13 +321,13 @@ public final class BlockedClientHandler {
   /**
    * Unblocks clients with an error, because the copy now follows a new master.
    *
-   * @param guided whether {@link #onSlotsLeft} redirects direct clients instead
+   * @param redirectsClients whether {@link #onSlotsLeft} redirects direct clients instead
    */
-  public void roleChanged(boolean guided) {
+  public void roleChanged(boolean redirectsClients) {
     for (BlockedClient client : blocked.all()) {
       Session session = client.session();
       boolean isOwn = !proxied.has(session);
-      if (guided && isOwn) {
+      if (redirectsClients && isOwn) {
         continue;
       }
       blocked.remove(session);
@@ -367,7 +368,7 @@ public final class BlockedClientHandler {
     @Override
     public void timeOut() {
       blocked.remove(client.session());
-      answerNothing(client);
+      replyNullArray(client);
     }
 
     @Override

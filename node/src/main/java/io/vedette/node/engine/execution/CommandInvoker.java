@@ -84,7 +84,7 @@ public final class CommandInvoker {
   }
 
   /** Returns whether data has changed since the previous call, and clears the flag. */
-  public boolean takeWrote() {
+  public boolean getAndClearDirty() {
     boolean taken = wrote;
     wrote = false;
     return taken;
@@ -100,19 +100,18 @@ public final class CommandInvoker {
     return taken;
   }
 
-  public void shown(long now) {
-    shown = now;
+  public void shown(long shown) {
+    this.shown = shown;
   }
 
-  public void wrote(boolean now) {
-    wrote = now;
+  public void wrote(boolean wrote) {
+    this.wrote = wrote;
   }
 
   public CommandObserver observer() {
     return observer;
   }
 
-  /** Whether a write is being executed. */
   public boolean isWriting() {
     return writing;
   }
@@ -139,7 +138,7 @@ public final class CommandInvoker {
   }
 
   /** Like {@link #call}, for a transaction that holds the locks and collects the effects itself. */
-  public void callPrivately(
+  public void callInWorkspace(
       Execution x, Session session, CommandBatch batch, CommandSpec spec, long nowMs) {
     callObserved(x, session, batch, 0, spec, nowMs, false);
   }
@@ -245,8 +244,8 @@ public final class CommandInvoker {
   }
 
   private void recordExposure(Execution x, CommandSpec spec, long offset) {
-    // The reply of a command that changed data is held as a write. The messages of cross-shard
-    // transactions wait for confirmation on their own.
+    // The reply to a command that changed data is already held like any write's. The internal
+    // messages of cross-shard transactions have their own wait for confirmation.
     if (x.changes() == 0 && (spec.touchesData() || !spec.isInternal())) {
       shown = Math.max(shown, spec.has(CommandFlag.PUBLISHES) ? Long.MAX_VALUE : offset);
     }

@@ -39,8 +39,8 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
 
   private final Commands commands;
   private final ShardClock clock;
-  private final Session nobody = new Session(0, "", "", 0, NullSocket.INSTANCE);
-  private Session master = nobody;
+  private final Session internalSession = new Session(0, "", "", 0, NullSocket.INSTANCE);
+  private Session master = internalSession;
   private Consumer<Session> masters = session -> {};
 
   /** Null while files are being loaded. */
@@ -69,8 +69,8 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     this.clock = clock;
     this.execution = new Execution(keyspace, server, unread, transaction -> {});
     this.execution.mayBlock(false);
-    this.nobody.authenticated(true);
-    this.nobody.kind(ClientKind.MASTER);
+    this.internalSession.authenticated(true);
+    this.internalSession.kind(ClientKind.MASTER);
   }
 
   /** Enables keyspace notifications for replicated commands. */
@@ -90,9 +90,9 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   }
 
   @Override
-  public void setMaster(Session now) {
-    master = now == null ? nobody : now;
-    masters.accept(now);
+  public void setMaster(Session updated) {
+    master = updated == null ? internalSession : updated;
+    masters.accept(updated);
   }
 
   @Override

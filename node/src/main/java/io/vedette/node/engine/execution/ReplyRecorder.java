@@ -173,7 +173,7 @@ public final class ReplyRecorder {
    * Records the results of cross-shard transactions that commit together. Call it inside the MULTI
    * block that holds the commit in the replication stream.
    *
-   * @param commands of one connection
+   * @param commands the transactions' commands, which must all come from one connection
    */
   public void recordCommit(List<Deferred> commands, byte[][] results) {
     NumberedCommands source = commands.getFirst().source();

@@ -34,8 +34,8 @@ public final class TransactionExecutor {
       Session session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer reply) {
     try {
       session.transaction().queue(spec, batch, command);
-      if (session.actsFor() != null) {
-        session.transaction().setUser(session.actsFor());
+      if (session.impersonatedUser() != null) {
+        session.transaction().setUser(session.impersonatedUser());
       }
       reply.queued();
     } catch (CommandError e) {
@@ -65,11 +65,11 @@ public final class TransactionExecutor {
       execution.reply().array(queued.size());
 
       if (transaction.user() != null) {
-        session.actFor(transaction.user());
+        session.impersonate(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
         Refusal refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (speculation.isDoomed()) {
+        if (speculation.isRollbackOnly()) {
           break;
         }
         if (refusal == null) {

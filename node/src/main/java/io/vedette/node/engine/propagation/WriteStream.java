@@ -30,7 +30,6 @@ public interface WriteStream {
    */
   void beginTransaction();
 
-  /** Ends the transaction that {@link #beginTransaction} began. */
   void endTransaction();
 
   /**

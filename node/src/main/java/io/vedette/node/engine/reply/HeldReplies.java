@@ -55,8 +55,8 @@ public final class HeldReplies {
   }
 
   /** Sets the source of write confirmations. */
-  public void setConfirmation(WriteConfirmation now) {
-    confirmation = now;
+  public void setConfirmation(WriteConfirmation confirmation) {
+    this.confirmation = confirmation;
   }
 
   private HeldReplyQueue of(ConfirmPolicy policy) {
@@ -113,7 +113,10 @@ public final class HeldReplies {
     return confirmation.pushPolicy() != ConfirmPolicy.NO;
   }
 
-  /** Whether subscribers' messages await confirmation, and none of them for this long. */
+  /**
+   * Whether any Pub/Sub messages await confirmation and the oldest has waited less than {@code
+   * maxMs}.
+   */
   public boolean holdsMessagesYoungerThan(long maxMs) {
     OptionalLong oldestMs =
         Stream.of(queues)
@@ -211,25 +214,25 @@ public final class HeldReplies {
   }
 
   private void release(HeldReplyQueue queue) {
-    if (!queue.hasSafe(durableOffset)) {
+    if (!queue.hasReleasable(durableOffset)) {
       return;
     }
     boolean may = mayAcknowledge.getAsBoolean();
-    while (queue.hasSafe(durableOffset)) {
+    while (queue.hasReleasable(durableOffset)) {
       Held next = queue.poll();
-      // Reply even if the client has half-closed its connection, because it may still read.
-      // A push message acknowledges nothing, so it needs no lease. A master has none for a moment
-      // whenever it is reappointed.
+      // Reply even if the client has half-closed its connection, because it may still read. A push
+      // message acknowledges nothing, so it needs no lease. This matters because a master briefly
+      // has no lease whenever it is reappointed.
       if (may || next.isPush) {
         next.client.session().replies().release(next.reply);
       } else {
         next.client.session().socket().abort();
       }
-      goOn(next.client);
+      resumeClient(next.client);
     }
   }
 
-  private void goOn(ClientInputQueue client) {
+  private void resumeClient(ClientInputQueue client) {
     if (client.current() != null && !client.isBlocked()) {
       resume.accept(client);
     }
@@ -238,10 +241,10 @@ public final class HeldReplies {
   /**
    * Moves held replies to another policy.
    *
-   * @param whose selects the clients whose replies are moved
+   * @param sessionFilter selects the clients whose replies are moved
    */
-  public void move(ConfirmPolicy from, ConfirmPolicy to, Predicate<Session> whose) {
-    of(from).move(of(to), whose, nowMs);
+  public void move(ConfirmPolicy from, ConfirmPolicy to, Predicate<Session> sessionFilter) {
+    of(from).move(of(to), sessionFilter, nowMs);
     release(of(from));
     release(of(to));
     request(of(to));
@@ -274,13 +277,13 @@ public final class HeldReplies {
 
   /**
    * Handles the entries that have awaited confirmation for too long. A reply becomes an error. A
-   * subscriber's message waits on, because it must neither be lost nor show an unconfirmed write.
-   * Other push messages, such as invalidations, are sent.
+   * subscriber's message keeps waiting, because it must neither be lost nor show an unconfirmed
+   * write. Other push messages, such as invalidations, are sent.
    *
    * <p>A proxy with exactly-once writes resolves a timeout by reconnecting, which disturbs all
    * clients of its connection. While this master has its lease, their replies wait longer instead.
    *
-   * @param reason what was not met; it completes the error
+   * @param reason the requirement that was not met; it is appended to the error
    * @return the number of held entries that timed out
    */
   public int refuseLate(ConfirmPolicy policy, long longestMs, String reason) {
@@ -334,7 +337,7 @@ public final class HeldReplies {
     } else {
       session.replies().release(held.reply);
     }
-    goOn(held.client);
+    resumeClient(held.client);
   }
 
   /** Returns the number of held replies. */

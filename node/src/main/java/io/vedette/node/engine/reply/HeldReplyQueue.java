@@ -110,7 +110,7 @@ final class HeldReplyQueue {
   }
 
   /** Returns whether the oldest entry can be released. */
-  boolean hasSafe(long durableOffset) {
+  boolean hasReleasable(long durableOffset) {
     Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
     return next != null
         && (!next.untilDurable || next.offset <= durableOffset)
@@ -186,11 +186,12 @@ final class HeldReplyQueue {
   }
 
   /** Moves the selected clients' replies to another queue and restarts their timeouts. */
-  void move(HeldReplyQueue to, Predicate<Session> whose, long nowMs) {
+  void move(HeldReplyQueue to, Predicate<Session> sessionFilter, long nowMs) {
     mergeOverdue();
     to.mergeOverdue();
-    List<Held> moved = waiting.stream().filter(held -> whose.test(held.client.session())).toList();
-    waiting.removeIf(held -> whose.test(held.client.session()));
+    List<Held> moved =
+        waiting.stream().filter(held -> sessionFilter.test(held.client.session())).toList();
+    waiting.removeIf(held -> sessionFilter.test(held.client.session()));
     for (Held held : moved.reversed()) {
       held.sinceMs = nowMs;
       if (held.offset != OPEN) {

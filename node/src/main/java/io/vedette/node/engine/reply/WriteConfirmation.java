@@ -60,7 +60,8 @@ public interface WriteConfirmation {
    * Returns the stream offset up to which accesses to the data have exposed changes since the
    * previous call; {@link Durability#NOTHING} if they exposed no recent change.
    *
-   * @param next the offset to continue with, which lets commands run inside a script or EXEC
+   * @param next the new value of the exposed offset, so that an enclosing script or EXEC can
+   *     restore its own value after a nested command
    */
   long swapExposedOffset(long next);
 

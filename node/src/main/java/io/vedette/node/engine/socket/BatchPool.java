@@ -14,7 +14,7 @@ final class BatchPool {
   /** Batches up to this size do not count toward {@link #MAX_LARGE_BYTES}. */
   private static final int SMALL_BYTES = 64 * 1024;
 
-  /** The limit for the total size of larger pooled batches, which a small heap must spare. */
+  /** The limit for the total size of larger pooled batches. It is lower on a small heap. */
   static final int MAX_LARGE_BYTES =
       (int) Math.min(16 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 64);
 
@@ -30,7 +30,7 @@ final class BatchPool {
     return batch;
   }
 
-  void giveBack(CommandBatch batch) {
+  void returnToPool(CommandBatch batch) {
     batch.clear(Math.max(SMALL_BYTES, MAX_LARGE_BYTES - largeBytes));
     if (free.size() < MAX_POOLED) {
       largeBytes += large(batch);

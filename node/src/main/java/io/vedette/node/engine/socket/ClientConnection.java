@@ -206,13 +206,13 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   private void recycle(CommandBatch batch) {
-    port.batches().giveBack(batch);
+    port.batches().returnToPool(batch);
     if (awaitsLogin() && client.pendingBytes() > 0) {
       return;
     }
     if (client.owner() != null && receiving != null && client.pendingBytes() == 0) {
       forward(Arrays.copyOf(receiving.bytes(), receiving.bufferedBytes()));
-      port.batches().giveBack(receiving);
+      port.batches().returnToPool(receiving);
       receiving = null;
     }
     if (awaitsLogin() && !client.isGone()) {
@@ -221,7 +221,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
         parse(client.session().authenticated());
       }
       if (isAllInputParsed()) {
-        tellAfterInput(new ShardMessage.Ended(client));
+        sendAfterInput(new ShardMessage.Ended(client));
       }
     }
     resumeReading();
@@ -247,7 +247,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   @Override
   protected void onInputEnded() {
     if (isAllInputParsed()) {
-      tellAfterInput(new ShardMessage.Ended(client));
+      sendAfterInput(new ShardMessage.Ended(client));
     }
   }
 
@@ -268,17 +268,17 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   private void disconnected() {
     endOutput(hasInputEnded());
     if (receiving != null && !awaitsLogin()) {
-      port.batches().giveBack(receiving);
+      port.batches().returnToPool(receiving);
       receiving = null;
     }
-    tellAfterInput(new ShardMessage.Disconnected(client));
+    sendAfterInput(new ShardMessage.Disconnected(client));
   }
 
   /**
    * Sends the shard a message that must not overtake the client's input. If another actor owns the
    * connection, that actor runs first, so the shard still receives a replica's last acknowledgment.
    */
-  private void tellAfterInput(ShardMessage message) {
+  private void sendAfterInput(ShardMessage message) {
     if (client.owner() == null) {
       shard.tell(message);
     } else {

@@ -47,12 +47,12 @@ final class ListeningSockets {
     try {
       if (before.stream().anyMatch(address -> address.port() == port)) {
         // Close the old addresses first, because they may overlap with the new ones.
-        closeAllBut(after);
+        closeAllExcept(after);
       }
       BindAddress.openAll(wanted, host -> open(new Endpoint(host, port)));
-      closeAllBut(after);
+      closeAllExcept(after);
     } catch (IOException e) {
-      closeAllBut(Set.copyOf(before));
+      closeAllExcept(Set.copyOf(before));
       for (Endpoint address : before) {
         open(address);
       }
@@ -66,7 +66,7 @@ final class ListeningSockets {
     }
   }
 
-  private void closeAllBut(Set<Endpoint> kept) {
+  private void closeAllExcept(Set<Endpoint> kept) {
     open.entrySet().removeIf(entry -> !kept.contains(entry.getKey()) && close(entry.getValue()));
   }
 
@@ -110,6 +110,6 @@ final class ListeningSockets {
 
   /** Stops listening; open connections stay open. */
   void close() {
-    closeAllBut(Set.of());
+    closeAllExcept(Set.of());
   }
 }

@@ -26,7 +26,7 @@ public final class ShardPort {
   private static final WriteBufferWaterMark REPLY_LIMITS =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
-  private final PortContext commons;
+  private final PortContext portContext;
   private final Transport transport;
   private final EventLoop loop;
   private final ShardInbox shard;
@@ -54,7 +54,7 @@ public final class ShardPort {
       MuxPorts muxPorts,
       ShardInbox shard,
       int backlog) {
-    this.commons = new PortContext(settings, muxPorts);
+    this.portContext = new PortContext(settings, muxPorts);
     this.transport = transport;
     this.loop = loop;
     this.shard = shard;
@@ -79,7 +79,7 @@ public final class ShardPort {
               @Override
               protected void initChannel(Channel connection) {
                 accepted.accept(connection);
-                ClientConnection client = new ClientConnection(commons, shard);
+                ClientConnection client = new ClientConnection(portContext, shard);
                 Tls.ofProcess()
                     .accept(
                         connection, () -> ReceiveBuffers.install(connection, client::incomplete));
@@ -104,15 +104,15 @@ public final class ShardPort {
     return onLoop(
         () -> {
           sockets.listen(addresses, number);
-          commons.muxPorts().close(muxPort);
+          portContext.muxPorts().close(muxPort);
           muxPort = number;
-          commons.muxPorts().open(muxPort, this::acceptStream);
+          portContext.muxPorts().open(muxPort, this::acceptStream);
         });
   }
 
   private void acceptStream(Channel muxStream) {
     muxStream.config().setWriteBufferWaterMark(REPLY_LIMITS);
-    muxStream.pipeline().addLast(new ClientConnection(commons, shard));
+    muxStream.pipeline().addLast(new ClientConnection(portContext, shard));
   }
 
   /** Like {@link #listen(List, int)}, but for {@code tls-port}. */
@@ -174,7 +174,7 @@ public final class ShardPort {
   public void close() {
     loop.execute(
         () -> {
-          commons.muxPorts().close(muxPort);
+          portContext.muxPorts().close(muxPort);
           sockets.close();
           tlsSockets.close();
           if (unixSocket != null) {

@@ -38,7 +38,7 @@ final class UserLinesType implements DirectiveType<List<List<String>>> {
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 }

@@ -34,7 +34,7 @@ final class AofChain {
   }
 
   /** Whether the manifest is on disk, so that its files would be loaded. */
-  boolean isInForce() {
+  boolean isManifestCommitted() {
     return !draft;
   }
 

@@ -5,6 +5,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes files that are no longer listed in a manifest. Spawn it on a blocking dispatcher:
@@ -16,6 +18,8 @@ import java.nio.file.Path;
  * <p>Supervision: the actor logs a failed deletion and continues; no other actor waits for it.
  */
 final class AofCleanupActor {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
   private AofCleanupActor() {}
 
   static Behavior<Path> create() {
@@ -26,7 +30,7 @@ final class AofCleanupActor {
                   try {
                     Files.deleteIfExists(path);
                   } catch (IOException | RuntimeException | Error e) {
-                    context.getLog().warn("Cannot delete {}: {}", path, e.getMessage());
+                    LOG.warn("Cannot delete {}: {}", path, e.getMessage());
                   }
                   return Behaviors.same();
                 }));

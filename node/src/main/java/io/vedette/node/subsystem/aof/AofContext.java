@@ -25,6 +25,5 @@ public interface AofContext {
   /** Monotonic nanoseconds. */
   long nowNs();
 
-  /** Returns the Unix time in seconds. */
   long unixSeconds();
 }

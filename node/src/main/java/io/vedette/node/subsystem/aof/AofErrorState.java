@@ -16,7 +16,7 @@ final class AofErrorState {
   static final long WRITE_RETRY_NS = 100_000_000;
 
   private static final long FIRST_RETRY_NS = 200_000_000;
-  private static final long LONGEST_RETRY_NS = 1_000_000_000;
+  private static final long MAX_RETRY_NS = 1_000_000_000;
 
   private String error;
   private long retryAtNs;
@@ -39,7 +39,7 @@ final class AofErrorState {
     error = reason;
     lost = true;
     retryAtNs = nowNs + freshDelayNs;
-    freshDelayNs = Math.min(2 * freshDelayNs, LONGEST_RETRY_NS);
+    freshDelayNs = Math.min(2 * freshDelayNs, MAX_RETRY_NS);
   }
 
   /** Called when a new file is complete or the AOF is disabled. */

@@ -24,7 +24,7 @@ final class AofFiles {
   private final Path directory;
   private final String fileName;
   private final List<Path> unlisted = new ArrayList<>();
-  private AofManifest inForce = AofManifest.empty();
+  private AofManifest activeManifest = AofManifest.empty();
   private IncrAofFile open;
   private boolean seen;
 
@@ -57,7 +57,7 @@ final class AofFiles {
       failure = e.toString();
       syncFailed = true;
     }
-    AofManifest found = task instanceof AofTask.Prepare ? inForce : null;
+    AofManifest found = task instanceof AofTask.Prepare ? activeManifest : null;
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null ? 0 : open.takeSyncNs();
     return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
@@ -97,11 +97,11 @@ final class AofFiles {
     try {
       DurableFile.syncDirectory(directory);
       if (task.listed()) {
-        putInForce(task.manifest());
+        commitManifest(task.manifest());
       }
     } catch (IOException e) {
       next.close();
-      if (!inForce.equals(task.manifest())) {
+      if (!activeManifest.equals(task.manifest())) {
         Files.deleteIfExists(path);
       }
       throw e;
@@ -111,7 +111,7 @@ final class AofFiles {
   }
 
   private void reopen(AofTask.Reopen task) throws IOException {
-    inForce = task.manifest();
+    activeManifest = task.manifest();
     sweep();
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     open = IncrAofFile.reopen(path, task.validBytes(), task.offset());
@@ -120,8 +120,8 @@ final class AofFiles {
 
   private void install(AofTask.Install task) throws IOException {
     open.sync();
-    putInForce(task.manifest());
-    inForce = task.manifest().withoutHistory();
+    commitManifest(task.manifest());
+    activeManifest = task.manifest().withoutHistory();
     sweep();
   }
 
@@ -138,7 +138,7 @@ final class AofFiles {
   private void prepare() throws IOException {
     closeOpen();
     Files.createDirectories(directory);
-    inForce = read(directory.resolve(AofManifest.fileName(fileName)));
+    activeManifest = read(directory.resolve(AofManifest.fileName(fileName)));
     sweep();
   }
 
@@ -160,33 +160,33 @@ final class AofFiles {
     }
   }
 
-  private void putInForce(AofManifest manifest) throws IOException {
+  private void commitManifest(AofManifest manifest) throws IOException {
     String name = AofManifest.fileName(fileName);
     Path temporary = directory.resolve(TEMPORARY + name);
     DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
     DurableFile.rename(temporary, directory.resolve(name));
     // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
     // both must be kept.
-    inForce = manifest;
+    activeManifest = manifest;
     DurableFile.syncDirectory(directory);
   }
 
   /** Finds the AOF files that the active manifest does not list. */
   private void sweep() throws IOException {
     Set<String> listed = new HashSet<>();
-    inForce.toLoad().stream().map(AofFile::name).forEach(listed::add);
+    activeManifest.toLoad().stream().map(AofFile::name).forEach(listed::add);
     try (Stream<Path> files = Files.list(directory)) {
       files
-          .filter(path -> isOurs(path.getFileName().toString(), !seen))
+          .filter(path -> isManagedFile(path.getFileName().toString(), !seen))
           .filter(path -> !listed.contains(path.getFileName().toString()))
           .forEach(unlisted::add);
     }
     seen = true;
   }
 
-  private boolean isOurs(String name, boolean temporariesToo) {
+  private boolean isManagedFile(String name, boolean includesTemporary) {
     if (name.startsWith(TEMPORARY)) {
-      return temporariesToo;
+      return includesTemporary;
     }
     return name.startsWith(fileName + ".")
         && name.substring(fileName.length()).matches("\\.\\d+\\.(base|incr)\\.(rdb|aof)");

@@ -42,7 +42,7 @@ final class AofLifecycle {
   private final AofContext context;
   private final BaseSnapshots bases;
   private final AofListener listener;
-  private final Runnable goOn;
+  private final Runnable onTaskAvailable;
   private final AofErrorState errorState = new AofErrorState();
   private final AofRewrite rewrite = new AofRewrite();
   private final AofWriter writer;
@@ -55,7 +55,7 @@ final class AofLifecycle {
    * Whether replies wait for the disk even while the first base and incremental file are being
    * created.
    */
-  private boolean holdsWhileFresh;
+  private boolean holdsRepliesDuringCreation;
 
   /** The log offset at startup. Later writes are not on disk until the first chain exists. */
   private long startOffset;
@@ -72,7 +72,7 @@ final class AofLifecycle {
   private long durableOffset = Durability.NOTHING;
 
   /**
-   * @param goOn called when there may be a new task for the disk thread
+   * @param onTaskAvailable called when there may be a new task for the disk thread
    */
   AofLifecycle(
       AofSettings settings,
@@ -80,13 +80,13 @@ final class AofLifecycle {
       AofContext context,
       BaseSnapshots bases,
       AofListener listener,
-      Runnable goOn) {
+      Runnable onTaskAvailable) {
     this.settings = settings;
     this.log = log;
     this.context = context;
     this.bases = bases;
     this.listener = listener;
-    this.goOn = goOn;
+    this.onTaskAvailable = onTaskAvailable;
     this.writer = new AofWriter(settings, log, context, errorState);
     this.chain = new AofChain(settings.fileName);
   }
@@ -94,7 +94,7 @@ final class AofLifecycle {
   /** Starts to follow the {@code appendonly} setting. */
   void start() {
     started = true;
-    holdsWhileFresh = settings.enabled;
+    holdsRepliesDuringCreation = settings.enabled;
     startOffset = log.offset();
   }
 
@@ -146,21 +146,21 @@ final class AofLifecycle {
       return new AofTask.Prepare();
     }
     if (fresh) {
-      beginFresh(nowNs);
+      startNewAof(nowNs);
     } else if (state == State.ON) {
       beginRewrite(nowNs);
     }
     return null;
   }
 
-  private void beginFresh(long nowNs) {
+  private void startNewAof(long nowNs) {
     chain.startOver();
     if (!beginBase()) {
       return;
     }
     writer.open();
     prepared = false;
-    rewrite.begin(nowNs, !holdsWhileFresh);
+    rewrite.begin(nowNs, !holdsRepliesDuringCreation);
     transitionTo(State.FRESH);
     cutToNextIncrement(rewrite.number());
   }
@@ -190,7 +190,7 @@ final class AofLifecycle {
           public void completed(long bytes) {
             if (number == rewrite.number() && rewrite.isRunning()) {
               rewrite.baseWritten(bytes);
-              goOn.run();
+              onTaskAvailable.run();
             }
           }
 
@@ -279,15 +279,15 @@ final class AofLifecycle {
   // ---- disk results
 
   /** Called when the directory has been prepared. */
-  void prepared(AofManifest inForce) {
+  void prepared(AofManifest activeManifest) {
     prepared = true;
-    chain.skipTo(inForce);
+    chain.skipTo(activeManifest);
   }
 
   /** Called when the stream is fsynced up to the offset. */
   void onSynced(long offset) {
     writer.fsyncScheduler().synced(offset);
-    if (chain.isInForce()) {
+    if (chain.isManifestCommitted()) {
       publish(offset);
     }
   }
@@ -305,7 +305,7 @@ final class AofLifecycle {
     rewrite.succeeded(context.nowNs());
     if (state == State.FRESH) {
       transitionTo(State.ON);
-      holdsWhileFresh = false;
+      holdsRepliesDuringCreation = false;
       errorState.clearErrors();
     } else {
       listener.logInfo("Background AOF rewrite finished successfully");
@@ -337,7 +337,7 @@ final class AofLifecycle {
 
   /** Tracks how long writes have been unpersisted while the first file is being created. */
   void checkFirstWrites(long nowNs) {
-    if (!isMakingFirst() || log.offset() == startOffset) {
+    if (!isCreatingFirstFiles() || log.offset() == startOffset) {
       unpersistedSinceNs = FsyncScheduler.NEVER;
     } else if (unpersistedSinceNs == FsyncScheduler.NEVER) {
       unpersistedSinceNs = nowNs;
@@ -347,8 +347,8 @@ final class AofLifecycle {
             && nowNs - unpersistedSinceNs > FsyncScheduler.HOLD_AFTER_NS;
   }
 
-  private boolean isMakingFirst() {
-    return started && holdsWhileFresh && settings.enabled && state != State.ON;
+  private boolean isCreatingFirstFiles() {
+    return started && holdsRepliesDuringCreation && settings.enabled && state != State.ON;
   }
 
   // ---- state
@@ -358,7 +358,7 @@ final class AofLifecycle {
    * or after a delay under {@code everysec}.
    */
   boolean holdsFirstWrites() {
-    return isMakingFirst()
+    return isCreatingFirstFiles()
         && (settings.isForConfirmations
             || isFirstFileOverdue && settings.policy == FsyncPolicy.EVERYSEC);
   }
@@ -375,7 +375,7 @@ final class AofLifecycle {
   boolean awaitsFirstBase() {
     return settings.enabled
         && started
-        && !holdsWhileFresh
+        && !holdsRepliesDuringCreation
         && (state == State.OFF || state == State.REPLACED || state == State.LOST);
   }
 
@@ -404,7 +404,7 @@ final class AofLifecycle {
   boolean holdsReplies() {
     return switch (state) {
       case ON -> true;
-      case OFF, FRESH -> holdsWhileFresh;
+      case OFF, FRESH -> holdsRepliesDuringCreation;
       case LOST, REPLACED, ENDING -> false;
     };
   }

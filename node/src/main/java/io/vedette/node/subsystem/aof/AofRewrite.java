@@ -8,7 +8,7 @@ package io.vedette.node.subsystem.aof;
 final class AofRewrite {
   private static final int FAILURES_BEFORE_LIMIT = 3;
   private static final long FIRST_LIMIT_NS = 60_000_000_000L;
-  private static final long LONGEST_LIMIT_NS = 60 * FIRST_LIMIT_NS;
+  private static final long MAX_LIMIT_NS = 60 * FIRST_LIMIT_NS;
   private static final long NONE = -1;
 
   private long number;
@@ -98,7 +98,7 @@ final class AofRewrite {
     if (++failuresInRow >= FAILURES_BEFORE_LIMIT) {
       limited = true;
       notBeforeNs = nowNs + limitNs;
-      limitNs = Math.min(2 * limitNs, LONGEST_LIMIT_NS);
+      limitNs = Math.min(2 * limitNs, MAX_LIMIT_NS);
     }
   }
 

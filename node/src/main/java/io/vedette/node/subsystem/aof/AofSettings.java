@@ -40,7 +40,6 @@ public final class AofSettings {
   /** {@code aof-timestamp-enabled}. */
   public boolean timestamps;
 
-  /** Creates settings for files with this name prefix in this directory. */
   public AofSettings(Path directory, String fileName) {
     this.directory = directory;
     this.fileName = fileName;

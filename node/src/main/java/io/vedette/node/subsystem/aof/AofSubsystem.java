@@ -109,8 +109,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   /** Sets whether write confirmations need the disk, which forces {@code appendfsync always}. */
-  public void confirms(boolean now) {
-    confirms = now;
+  public void confirms(boolean confirms) {
+    this.confirms = confirms;
     choosePolicy();
   }
 
@@ -122,7 +122,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   /** Returns the location of the AOF; empty while none is active. */
   public Optional<AofLocation> place() {
-    return aof.isInForce()
+    return aof.isManifestCommitted()
         ? Optional.of(new AofLocation(own.directory, own.fileName, true))
         : Optional.empty();
   }

@@ -11,7 +11,7 @@ import io.vedette.protocol.aof.AofManifest;
  *     unknown
  * @param syncNs the time spent in fsyncs of the open incremental file; 0 if there was none
  * @param fileBytes the size of the open incremental file
- * @param inForce the manifest on disk after {@link AofTask.Prepare}; otherwise null
+ * @param activeManifest the manifest on disk after {@link AofTask.Prepare}; otherwise null
  */
 public record AofTaskResult(
     long chain,
@@ -20,7 +20,7 @@ public record AofTaskResult(
     boolean syncFailed,
     long syncNs,
     long fileBytes,
-    AofManifest inForce)
+    AofManifest activeManifest)
     implements AofMessage {
   boolean succeeded() {
     return failure == null;

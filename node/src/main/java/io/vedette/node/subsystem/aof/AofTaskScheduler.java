@@ -5,7 +5,7 @@ package io.vedette.node.subsystem.aof;
  * is in flight. Confined to the shard's thread.
  */
 final class AofTaskScheduler {
-  private final AofLifecycle life;
+  private final AofLifecycle lifecycle;
   private final AofWriter writer;
   private final AofDisk disk;
   private final AofListener listener;
@@ -15,9 +15,9 @@ final class AofTaskScheduler {
   /** The rewrite for which an incremental file is being started; 0 for none. */
   private long switchingFor;
 
-  AofTaskScheduler(AofLifecycle life, AofDisk disk, AofListener listener) {
-    this.life = life;
-    this.writer = life.writer();
+  AofTaskScheduler(AofLifecycle lifecycle, AofDisk disk, AofListener listener) {
+    this.lifecycle = lifecycle;
+    this.writer = lifecycle.writer();
     this.disk = disk;
     this.listener = listener;
   }
@@ -35,14 +35,14 @@ final class AofTaskScheduler {
   void submit(AofTask task) {
     busy = true;
     submitted++;
-    disk.submit(life.chainNumber(), task);
+    disk.submit(lifecycle.chainNumber(), task);
   }
 
   /** Submits a task and blocks for at most {@code maxNs}; returns whether it has finished. */
   boolean submitAndAwait(AofTask task, long maxNs) {
     busy = true;
     submitted++;
-    return disk.submitAndAwait(life.chainNumber(), task, maxNs);
+    return disk.submitAndAwait(lifecycle.chainNumber(), task, maxNs);
   }
 
   /**
@@ -59,20 +59,21 @@ final class AofTaskScheduler {
   private AofTask nextOfChain() {
     AofRotationPoint cut = writer.takeRotationPoint();
     if (cut instanceof AofRotationPoint.NextIncrement next) {
-      boolean listed = life.chain().isInForce();
+      boolean listed = lifecycle.chain().isManifestCommitted();
       if (listed) {
         writer.fsyncScheduler().onSyncStarted();
       }
       switchingFor = next.rewrite();
-      return new AofTask.Increment(life.chain().takeIncrement(), next.head(), listed);
+      return new AofTask.Increment(lifecycle.chain().takeIncrement(), next.head(), listed);
     }
     if (cut != null) {
       writer.fsyncScheduler().onSyncStarted();
       return new AofTask.Close(cut.offset());
     }
-    if (life.rewrite().isComplete()) {
+    if (lifecycle.rewrite().isComplete()) {
       writer.fsyncScheduler().onSyncStarted();
-      return new AofTask.Install(life.chain().rewritten(), writer.fsyncScheduler().writtenOffset());
+      return new AofTask.Install(
+          lifecycle.chain().rewritten(), writer.fsyncScheduler().writtenOffset());
     }
     return null;
   }
@@ -81,7 +82,7 @@ final class AofTaskScheduler {
   void done(AofTaskResult done) {
     busy = false;
     writer.synced(done.syncNs());
-    if (done.chain() != life.chainNumber()) {
+    if (done.chain() != lifecycle.chainNumber()) {
       return;
     }
     if (!done.succeeded()) {
@@ -96,10 +97,10 @@ final class AofTaskScheduler {
 
   /** Handles a failure that leaves the open incremental file unreliable. */
   private void failed(String reason) {
-    if (life.isClosing()) {
-      life.onClosed(reason);
+    if (lifecycle.isClosing()) {
+      lifecycle.onClosed(reason);
     } else {
-      life.fileLost(reason);
+      lifecycle.fileLost(reason);
     }
   }
 
@@ -117,49 +118,49 @@ final class AofTaskScheduler {
         if (failure == null) {
           began(increment, done.fileBytes());
         } else {
-          life.incrementFailed(switchingFor, failure);
+          lifecycle.incrementFailed(switchingFor, failure);
         }
       }
       case AofTask.Install install -> {
         if (failure == null) {
-          life.onInstalled(install.manifest(), install.offset());
+          lifecycle.onInstalled(install.manifest(), install.offset());
         } else {
-          life.rewriteFailed(failure);
+          lifecycle.rewriteFailed(failure);
         }
       }
       case AofTask.Close close -> {
         if (failure == null) {
-          life.onSynced(close.offset());
+          lifecycle.onSynced(close.offset());
         }
-        life.onClosed(failure);
+        lifecycle.onClosed(failure);
       }
       case AofTask.Sync _, AofTask.Reopen _, AofTask.Prepare _ when failure != null ->
           failed(failure);
-      case AofTask.Sync sync -> life.onSynced(sync.offset());
+      case AofTask.Sync sync -> lifecycle.onSynced(sync.offset());
       case AofTask.Reopen reopen -> {
-        life.chain().grown(done.fileBytes());
-        life.onSynced(reopen.offset());
+        lifecycle.chain().grown(done.fileBytes());
+        lifecycle.onSynced(reopen.offset());
       }
-      case AofTask.Prepare _ -> life.prepared(done.inForce());
+      case AofTask.Prepare _ -> lifecycle.prepared(done.activeManifest());
     }
   }
 
   private void written(AofTask.Write write, long fileBytes) {
-    life.chain().grown(fileBytes);
+    lifecycle.chain().grown(fileBytes);
     if (writer.written(write)) {
       listener.logInfo("AOF write error looks solved, the server can write again.");
     }
     if (write.sync()) {
-      life.onSynced(write.endOffset());
+      lifecycle.onSynced(write.endOffset());
     }
   }
 
   private void writeFailed(AofTask.Write write, String reason) {
-    if (life.isClosing() || life.isFresh()) {
+    if (lifecycle.isClosing() || lifecycle.isFresh()) {
       failed(reason);
       return;
     }
-    boolean first = life.errorState().isHealthy();
+    boolean first = lifecycle.errorState().isHealthy();
     writer.writeFailed(write, reason);
     if (first) {
       listener.warn("Error writing to the AOF file: " + reason);
@@ -169,11 +170,11 @@ final class AofTaskScheduler {
   }
 
   private void began(AofTask.Increment increment, long fileBytes) {
-    life.chain().continued(increment.manifest(), fileBytes);
-    life.rewrite().switched(switchingFor);
-    if (life.chain().isInForce()) {
+    lifecycle.chain().continued(increment.manifest(), fileBytes);
+    lifecycle.rewrite().switched(switchingFor);
+    if (lifecycle.chain().isManifestCommitted()) {
       // The previous file was fsynced completely.
-      life.onSynced(writer.fsyncScheduler().writtenOffset());
+      lifecycle.onSynced(writer.fsyncScheduler().writtenOffset());
     }
   }
 }

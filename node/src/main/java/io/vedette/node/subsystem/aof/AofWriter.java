@@ -116,8 +116,9 @@ final class AofWriter {
       return errorState.mayRetry(nowNs) ? failed : null;
     }
     FsyncScheduler.Step step = fsyncScheduler.next(settings.policy, timed, nowNs);
-    boolean urged = newHistory != null || cursor.hasCuts() && fsyncScheduler.untakenBytes() > 0;
-    if (step == FsyncScheduler.Step.WRITE || urged) {
+    boolean mustWriteNow =
+        newHistory != null || cursor.hasCuts() && fsyncScheduler.untakenBytes() > 0;
+    if (step == FsyncScheduler.Step.WRITE || mustWriteNow) {
       long end = cursor.blockEnd();
       boolean sync = fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
       AofTask.Write write = new AofTask.Write(newHistory, timestamp(), cursor.take(end), end, sync);

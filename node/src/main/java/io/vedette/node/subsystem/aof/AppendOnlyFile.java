@@ -28,14 +28,14 @@ public final class AppendOnlyFile implements Durability {
   private final BaseSnapshots bases;
   private final AofDisk disk;
   private final AofListener listener;
-  private final AofLifecycle life;
+  private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
   private final AofWriter writer;
   private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
   private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
   private final DiskMonitor monitor = new DiskMonitor();
   private long wakeAtNs = FsyncScheduler.NEVER;
-  private boolean attention;
+  private boolean needsReconcile;
 
   /** Creates an append-only file that is off until {@link #start} or {@link #resume} is called. */
   public AppendOnlyFile(
@@ -51,9 +51,9 @@ public final class AppendOnlyFile implements Durability {
     this.bases = bases;
     this.disk = disk;
     this.listener = listener;
-    this.life = new AofLifecycle(settings, log, context, bases, listener, this::pump);
-    this.tasks = new AofTaskScheduler(life, disk, listener);
-    this.writer = life.writer();
+    this.lifecycle = new AofLifecycle(settings, log, context, bases, listener, this::pump);
+    this.tasks = new AofTaskScheduler(lifecycle, disk, listener);
+    this.writer = lifecycle.writer();
   }
 
   // ---- startup
@@ -64,8 +64,8 @@ public final class AppendOnlyFile implements Durability {
    * the new file is durable.
    */
   public void start() {
-    life.start();
-    attention = true;
+    lifecycle.start();
+    needsReconcile = true;
   }
 
   /**
@@ -81,8 +81,8 @@ public final class AppendOnlyFile implements Durability {
    */
   public void resume(
       AofManifest read, long validBytes, long baseBytes, long incrementBytes, boolean checksummed) {
-    attention = true;
-    tasks.submit(life.resume(read, validBytes, baseBytes, incrementBytes, checksummed));
+    needsReconcile = true;
+    tasks.submit(lifecycle.resume(read, validBytes, baseBytes, incrementBytes, checksummed));
   }
 
   // ---- events
@@ -93,8 +93,8 @@ public final class AppendOnlyFile implements Durability {
     if (writer.pollGrowth() && !tasks.isBusy()) {
       grown();
     }
-    if (attention) {
-      attention = false;
+    if (needsReconcile) {
+      needsReconcile = false;
       reconcile(context.nowNs());
       pump();
     }
@@ -123,7 +123,7 @@ public final class AppendOnlyFile implements Durability {
   /** Called when a requested timer expires, and whenever the disk may have work to do. */
   public void onWakeUp() {
     wakeAtNs = FsyncScheduler.NEVER;
-    attention |= !life.isOn();
+    needsReconcile |= !lifecycle.isOn();
     pump();
   }
 
@@ -132,7 +132,7 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     reconcile(nowNs);
     pump();
-    life.checkFirstWrites(nowNs);
+    lifecycle.checkFirstWrites(nowNs);
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
@@ -144,14 +144,16 @@ public final class AppendOnlyFile implements Durability {
   boolean isIdle() {
     return !tasks.isBusy()
         && (settings.enabled
-            ? life.isOn() && monitor.health() == DiskHealth.OK && !writer.holdsWrites()
+            ? lifecycle.isOn() && monitor.health() == DiskHealth.OK && !writer.holdsWrites()
             : !writer.isOpen());
   }
 
   private void monitorDisk(long nowNs) {
     boolean wasHung = isHung();
     monitor.tick(
-        tasks.runningTask(), !life.errorState().isHealthy(), TimeUnit.NANOSECONDS.toMillis(nowNs));
+        tasks.runningTask(),
+        !lifecycle.errorState().isHealthy(),
+        TimeUnit.NANOSECONDS.toMillis(nowNs));
     if (isHung() && !wasHung) {
       listener.warn("The disk of the AOF does not respond. Writes are refused until it does.");
       listener.onDurabilityLost();
@@ -167,7 +169,7 @@ public final class AppendOnlyFile implements Durability {
   }
 
   private void reconcile(long nowNs) {
-    AofTask first = life.reconcile(tasks.isBusy(), nowNs);
+    AofTask first = lifecycle.reconcile(tasks.isBusy(), nowNs);
     if (first != null) {
       tasks.submit(first);
     }
@@ -181,7 +183,7 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     if (!writer.fsyncScheduler().isWanted()
         && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
-      wake(nowNs, groupCommitWindow.againAfterNs(nowNs));
+      wake(nowNs, groupCommitWindow.recheckDelayNs(nowNs));
       return;
     }
     boolean timed = isTimed();
@@ -207,7 +209,7 @@ public final class AppendOnlyFile implements Durability {
 
   /** Called when the disk has finished a task. */
   public void done(AofTaskResult done) {
-    attention = true;
+    needsReconcile = true;
     int writers = context.heldReplies();
     tasks.done(done);
     if (settings.policy == FsyncPolicy.ALWAYS && !fsyncWaitPolicy.isEnded()) {
@@ -221,14 +223,14 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public void historyReplaced() {
-    life.historyReplaced();
-    attention = true;
+    lifecycle.historyReplaced();
+    needsReconcile = true;
   }
 
   @Override
   public void historyChanged() {
-    life.historyChanged();
-    attention = true;
+    lifecycle.historyChanged();
+    needsReconcile = true;
   }
 
   // ---- requests
@@ -248,14 +250,13 @@ public final class AppendOnlyFile implements Durability {
    * @return whether it begins at once
    */
   boolean requestRewrite() {
-    life.rewrite().schedule();
-    attention = true;
-    return !bases.isBusy() && life.isOn() && !life.rewrite().isRunning();
+    lifecycle.rewrite().schedule();
+    needsReconcile = true;
+    return !bases.isBusy() && lifecycle.isOn() && !lifecycle.rewrite().isRunning();
   }
 
-  /** Called when a setting has changed. */
   public void settingsChanged() {
-    attention = true;
+    needsReconcile = true;
   }
 
   // ---- state
@@ -265,8 +266,8 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /** Whether the files on disk hold the log, except for the bytes that are still to be written. */
-  public boolean isInForce() {
-    return life.isOn();
+  public boolean isManifestCommitted() {
+    return lifecycle.isOn();
   }
 
   @Override
@@ -276,12 +277,12 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public long durableOffset() {
-    return life.durableOffset();
+    return lifecycle.durableOffset();
   }
 
   @Override
   public boolean canSync() {
-    return life.canSync();
+    return lifecycle.canSync();
   }
 
   /** Whether every client's reply to a write must wait until the write is durable. */
@@ -290,7 +291,7 @@ public final class AppendOnlyFile implements Durability {
         && !settings.isForConfirmations
         && settings.enabled
         && isTimed()
-        && life.holdsReplies();
+        && lifecycle.holdsReplies();
   }
 
   /** Whether the log must stop growing until the disk catches up (backpressure). */
@@ -301,7 +302,7 @@ public final class AppendOnlyFile implements Durability {
 
   /** Whether clients' writes wait for the disk. After a disk error they are refused instead. */
   public boolean holdsClients() {
-    return (writer.holdsWrites() || life.holdsFirstWrites()) && writeRefusal() == null;
+    return (writer.holdsWrites() || lifecycle.holdsFirstWrites()) && writeRefusal() == null;
   }
 
   @Override
@@ -309,7 +310,7 @@ public final class AppendOnlyFile implements Durability {
     if (!settings.enabled) {
       return null;
     }
-    return isHung() ? HUNG : life.errorState().writeRefusal();
+    return isHung() ? HUNG : lifecycle.errorState().writeRefusal();
   }
 
   @Override
@@ -322,32 +323,33 @@ public final class AppendOnlyFile implements Durability {
   }
 
   AofRewrite rewrite() {
-    return life.rewrite();
+    return lifecycle.rewrite();
   }
 
   /**
-   * Whether clients see a rewrite in progress. As in Redis, this is so directly after {@code CONFIG
-   * SET appendonly yes}.
+   * Whether clients see a rewrite in progress. As in Redis, they see one immediately after {@code
+   * CONFIG SET appendonly yes}.
    */
   boolean isRewriting() {
-    return life.rewrite().isShown() || life.isPreparingFirstBase();
+    return lifecycle.rewrite().isShown() || lifecycle.isPreparingFirstBase();
   }
 
   /** Whether a rewrite, or the creation of the first base file, is waiting to begin. */
   boolean awaitsRewrite() {
-    return life.rewrite().isScheduled() || life.awaitsFirstBase() && !life.isPreparingFirstBase();
+    return lifecycle.rewrite().isScheduled()
+        || lifecycle.awaitsFirstBase() && !lifecycle.isPreparingFirstBase();
   }
 
   AofChain chain() {
-    return life.chain();
+    return lifecycle.chain();
   }
 
   AofErrorState errorState() {
-    return life.errorState();
+    return lifecycle.errorState();
   }
 
   /** Whether everything in the log is known to be durable. */
   boolean isClean() {
-    return life.durableOffset() == log.offset();
+    return lifecycle.durableOffset() == log.offset();
   }
 }

@@ -87,7 +87,6 @@ final class FsyncScheduler {
     appended = offset;
   }
 
-  /** Requests an fsync up to this offset. */
   void requestSync(long offset) {
     wanted = Math.max(wanted, offset);
   }

@@ -68,7 +68,7 @@ final class GroupCommitWindow {
   }
 
   /** Returns the delay until {@link #waits} must be checked again if no write arrives. */
-  long againAfterNs(long nowNs) {
+  long recheckDelayNs(long nowNs) {
     return Math.max(1, Math.min(lastArrivalNs + GAP_NS, endNs) - nowNs);
   }
 }

@@ -35,7 +35,7 @@ final class IncrAofFile {
   private long wholeOffset;
 
   /** Whether the file may end with an incomplete block. */
-  private boolean ragged;
+  private boolean mayHaveTornTail;
 
   private IncrAofFile(FileChannel channel, AofBlock block) {
     this.channel = channel;
@@ -108,8 +108,8 @@ final class IncrAofFile {
 
   /** Appends a block. A failure leaves the file unchanged. */
   void append(AofTask.Write write) throws IOException {
-    if (ragged) {
-      cutBack();
+    if (mayHaveTornTail) {
+      truncateToLastBlock();
     }
     try {
       long maxBytes = write.endOffset() - wholeOffset + MAX_LINES_BYTES;
@@ -131,10 +131,10 @@ final class IncrAofFile {
       }
       end();
     } catch (IOException e) {
-      ragged = true;
+      mayHaveTornTail = true;
       block = new AofBlock(wholeOffset, wholeBytes);
       try {
-        cutBack();
+        truncateToLastBlock();
       } catch (IOException cutting) {
         // The truncation is retried, and must succeed, before the next block is written.
         e.addSuppressed(cutting);
@@ -143,11 +143,11 @@ final class IncrAofFile {
     }
   }
 
-  private void cutBack() throws IOException {
+  private void truncateToLastBlock() throws IOException {
     buffer.clear();
     reserve.giveUp(wholeBytes);
     channel.position(wholeBytes);
-    ragged = false;
+    mayHaveTornTail = false;
   }
 
   private void annotation(AofAnnotation annotation) throws IOException {
@@ -220,7 +220,7 @@ final class IncrAofFile {
 
   /** Preallocates space. Call it when all data is fsynced and no task is waiting. */
   void reserve() {
-    if (!ragged) {
+    if (!mayHaveTornTail) {
       reserve.extend(wholeBytes);
     }
   }

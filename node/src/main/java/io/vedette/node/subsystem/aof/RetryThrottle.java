@@ -11,16 +11,16 @@ final class RetryThrottle {
   /** While throttled, one in this many attempts is allowed. */
   static final int TRY_EVERY = 32;
 
-  private int vain;
+  private int consecutiveFailures;
   private int skipped;
 
   /** Returns whether to make an attempt this time. */
   boolean isDue() {
-    return vain < MAX_CONSECUTIVE_FAILURES || ++skipped % TRY_EVERY == 0;
+    return consecutiveFailures < MAX_CONSECUTIVE_FAILURES || ++skipped % TRY_EVERY == 0;
   }
 
   /** Records the result of an attempt. */
   void ended(boolean failedAttempts) {
-    vain = failedAttempts ? vain + 1 : 0;
+    consecutiveFailures = failedAttempts ? consecutiveFailures + 1 : 0;
   }
 }

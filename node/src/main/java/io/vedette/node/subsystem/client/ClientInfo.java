@@ -47,7 +47,7 @@ final class ClientInfo {
         .count("total_watched_keys", sessions.stream().mapToLong(ClientInfo::watched).sum())
         .count("clients_in_timeout_table", blocked.withDeadline())
         .count("total_blocking_keys", blocked.keys())
-        .count("total_blocking_keys_on_nokey", blocked.keysAwaitedGone());
+        .count("total_blocking_keys_on_nokey", blocked.unblockOnNoKeyCount());
   }
 
   private static long watched(Session session) {

@@ -84,12 +84,12 @@ final class OutputLimitsType implements DirectiveType<OutputLimits> {
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 
   @Override
-  public boolean takesNone() {
+  public boolean allowsNoArguments() {
     return true;
   }
 }

@@ -27,7 +27,7 @@ final class ClusterCommands {
   private final CopyRoleController control;
   private final CopyMembership membership;
   private final SlotMigrationState slots;
-  private final ClusterContext surroundings;
+  private final ClusterContext clusterContext;
   private final SlotKeyQueries keys;
 
   /** Built from the newest topology that a client has queried; null before the first query. */
@@ -38,13 +38,13 @@ final class ClusterCommands {
       CopyMembership membership,
       SlotMigrationState slots,
       CopyRoleController control,
-      ClusterContext surroundings,
+      ClusterContext clusterContext,
       WriteStream stream) {
     this.copy = copy;
     this.control = control;
     this.membership = membership;
     this.slots = slots;
-    this.surroundings = surroundings;
+    this.clusterContext = clusterContext;
     this.keys = new SlotKeyQueries(copy, stream, copy.clock()::monotonicNs);
   }
 
@@ -61,7 +61,7 @@ final class ClusterCommands {
     all.put("cluster|slaves", this::replicas);
     all.put(
         "cluster|count-failure-reports",
-        x -> x.reply().integer(surroundings.failureReports(node(x))));
+        x -> x.reply().integer(clusterContext.failureReports(node(x))));
     all.put("cluster|links", this::links);
     all.put(
         "cluster|keyslot",
@@ -99,7 +99,7 @@ final class ClusterCommands {
     ClusterMap current = known();
     return new ClusterReplies(
         current,
-        surroundings,
+        clusterContext,
         node ->
             membership
                 .directory()
@@ -107,7 +107,7 @@ final class ClusterCommands {
   }
 
   private String state() {
-    return ClusterInfo.text(known(), surroundings, control, copy.clock());
+    return ClusterInfo.text(known(), clusterContext, control, copy.clock());
   }
 
   private String ownId() {
@@ -138,7 +138,7 @@ final class ClusterCommands {
 
   /** CLUSTER LINKS: lists the replication links. */
   private void links(Execution x) {
-    Map<ClusterNode, Session> links = surroundings.links(known());
+    Map<ClusterNode, Session> links = clusterContext.links(known());
     x.reply().array(links.size());
     links.forEach(
         (node, session) -> {
@@ -189,8 +189,8 @@ final class ClusterCommands {
         });
   }
 
-  private static void readReplicas(Execution x, boolean now) {
-    x.session().readsReplicas(now);
+  private static void readReplicas(Execution x, boolean isOn) {
+    x.session().readsReplicas(isOn);
     x.reply().ok();
   }
 

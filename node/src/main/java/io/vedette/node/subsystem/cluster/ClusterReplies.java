@@ -34,16 +34,16 @@ final class ClusterReplies {
   }
 
   private final ClusterMap map;
-  private final Knowledge knowledge;
+  private final Knowledge clusterState;
   private final Function<ClusterNode, ClientEndpoint> endpoints;
 
   /**
    * @param endpoints returns a node's address for the client that asks
    */
   ClusterReplies(
-      ClusterMap map, Knowledge knowledge, Function<ClusterNode, ClientEndpoint> endpoints) {
+      ClusterMap map, Knowledge clusterState, Function<ClusterNode, ClientEndpoint> endpoints) {
     this.map = map;
-    this.knowledge = knowledge;
+    this.clusterState = clusterState;
     this.endpoints = endpoints;
   }
 
@@ -108,10 +108,10 @@ final class ClusterReplies {
     ClientEndpoint endpoint = endpoints.apply(node);
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", node.id());
-    if (knowledge.isPlain()) {
+    if (clusterState.isPlain()) {
       fields.put("port", endpoint.plainPort());
     }
-    if (knowledge.isEncrypted()) {
+    if (clusterState.isEncrypted()) {
       fields.put("tls-port", endpoint.tlsPort());
     }
     fields.put("ip", endpoint.ip());
@@ -120,8 +120,9 @@ final class ClusterReplies {
       fields.put("hostname", endpoint.hostname());
     }
     fields.put("role", node.isMaster() ? "master" : "replica");
-    fields.put("replication-offset", knowledge.offset(node));
-    fields.put("health", isOnline(node) ? "online" : knowledge.isDown(node) ? "fail" : "loading");
+    fields.put("replication-offset", clusterState.offset(node));
+    fields.put(
+        "health", isOnline(node) ? "online" : clusterState.isDown(node) ? "fail" : "loading");
     putZone(fields, node);
     write(reply, fields);
   }
@@ -147,7 +148,7 @@ final class ClusterReplies {
   }
 
   private boolean isOnline(ClusterNode node) {
-    return !knowledge.isDown(node) && (node.isMaster() || knowledge.hasSynced(node));
+    return !clusterState.isDown(node) && (node.isMaster() || clusterState.hasSynced(node));
   }
 
   /** CLUSTER NODES: a line for each node. */
@@ -161,8 +162,8 @@ final class ClusterReplies {
    * Returns a node's line. The format has no loading state, so an unsynced replica is disconnected.
    */
   String line(ClusterNode node, long nowMs) {
-    boolean isSelf = knowledge.isSelf(node);
-    boolean isDown = knowledge.isDown(node);
+    boolean isSelf = clusterState.isSelf(node);
+    boolean isDown = clusterState.isDown(node);
     ClusterNode master = map.nodesOf(node.shard()).getFirst();
     ClientEndpoint endpoint = endpoints.apply(node);
     StringBuilder line = new StringBuilder(node.id());

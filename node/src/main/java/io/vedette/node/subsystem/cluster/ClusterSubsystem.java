@@ -21,10 +21,11 @@ public final class ClusterSubsystem implements Subsystem {
       ControlSubsystem control,
       SlotMigrationState slots,
       PubSub pubSub) {
-    ClusterContext surroundings =
+    ClusterContext clusterContext =
         new ClusterContext(copy, membership, replication, control.control(), control.downReports());
     ClusterCommands commands =
-        new ClusterCommands(copy, membership, slots, control.control(), surroundings, replication);
+        new ClusterCommands(
+            copy, membership, slots, control.control(), clusterContext, replication);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
     CopyMaintenanceNotifier notifier = new CopyMaintenanceNotifier(copy, membership.shard(), slots);
     HandoverReports reports = new HandoverReports(copy, replication, control.control());

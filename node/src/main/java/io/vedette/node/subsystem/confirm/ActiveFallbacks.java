@@ -8,20 +8,20 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
  */
 final class ActiveFallbacks {
   /** The effective policy, indexed by the ordinal of the requested one. */
-  private final ConfirmPolicy[] inForce = ConfirmPolicy.values();
+  private final ConfirmPolicy[] effectivePolicy = ConfirmPolicy.values();
 
   private FallbackPolicy fallback = FallbackPolicy.NEVER;
   private long activations;
 
-  void setFallbackPolicy(FallbackPolicy now) {
-    if (now != fallback) {
-      fallback = now;
+  void setFallbackPolicy(FallbackPolicy newFallback) {
+    if (newFallback != fallback) {
+      fallback = newFallback;
       deactivateAll();
     }
   }
 
-  ConfirmPolicy inForce(ConfirmPolicy wanted) {
-    return inForce[wanted.ordinal()];
+  ConfirmPolicy effectivePolicy(ConfirmPolicy wanted) {
+    return effectivePolicy[wanted.ordinal()];
   }
 
   /** Whether a fallback is available for this policy and not yet active. */
@@ -34,16 +34,16 @@ final class ActiveFallbacks {
 
   /** Returns the policy that applies when this one cannot be met. */
   ConfirmPolicy weakest(ConfirmPolicy wanted) {
-    return canActivate(wanted) ? fallback.policy : inForce(wanted);
+    return canActivate(wanted) ? fallback.policy : effectivePolicy(wanted);
   }
 
   void activate(ConfirmPolicy wanted) {
-    inForce[wanted.ordinal()] = fallback.policy;
+    effectivePolicy[wanted.ordinal()] = fallback.policy;
     activations++;
   }
 
   boolean isActive(ConfirmPolicy wanted) {
-    return inForce(wanted) != wanted;
+    return effectivePolicy(wanted) != wanted;
   }
 
   boolean isAnyActive() {
@@ -56,7 +56,7 @@ final class ActiveFallbacks {
   }
 
   void deactivate(ConfirmPolicy wanted) {
-    inForce[wanted.ordinal()] = wanted;
+    effectivePolicy[wanted.ordinal()] = wanted;
   }
 
   void deactivateAll() {

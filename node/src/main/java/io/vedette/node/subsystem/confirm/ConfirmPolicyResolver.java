@@ -63,7 +63,7 @@ final class ConfirmPolicyResolver {
 
   /** Returns the effective policy for the client's writes. */
   ConfirmPolicy writePolicy(Session client) {
-    return fallbacks.inForce(wantedBy(client));
+    return fallbacks.effectivePolicy(wantedBy(client));
   }
 
   private ConfirmPolicy wantedBy(Session client) {
@@ -80,8 +80,8 @@ final class ConfirmPolicyResolver {
 
   /** Returns the policy that other clients' writes must meet before this client sees them. */
   ConfirmPolicy readPolicy(Session client) {
-    ConfirmPolicy ofMost = writePolicy(null);
+    ConfirmPolicy defaultWritePolicy = writePolicy(null);
     ConfirmPolicy own = writePolicy(client);
-    return ofMost.covers(own) ? ofMost : own;
+    return defaultWritePolicy.covers(own) ? defaultWritePolicy : own;
   }
 }

@@ -56,7 +56,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private static final long EXCLUSION_MS = 11_000;
 
   /**
-   * The extra time if {@code min-in-sync-copies} rules an exclusion out, for replicas to connect.
+   * The extra time for replicas to connect, used when {@code min-in-sync-copies} forbids excluding
+   * them.
    */
   private static final long RECONNECT_MS = 3_000;
 
@@ -156,9 +157,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     diskConfirms.accept(wanted.wantsDisk());
     ProxyPolicyNotifier.notifyProxies(copy);
     decideWhetherWanted();
-    ConfirmPolicy now = policyResolver.writePolicy(null);
-    if (now != before) {
-      held.move(before, now, client -> policyResolver.writePolicy(client) != before);
+    ConfirmPolicy current = policyResolver.writePolicy(null);
+    if (current != before) {
+      held.move(before, current, client -> policyResolver.writePolicy(client) != before);
     }
   }
 
@@ -235,8 +236,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   /**
    * Returns the smallest allowed number of voters, or 0 if no replica may be excluded. Under {@code
-   * majority}, an exclusion must not make a majority of the voters smaller, which would weaken
-   * cross-shard commits. Under {@code majority-disk}, elections gain nothing from it.
+   * majority}, an exclusion must not reduce the number of copies that form a majority, because that
+   * would weaken cross-shard commits. Under {@code majority-disk}, an exclusion does not help
+   * elections.
    */
   public int minInSyncCopies() {
     return switch (policyResolver.defaultPolicy()) {
@@ -305,7 +307,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   @Override
   public long idleUntilMs() {
     for (ConfirmedOffset each : thresholds) {
-      if (isWanted && (each.isLacking(1) || fallbacks.isActive(each.policy))) {
+      if (isWanted && (each.lacksReplicas(1) || fallbacks.isActive(each.policy))) {
         return TickPacer.BUSY;
       }
     }
@@ -336,9 +338,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       wanted.awaitWrites();
     } else if (fallbacks.canActivate(policy)
         && policyResolver.isWanted(policy)
-        && (wanted.isLacking(timeoutMs(policy)) || held.isLate(policy, timeoutMs(policy)))) {
+        && (wanted.lacksReplicas(timeoutMs(policy)) || held.isLate(policy, timeoutMs(policy)))) {
       fallbacks.activate(policy);
-      ConfirmPolicy weaker = fallbacks.inForce(policy);
+      ConfirmPolicy weaker = fallbacks.effectivePolicy(policy);
       LOG.warn(
           "Write confirmation falls back from '{}' to '{}' (confirm-fallback) because"
               + " the policy was not met within {} ms. Acknowledged writes may be lost.",
@@ -362,8 +364,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   public Runnable afterMessageHook() {
     return () -> {
       if (isDemoting) {
-        // Other subsystems have answered their blocked clients meanwhile. Nothing can confirm that
-        // output any more.
+        // Since the demotion, other subsystems have replied to their blocked clients. Those replies
+        // can no longer be confirmed.
         isDemoting = false;
         held.refuseAll(DEMOTED);
       }
@@ -486,12 +488,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
               + " on a standalone server use 'replica' or 'disk'.");
     }
     ConfirmedOffset confirmed = thresholds[policy.ordinal()];
-    boolean isLacking =
+    boolean lacksReplicas =
         policy == ConfirmPolicy.IN_SYNC
-            ? confirmed.isLacking(timeoutMs) && confirmed.isLacking(inSyncTimeoutMs())
+            ? confirmed.lacksReplicas(timeoutMs) && confirmed.lacksReplicas(inSyncTimeoutMs())
                 || replication.quorum().size() < minInSyncCopies
-            : confirmed.isLacking(timeoutMs);
-    return isLacking ? Refusals.NO_REPLICAS : null;
+            : confirmed.lacksReplicas(timeoutMs);
+    return lacksReplicas ? Refusals.NO_REPLICAS : null;
   }
 
   /**

@@ -25,7 +25,7 @@ final class ConfirmedOffset {
   private boolean isWaiting;
 
   /** How long there have been too few replicas. */
-  private long lackingForMs;
+  private long underReplicatedForMs;
 
   ConfirmedOffset(ConfirmPolicy policy, ShardClock clock, ReplicatedStream stream) {
     this.policy = policy;
@@ -39,7 +39,7 @@ final class ConfirmedOffset {
   void reset() {
     cancelWait();
     confirmedOffset = Durability.NOTHING;
-    lackingForMs = 0;
+    underReplicatedForMs = 0;
   }
 
   void cancelWait() {
@@ -78,15 +78,15 @@ final class ConfirmedOffset {
   }
 
   void trackMissingReplicas(long passedMs) {
-    lackingForMs = hasTooFewReplicas() ? lackingForMs + passedMs : 0;
+    underReplicatedForMs = hasTooFewReplicas() ? underReplicatedForMs + passedMs : 0;
   }
 
   /**
    * Whether there have been too few replicas for at least {@code ms}. This ends when the replicas
    * return, not with the next tick.
    */
-  boolean isLacking(long ms) {
-    return lackingForMs >= ms && hasTooFewReplicas();
+  boolean lacksReplicas(long ms) {
+    return underReplicatedForMs >= ms && hasTooFewReplicas();
   }
 
   private boolean hasTooFewReplicas() {

@@ -21,7 +21,7 @@ final class UnconfirmedKeys implements ChangeListener, AccessListener {
   private static final int PLACES = 1 << PLACE_BITS;
   private static final int SPREAD = 0x9E3779B9;
 
-  /** The additional place that stands for all function libraries. */
+  /** The index of the extra table entry that stands for all function libraries. */
   private static final int LIBRARIES = PLACES;
 
   private final long[] changedAt = new long[PLACES + 1];

@@ -47,7 +47,7 @@ final class AwaitCommand {
       return;
     }
     if (isFirst) {
-      proxy.nextMayWait(id);
+      proxy.markNextBlockable(id);
     }
     x.waitFor(new KeyWait(type, FIRST_KEY, x.argumentCount() - FIRST_KEY, 0));
   }

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records how much data a shard copy had when it stopped acknowledging writes. If the next process
- * loads all of that, elections count it like its predecessor. The file is one line: incarnation,
- * replication ID, end of the last write, and end of the stream.
+ * loads all of that data, elections treat it like the process that wrote the file. The file is one
+ * line: incarnation, replication ID, end of the last write, and end of the stream.
  *
  * <p>The methods block, and run only while the copy serves nothing: at its start and at its exit.
  */
@@ -28,7 +28,10 @@ public final class CleanShutdownFile {
     this.file = directory.resolve("clean-shutdown");
   }
 
-  /** Writes the file without an fsync, because a lost or torn file only costs the trust. */
+  /**
+   * Writes the file without an fsync, because a lost or torn file only makes the shutdown count as
+   * unclean.
+   */
   void write(long incarnation, String replicationId, long writtenOffset, long offset) {
     String line = incarnation + " " + replicationId + " " + writtenOffset + " " + offset + "\n";
     try {

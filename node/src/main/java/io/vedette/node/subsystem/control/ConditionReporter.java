@@ -75,21 +75,23 @@ public final class ConditionReporter implements Subsystem {
   }
 
   /** Applies the shard's voters from a new topology. The copy has already taken its role. */
-  void follow(Shard now, boolean isMaster) {
+  void follow(Shard newShard, boolean isMaster) {
     Shard before = shard;
-    shard = now;
+    shard = newShard;
     if (!isMaster) {
       inSync = null;
-    } else if (inSync == null || before.epoch() != now.epoch()) {
+    } else if (inSync == null || before.epoch() != newShard.epoch()) {
       inSync = new InSyncTracker(replication, confirm, copy.ticks().activeMs());
     }
-    if (before != null && before.epoch() == now.epoch() && before.voters().equals(now.voters())) {
+    if (before != null
+        && before.epoch() == newShard.epoch()
+        && before.voters().equals(newShard.voters())) {
       return;
     }
-    replication.setVoters(now.voters(), copy.clock().monotonicMs());
+    replication.setVoters(newShard.voters(), copy.clock().monotonicMs());
     voterChange =
-        isMaster && now.voters().isChanging()
-            ? Checkpoint.ofNextVoters(copy, replication, now.voters())
+        isMaster && newShard.voters().isChanging()
+            ? Checkpoint.ofNextVoters(copy, replication, newShard.voters())
             : null;
     if (voterChange != null) {
       voterChange.tick();
@@ -110,7 +112,7 @@ public final class ConditionReporter implements Subsystem {
     ReplicaQuorum quorum = replication.quorum();
     boolean isMaster = !replication.isReplica() && replication.epoch() > 0;
     isolation.onReplicas(
-        !isMaster || quorum.isMajority(replica -> isInContact(replica, nowMs)),
+        !isMaster || quorum.isMajority(replica -> isResponsive(replica, nowMs)),
         isMaster ? quorum.heldOffset(ConfirmPolicy.IN_SYNC) : Long.MAX_VALUE,
         activeMs);
     isolation.onWrites(
@@ -128,7 +130,7 @@ public final class ConditionReporter implements Subsystem {
    * Whether a replica has acknowledged recently or is in a full resync, during which it sends no
    * acknowledgments.
    */
-  private static boolean isInContact(ReplicaProgress replica, long nowMs) {
+  private static boolean isResponsive(ReplicaProgress replica, long nowMs) {
     return replica.state() != ReplicaProgress.State.ONLINE
         || replica.lagMs(nowMs) < IsolationDetector.MAX_ACK_AGE_MS;
   }

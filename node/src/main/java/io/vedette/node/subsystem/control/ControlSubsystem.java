@@ -53,7 +53,7 @@ public final class ControlSubsystem implements Subsystem {
    * How long health reports include the copy's memory and load after an epoch change. It must be at
    * least one health check interval.
    */
-  private static final int NEWS_MS = 2_000;
+  private static final int WEIGHT_REPORT_WINDOW_MS = 2_000;
 
   /** How long an unconfirmed Pub/Sub message can delay handovers and slot migrations. */
   private static final int MAX_MESSAGE_WAIT_MS = 10_000;
@@ -86,7 +86,7 @@ public final class ControlSubsystem implements Subsystem {
   private boolean writesHeld;
 
   /** The time until which every health report includes the copy's memory and load statistics. */
-  private long weighedUntilMs;
+  private long reportWeightUntilMs;
 
   /**
    * Creates the subsystem.
@@ -188,7 +188,8 @@ public final class ControlSubsystem implements Subsystem {
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    // A copy that was retired while it loaded acknowledges nothing, so the file stays true.
+    // A copy that was retired while it loaded acknowledges no writes, so the clean shutdown file
+    // stays valid.
     long predecessor =
         control.isRetired()
             ? ReplicationProgress.NO_PREDECESSOR
@@ -206,7 +207,7 @@ public final class ControlSubsystem implements Subsystem {
   /** A master's report changes when its lease expires. */
   @Override
   public long idleUntilMs() {
-    if (writesHeld || isHalfWay()) {
+    if (writesHeld || isDataInconsistent()) {
       return TickPacer.BUSY;
     }
     return control.role() == CopyRole.MASTER
@@ -288,7 +289,7 @@ public final class ControlSubsystem implements Subsystem {
     if (message instanceof TopologyUpdate update && !topologyGuard.test(update.topology())) {
       return;
     }
-    if (isHalfWay() && !(message instanceof HealthCheck)) {
+    if (isDataInconsistent() && !(message instanceof HealthCheck)) {
       // Defer a topology and ignore a fence. The reply to a fence would misreport the data now, and
       // the sentinels retry it.
       if (message instanceof TopologyUpdate update) {
@@ -301,11 +302,11 @@ public final class ControlSubsystem implements Subsystem {
       case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
-        boolean isWeighed =
-            HealthCheck.asksForWeight(check.seq()) || clock.monotonicMs() < weighedUntilMs;
+        boolean includesWeight =
+            HealthCheck.requestsWeight(check.seq()) || clock.monotonicMs() < reportWeightUntilMs;
         outbox.send(
             check.from(),
-            publish(report, isWeighed ? Optional.of(slots.weight()) : Optional.empty()));
+            publish(report, includesWeight ? Optional.of(slots.weight()) : Optional.empty()));
         releaseWrites();
       }
       case Fence fence -> onFence(fence);
@@ -327,7 +328,7 @@ public final class ControlSubsystem implements Subsystem {
           confirm.onAppointed();
         }
         if (control.epoch() != epoch) {
-          weighedUntilMs = clock.monotonicMs() + NEWS_MS;
+          reportWeightUntilMs = clock.monotonicMs() + WEIGHT_REPORT_WINDOW_MS;
         }
         if (changed) {
           copy.clients().disconnectAll(slotGuard.get().redirectsClients());
@@ -388,12 +389,12 @@ public final class ControlSubsystem implements Subsystem {
                 && conditions.condition().disk() != DiskHealth.FAILED);
   }
 
-  private boolean isHalfWay() {
+  private boolean isDataInconsistent() {
     return copy.state().isLoading() || scriptPaused.getAsBoolean();
   }
 
   private void takeDeferred() {
-    if (deferred != null && !isHalfWay()) {
+    if (deferred != null && !isDataInconsistent()) {
       TopologyUpdate update = deferred;
       deferred = null;
       replication.expectMaster(Optional.empty(), clock.monotonicMs());

@@ -107,7 +107,6 @@ public final class CopyRoleController {
     return knownShard.map(shard -> shard.copies().size() - 1).orElse(0);
   }
 
-  /** Returns how many sentinels form a majority. */
   public int sentinelMajority() {
     return lease.majority();
   }
@@ -136,13 +135,13 @@ public final class CopyRoleController {
   }
 
   /** Sets {@code replica-priority}. A replica with priority 0 is never promoted. */
-  public void priority(int now) {
-    priority = now;
+  public void priority(int priority) {
+    this.priority = priority;
   }
 
   /** Sets {@code replica-announced}: whether sentinels report this replica to clients. */
-  public void announced(boolean now) {
-    announced = now;
+  public void announced(boolean announced) {
+    this.announced = announced;
   }
 
   /**

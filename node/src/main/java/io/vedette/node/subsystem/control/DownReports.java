@@ -31,10 +31,10 @@ public final class DownReports {
   public int count(String shard, String node, long nowMs) {
     int count = 0;
     for (Report report : bySentinel.values()) {
-      boolean says =
+      boolean reportsDown =
           report.down().stream()
               .anyMatch(copy -> copy.shard().equals(shard) && copy.node().equals(node));
-      count += says && nowMs - report.atMs() < VALID_MS ? 1 : 0;
+      count += reportsDown && nowMs - report.atMs() < VALID_MS ? 1 : 0;
     }
     return count;
   }

@@ -45,6 +45,6 @@ public final class HeartbeatResponders implements ControlOutbox {
   public boolean tryAnswer(HealthCheck check, long nowMs) {
     Optional<HealthReport> answer = of(check.shard()).onCheck(check, nowMs);
     answer.ifPresent(report -> send(check.from(), report));
-    return answer.isPresent() && !HealthCheck.asksForWeight(check.seq());
+    return answer.isPresent() && !HealthCheck.requestsWeight(check.seq());
   }
 }

@@ -63,7 +63,7 @@ final class InSyncTracker {
     }
   }
 
-  /** Whether no replica is awaited or on probation. */
+  /** Whether every tracked replica is connected and acknowledges in time. */
   boolean isIdle() {
     for (ReplicaLagDetector detector : detectors.values()) {
       if (!detector.isCaughtUp()) {

@@ -41,7 +41,7 @@ public final class ProxyHandlers {
     commands.register("vedette|proxy", handlers::handleHandshake);
     commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|await", new AwaitCommand(waits, clock)::await);
-    commands.register("vedette|block", ProxyHandlers::letNextWait);
+    commands.register("vedette|block", ProxyHandlers::allowNextToBlock);
     commands.register("vedette|unblock", x -> handlers.endWait(x, waits));
   }
 
@@ -91,13 +91,13 @@ public final class ProxyHandlers {
     return new CommandError(ProxyCommands.STALE_PROXY + " " + reason);
   }
 
-  private static void letNextWait(Execution x) {
+  private static void allowNextToBlock(Execution x) {
     x.requireProxy();
     long id = x.integer(2);
     if (id < 0) {
       throw CommandError.NOT_AN_INTEGER;
     }
-    x.session().proxy().nextMayWait(id);
+    x.session().proxy().markNextBlockable(id);
     x.reply().ok();
   }
 

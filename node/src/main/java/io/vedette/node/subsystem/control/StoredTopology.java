@@ -20,7 +20,10 @@ public final class StoredTopology {
   /** What the node does with a topology from a sentinel. */
   public enum Verdict {
     APPLY,
-    /** The sentinel's topology is older than the stored one, so it must be sent {@link #newest}. */
+    /**
+     * The sentinel's topology is older than the stored one, so the node must send {@link #newest}
+     * to the sentinel.
+     */
     OUTDATED,
     /** The node's directory belongs to another database of the same name. */
     FOREIGN

@@ -124,9 +124,9 @@ public final class Reload implements LoadingState.Listener {
   }
 
   private void end(Optional<String> failure) {
-    Consumer<Optional<String>> told = done;
+    Consumer<Optional<String>> completionCallback = done;
     done = null;
-    told.accept(failure);
+    completionCallback.accept(failure);
   }
 
   @Override

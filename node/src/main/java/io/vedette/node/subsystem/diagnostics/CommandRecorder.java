@@ -195,7 +195,6 @@ public final class CommandRecorder implements CommandObserver {
     return settings.tracksLatency ? histograms : null;
   }
 
-  /** Applies changed settings. */
   public void settingsChanged() {
     slowLog.shrink(settings.slowLogEntries);
     if (!settings.tracksLatency) {

@@ -101,12 +101,12 @@ public final class DiagnosticsDirectives {
     }
 
     @Override
-    public boolean takesSeveral() {
+    public boolean allowsMultipleArguments() {
       return true;
     }
 
     @Override
-    public boolean takesNone() {
+    public boolean allowsNoArguments() {
       return true;
     }
   }

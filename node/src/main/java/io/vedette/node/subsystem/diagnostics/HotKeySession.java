@@ -151,13 +151,13 @@ final class HotKeySession {
     totals.put("collection-start-time-unix-ms", startedWallMs);
     totals.put("collection-duration-ms", durationMs());
     if (options.tracksCpu()) {
-      CpuTimes now = isActive() ? CpuTimes.ofThread() : cpuAtStop;
+      CpuTimes current = isActive() ? CpuTimes.ofThread() : cpuAtStop;
       totals.put(
           "total-cpu-time-user-ms",
-          Math.round(1000 * (now.userSeconds() - cpuAtStart.userSeconds())));
+          Math.round(1000 * (current.userSeconds() - cpuAtStart.userSeconds())));
       totals.put(
           "total-cpu-time-sys-ms",
-          Math.round(1000 * (now.systemSeconds() - cpuAtStart.systemSeconds())));
+          Math.round(1000 * (current.systemSeconds() - cpuAtStart.systemSeconds())));
     }
     if (options.tracksNet()) {
       totals.put("total-net-bytes", sampled.bytes);

@@ -23,9 +23,9 @@ public final class DrillCommand {
     /**
      * Like {@link #pause}, but also stops the monotonic clock.
      *
-     * @param wallClockToo whether the wall clock stops as well
+     * @param includesWallClock whether the wall clock stops as well
      */
-    void suspend(long ms, boolean wallClockToo);
+    void suspend(long ms, boolean includesWallClock);
 
     void cutOff(long ms);
 

@@ -34,20 +34,20 @@ final class ProcessFaults implements DrillCommand.Faults {
   }
 
   @Override
-  public void suspend(long ms, boolean wallClockToo) {
+  public void suspend(long ms, boolean includesWallClock) {
     soon(
         "will be suspended for "
             + ms
             + " ms, "
-            + (wallClockToo
+            + (includesWallClock
                 ? "with its monotonic and wall clocks stopped"
                 : "with its monotonic clock stopped"),
-        () -> suspendNow(ms, wallClockToo));
+        () -> suspendNow(ms, includesWallClock));
   }
 
-  private static void suspendNow(long ms, boolean wallClockToo) {
+  private static void suspendNow(long ms, boolean includesWallClock) {
     SuspendedClocks clocks = SuspendedClocks.OF_PROCESS;
-    clocks.fallAsleep(wallClockToo);
+    clocks.beginSuspend(includesWallClock);
     run(stopAndResumeCommand(ms));
     long awakeNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms + STARTING_MS);
     while (System.nanoTime() - awakeNs < 0) {

@@ -16,11 +16,11 @@ final class SuspendedClocks implements FaultPoints.Clocks {
    * A gap between clock reads longer than this counts as suspended time. A running process reads
    * the clock more often.
    */
-  static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+  static final long SUSPEND_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final LongSupplier machineNs;
   private final LongSupplier machineWallMs;
-  private volatile boolean isAsleep;
+  private volatile boolean isSuspended;
   private volatile long missedNs;
   private volatile long missedWallMs;
   private boolean stopsWallClock;
@@ -34,18 +34,18 @@ final class SuspendedClocks implements FaultPoints.Clocks {
   /**
    * Starts to count long gaps between clock reads as suspended time.
    *
-   * @param wallClockToo whether the wall clock stops as well
+   * @param includesWallClock whether the wall clock stops as well
    */
-  synchronized void fallAsleep(boolean wallClockToo) {
-    stopsWallClock = wallClockToo;
+  synchronized void beginSuspend(boolean includesWallClock) {
+    stopsWallClock = includesWallClock;
     seenNs = machineNs.getAsLong();
-    isAsleep = true;
+    isSuspended = true;
   }
 
   /** Ends the suspension. The clocks stay behind by the suspended time. */
   synchronized void wake() {
     look();
-    isAsleep = false;
+    isSuspended = false;
   }
 
   /** Reads the simulated monotonic clock. */
@@ -53,7 +53,7 @@ final class SuspendedClocks implements FaultPoints.Clocks {
     long nowNs = machineNs.getAsLong();
     long passedNs = nowNs - seenNs;
     seenNs = nowNs;
-    if (passedNs > STILL_NS) {
+    if (passedNs > SUSPEND_THRESHOLD_NS) {
       missedNs += passedNs;
       if (stopsWallClock) {
         missedWallMs += TimeUnit.NANOSECONDS.toMillis(passedNs);
@@ -64,16 +64,16 @@ final class SuspendedClocks implements FaultPoints.Clocks {
 
   @Override
   public long monotonicMs() {
-    long nowNs = isAsleep ? look() : machineNs.getAsLong() - missedNs;
+    long nowNs = isSuspended ? look() : machineNs.getAsLong() - missedNs;
     return TimeUnit.NANOSECONDS.toMillis(nowNs);
   }
 
   @Override
   public long wallMs() {
-    return isAsleep ? lookAtWall() : machineWallMs.getAsLong() - missedWallMs;
+    return isSuspended ? readWallClock() : machineWallMs.getAsLong() - missedWallMs;
   }
 
-  private synchronized long lookAtWall() {
+  private synchronized long readWallClock() {
     long missedMs;
     long nowMs;
     do {

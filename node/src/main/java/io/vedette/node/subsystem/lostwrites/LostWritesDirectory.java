@@ -78,7 +78,7 @@ final class LostWritesDirectory {
         channel.write(counted, counted.position());
       }
       channel.force(true);
-      makeRoom(channel.size());
+      freeUpSpace(channel.size());
       DurableFile.install(temporary, file);
       return new Kept(file.toString(), text.writes(), text.missingBytes());
     } finally {
@@ -102,14 +102,14 @@ final class LostWritesDirectory {
     }
   }
 
-  private void makeRoom(long bytes) throws IOException {
+  private void freeUpSpace(long bytes) throws IOException {
     List<Path> files = files(LostWritesHeader.SUFFIX).reversed();
     long sum = bytes;
     for (int i = 0; i < files.size(); i++) {
       sum += Files.size(files.get(i));
       if (sum > maxBytes || i + 1 >= MAX_FILES) {
         Files.delete(files.get(i));
-        Files.deleteIfExists(Path.of(files.get(i) + LostWritesHeader.PLAYED_SUFFIX));
+        Files.deleteIfExists(Path.of(files.get(i) + LostWritesHeader.REPLAYED_SUFFIX));
       }
     }
   }

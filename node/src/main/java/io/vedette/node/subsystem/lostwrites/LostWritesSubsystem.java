@@ -103,7 +103,7 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
 
   /** Saves the writes beyond the offset shared with the master, before a full resync. */
   @Override
-  public void beforeLeavingHistory(long sharedBytes) {
+  public void beforeHistoryDiscarded(long sharedBytes) {
     ReplicationLog log = replication.log();
     boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
     // In a cluster, the master may have forgotten the shared history after many failovers. On a

@@ -30,7 +30,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
   private boolean full;
   private int database = NONE;
   private int moment;
-  private long toldSeconds = NONE;
+  private long lastTimestampSeconds = NONE;
   private long seconds = NONE;
 
   /**
@@ -62,7 +62,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
       return;
     }
     try {
-      tellTime(streamOffset);
+      writeTimestamps(streamOffset);
       if (inDatabase != database) {
         database = inDatabase;
         write(CommandText.of("SELECT", Integer.toString(inDatabase)));
@@ -91,12 +91,12 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
     seconds = unixSeconds;
   }
 
-  private void tellTime(long streamOffset) throws IOException {
+  private void writeTimestamps(long streamOffset) throws IOException {
     while (moment < moments.size() && moments.get(moment).offset() <= streamOffset) {
       seconds = Math.max(seconds, moments.get(moment++).wallMs() / 1000);
     }
-    if (seconds > toldSeconds) {
-      toldSeconds = seconds;
+    if (seconds > lastTimestampSeconds) {
+      lastTimestampSeconds = seconds;
       write(new AofAnnotation.Timestamp(seconds).toBytes());
     }
   }

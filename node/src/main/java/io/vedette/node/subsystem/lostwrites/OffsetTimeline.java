@@ -25,7 +25,10 @@ final class OffsetTimeline {
 
   private final List<Moment> all = new ArrayList<>();
 
-  /** Drops the entries that the log no longer has. Thinning then spares the oldest usable one. */
+  /**
+   * Drops the entries for offsets that the log no longer has, so that thinning keeps the oldest
+   * usable entry.
+   */
   void discardBefore(long firstOffset) {
     while (!all.isEmpty() && all.getFirst().offset < firstOffset) {
       all.removeFirst();

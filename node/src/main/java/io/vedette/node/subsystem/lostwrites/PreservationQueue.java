@@ -21,7 +21,7 @@ public final class PreservationQueue {
   private final ShardCopyContext copy;
   private final Executor disk;
 
-  /** The first task is running. */
+  /** The queued tasks. The first one is running. */
   private final Queue<Supplier<SubsystemMessage>> tasks = new ArrayDeque<>();
 
   /**

@@ -21,7 +21,8 @@ final class ReplacedFiles {
   private ReplacedFiles() {}
 
   /**
-   * Replaces the kept generation with the current files. If there are none, it stays.
+   * Replaces the kept generation with the current files. If there are no current files, the kept
+   * generation stays.
    *
    * @param snapshot the RDB file, which need not exist
    * @param aofDirectory the directory of the append-only file, which need not exist

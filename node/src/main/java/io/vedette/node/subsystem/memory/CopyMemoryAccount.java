@@ -59,7 +59,10 @@ final class CopyMemoryAccount {
         >= UPDATE_EVERY_BYTES;
   }
 
-  /** Whether an update is due for the writes of a master's stream or of a script. */
+  /**
+   * Whether the log has grown enough for an update. This covers writes from a master's stream or
+   * from a script.
+   */
   boolean isBehindStream() {
     return stream.log().offset() - reportedOffset >= UPDATE_EVERY_BYTES;
   }

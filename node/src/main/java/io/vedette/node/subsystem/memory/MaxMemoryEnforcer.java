@@ -43,7 +43,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int LONG_COMMAND_BYTES = 64 * 1024;
 
-  /** The part of a copy's share that its tracking table may take, and a lower bound of that. */
+  /**
+   * The tracking table may use the copy's memory share divided by this value, but at least {@code
+   * MIN_TRACKING_BYTES}.
+   */
   private static final int TRACKING_SHARE_DIVISOR = 8;
 
   private static final long MIN_TRACKING_BYTES = 1024 * 1024;
@@ -97,8 +100,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private boolean hasNothingToEvict;
 
   /**
-   * Whether the last update found the process exhausted, with no remedy. A new measurement takes
-   * effect only at an update, which can start eviction or a hold instead.
+   * Whether the last update found the process out of memory, so that writes are refused. A new
+   * measurement takes effect only at an update, which can start eviction or hold writes instead.
    */
   private boolean refusesWrites;
 
@@ -142,7 +145,6 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     backpressure.setTransferAbort(abortTransfer);
   }
 
-  /** Applies changed settings. */
   public void settingsChanged() {
     updateShare();
     proceed();
@@ -153,7 +155,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     if (countedBytes() > limitBytes) {
       evict();
     } else if (full || overSinceMs != 0) {
-      relieved();
+      onBelowLimit();
     }
   }
 
@@ -272,7 +274,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
     boolean evictsToFit =
         evicts() && !hasNothingToEvict && lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
-    // The write that starts a hold still runs, so that a short lag causes no error.
+    // The write that triggers backpressure still runs, so that a short lag causes no error.
     refusesWrites =
         (evictsToFit ? share.isExhaustedByCount() : share.isExhausted())
             && (!backpressure.isHolding() || share.hasLargeClientState());
@@ -282,7 +284,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     boolean replica = stream.isReplica();
     if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
       // Eviction is left to the master, or the replication log accepts no writes now.
-      relieved();
+      onBelowLimit();
       return;
     }
     if (overSinceMs == 0) {
@@ -297,10 +299,10 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs);
     isDeferred = outcome == Eviction.Outcome.DEFERRED;
     hasNothingToEvict = outcome == Eviction.Outcome.FULL;
-    // Below its share, only the state of the whole process decides whether the copy is full.
+    // A copy that is below its share counts as full only if the whole process is.
     full = hasNothingToEvict && countedBytes() > share.of(settings.maxBytes);
     if (outcome == Eviction.Outcome.ROOM) {
-      relieved();
+      onBelowLimit();
     } else if (outcome == Eviction.Outcome.UNDERWAY) {
       job.request();
     }
@@ -330,7 +332,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     evictIfNeeded();
   }
 
-  private void relieved() {
+  private void onBelowLimit() {
     full = false;
     hasNothingToEvict = false;
     isDeferred = false;
@@ -374,7 +376,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private long measureClients() {
     long bytes = 0;
     for (Session session : clients.sessions()) {
-      bytes += isOrdinary(session) ? session.memoryBytes() : 0;
+      bytes += countsTowardLimit(session) ? session.memoryBytes() : 0;
     }
     return settings.maxClientBytes > 0 && bytes > settings.maxClientBytes
         ? clients.closeLargest(
@@ -386,12 +388,12 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
    * Whether a client's buffers count toward the limit. Replica buffers do not, because each
    * eviction would grow them and cause more evictions.
    */
-  private static boolean isOrdinary(Session session) {
+  private static boolean countsTowardLimit(Session session) {
     return session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB;
   }
 
   private static boolean isEvictable(Session session) {
-    return isOrdinary(session) && session.isEvictable();
+    return countsTowardLimit(session) && session.isEvictable();
   }
 
   /** Returns the bytes that count toward the limit: data, and the state and buffers of clients. */

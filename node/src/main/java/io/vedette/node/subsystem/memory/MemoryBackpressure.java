@@ -93,7 +93,8 @@ final class MemoryBackpressure {
   private void apply() {
     stream.holdStream(HoldReason.MEMORY, isHolding());
     if (!isHolding()) {
-      // A hold can begin and end within one message, so only this class knows that there was one.
+      // Backpressure can begin and end within one message, unnoticed by other classes, so resume
+      // the clients here.
       copy.ports().resumeAll().run();
     }
     if (snapshotHoldSinceMs != NEVER && holdSinceMs - snapshotHoldSinceMs >= MAX_REPLICA_HOLD_MS) {

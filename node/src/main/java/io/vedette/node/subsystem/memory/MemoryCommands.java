@@ -71,18 +71,18 @@ public final class MemoryCommands {
   }
 
   private void stats(Execution x) {
-    MemoryStats now = memoryStats.get();
+    MemoryStats current = memoryStats.get();
     ReplyBuffer out = x.reply();
     List<Database> databases = x.keyspace().nonEmpty();
     out.map(FIELDS + databases.size());
-    field(out, "peak.allocated", now.peak());
-    field(out, "total.allocated", now.used());
-    field(out, "startup.allocated", now.startup());
-    field(out, "replication.backlog", now.backlog());
-    field(out, "clients.slaves", now.replicas());
-    field(out, "clients.normal", now.clients());
+    field(out, "peak.allocated", current.peak());
+    field(out, "total.allocated", current.used());
+    field(out, "startup.allocated", current.startup());
+    field(out, "replication.backlog", current.backlog());
+    field(out, "clients.slaves", current.replicas());
+    field(out, "clients.normal", current.clients());
     field(out, "cluster.links", 0);
-    field(out, "aof.buffer", now.aofBuffer());
+    field(out, "aof.buffer", current.aofBuffer());
     field(out, "lua.caches", x.keyspace().scripts().sourceBytes());
     field(out, "functions.caches", x.keyspace().libraries().sourceBytes());
     for (Database database : databases) {
@@ -93,26 +93,26 @@ public final class MemoryCommands {
       field(out, "overhead.hashtable.expires", 0);
       field(out, "overhead.hashtable.slot-to-keys", 0);
     }
-    long total = now.used();
-    field(out, "overhead.total", now.overhead());
-    field(out, "keys.count", now.keys());
-    long net = Math.max(0, total - now.startup());
-    field(out, "keys.bytes-per-key", now.keys() == 0 ? 0 : now.dataset() / now.keys());
-    field(out, "dataset.bytes", now.dataset());
-    field(out, "dataset.percentage", 100 * MemoryStats.ratio(now.dataset(), net));
-    field(out, "peak.percentage", 100 * MemoryStats.ratio(total, now.peak()));
+    long total = current.used();
+    field(out, "overhead.total", current.overhead());
+    field(out, "keys.count", current.keys());
+    long net = Math.max(0, total - current.startup());
+    field(out, "keys.bytes-per-key", current.keys() == 0 ? 0 : current.dataset() / current.keys());
+    field(out, "dataset.bytes", current.dataset());
+    field(out, "dataset.percentage", 100 * MemoryStats.ratio(current.dataset(), net));
+    field(out, "peak.percentage", 100 * MemoryStats.ratio(total, current.peak()));
     field(out, "allocator.allocated", total);
-    field(out, "allocator.active", now.committed());
-    field(out, "allocator.resident", now.committed());
-    field(out, "allocator-fragmentation.ratio", MemoryStats.ratio(now.committed(), total));
-    field(out, "allocator-fragmentation.bytes", now.committed() - total);
+    field(out, "allocator.active", current.committed());
+    field(out, "allocator.resident", current.committed());
+    field(out, "allocator-fragmentation.ratio", MemoryStats.ratio(current.committed(), total));
+    field(out, "allocator-fragmentation.bytes", current.committed() - total);
     // The committed heap counts as resident.
     field(out, "allocator-rss.ratio", 1.0);
     field(out, "allocator-rss.bytes", 0);
-    field(out, "rss-overhead.ratio", MemoryStats.ratio(now.resident(), now.committed()));
-    field(out, "rss-overhead.bytes", now.resident() - now.committed());
-    field(out, "fragmentation", MemoryStats.ratio(now.resident(), total));
-    field(out, "fragmentation.bytes", now.resident() - total);
+    field(out, "rss-overhead.ratio", MemoryStats.ratio(current.resident(), current.committed()));
+    field(out, "rss-overhead.bytes", current.resident() - current.committed());
+    field(out, "fragmentation", MemoryStats.ratio(current.resident(), total));
+    field(out, "fragmentation.bytes", current.resident() - total);
   }
 
   private static void field(ReplyBuffer out, String name, long value) {

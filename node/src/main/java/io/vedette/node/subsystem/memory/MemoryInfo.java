@@ -45,23 +45,23 @@ public final class MemoryInfo {
 
   static void report(
       StatsSink out,
-      MemoryStats now,
+      MemoryStats current,
       MaxMemoryEnforcer memory,
       Keyspace keyspace,
       ProcessInfo process) {
     long used = memory.usedBytes();
     out.size("used_memory", used)
-        .size("used_memory_rss", now.resident())
+        .size("used_memory_rss", current.resident())
         .size("used_memory_peak", memory.peakBytes())
         .text("used_memory_peak_perc", percent(used, memory.peakBytes()))
-        .count("used_memory_overhead", Math.max(0, used - now.dataset()))
+        .count("used_memory_overhead", Math.max(0, used - current.dataset()))
         // Always 0, because used_memory counts nothing that exists before the first key or client.
         .count("used_memory_startup", 0)
-        .count("used_memory_dataset", now.dataset())
-        .text("used_memory_dataset_perc", percent(now.dataset(), used))
-        .count("allocator_allocated", now.used())
-        .count("allocator_active", now.committed())
-        .count("allocator_resident", now.committed())
+        .count("used_memory_dataset", current.dataset())
+        .text("used_memory_dataset_perc", percent(current.dataset(), used))
+        .count("allocator_allocated", current.used())
+        .count("allocator_active", current.committed())
+        .count("allocator_resident", current.committed())
         .size("total_system_memory", process.systemMemoryBytes())
         // Lua uses the JVM heap and has no memory of its own.
         .size("used_memory_lua", 0)
@@ -79,23 +79,25 @@ public final class MemoryInfo {
         .size("maxmemory", memory.limitBytes())
         .text("maxmemory_policy", memory.policy())
         .count("maxmemory_share", memory.shareBytes())
-        .measure("allocator_frag_ratio", MemoryStats.ratio(now.committed(), now.used()), 2)
-        .count("allocator_frag_bytes", now.committed() - now.used())
+        .measure("allocator_frag_ratio", MemoryStats.ratio(current.committed(), current.used()), 2)
+        .count("allocator_frag_bytes", current.committed() - current.used())
         // The committed heap counts as resident.
         .measure("allocator_rss_ratio", 1, 2)
         .count("allocator_rss_bytes", 0)
-        .measure("rss_overhead_ratio", MemoryStats.ratio(now.resident(), now.committed()), 2)
-        .count("rss_overhead_bytes", now.resident() - now.committed())
+        .measure(
+            "rss_overhead_ratio", MemoryStats.ratio(current.resident(), current.committed()), 2)
+        .count("rss_overhead_bytes", current.resident() - current.committed())
         // Relative to the heap in use, as in MEMORY STATS, rather than to the data size.
-        .measure("mem_fragmentation_ratio", MemoryStats.ratio(now.resident(), now.used()), 2)
-        .count("mem_fragmentation_bytes", now.resident() - now.used())
+        .measure(
+            "mem_fragmentation_ratio", MemoryStats.ratio(current.resident(), current.used()), 2)
+        .count("mem_fragmentation_bytes", current.resident() - current.used())
         .count("mem_not_counted_for_evict", 0)
-        .count("mem_replication_backlog", now.backlog())
-        .count("mem_total_replication_buffers", now.backlog() + now.replicas())
-        .count("mem_clients_slaves", now.replicas())
-        .count("mem_clients_normal", now.clients())
+        .count("mem_replication_backlog", current.backlog())
+        .count("mem_total_replication_buffers", current.backlog() + current.replicas())
+        .count("mem_clients_slaves", current.replicas())
+        .count("mem_clients_normal", current.clients())
         .count("mem_cluster_links", 0)
-        .count("mem_aof_buffer", now.aofBuffer())
+        .count("mem_aof_buffer", current.aofBuffer())
         .text("mem_allocator", "jvm")
         .count("active_defrag_running", 0)
         .count("lazyfree_pending_objects", 0)

@@ -34,7 +34,6 @@ public final class MemoryShare {
           () -> logBytes.get() > maxLiveBytes() / 4);
   private long snapshotBytes;
 
-  /** Creates the shares of one process. */
   MemoryShare(HeapCapacity heap, ProcessMemory process) {
     this.capacityBytes = heap.dataBytes();
     this.heapLiveBytes = heap.liveBytes();
@@ -74,12 +73,18 @@ public final class MemoryShare {
     return liveBytes.get() > maxLiveBytes() || process.limit().isNear();
   }
 
-  /** Like {@link #isExhausted}, but ignores the capacity that the process has lost. */
+  /**
+   * Like {@link #isExhausted}, but does not reduce the capacity by internal overhead and uncounted
+   * memory.
+   */
   boolean isExhaustedByCount() {
     return liveBytes.get() > heapLiveBytes || process.limit().isNear();
   }
 
-  /** Measures again what makes the process refuse writes, so that they resume when it is gone. */
+  /**
+   * Measures the memory again while the process refuses writes, so that they resume once memory is
+   * free.
+   */
   void tick() {
     process.limit().tick();
     if (process.estimate().excessBytes() > 0 && isExhausted()) {

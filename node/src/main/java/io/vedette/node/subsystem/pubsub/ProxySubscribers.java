@@ -28,7 +28,10 @@ public final class ProxySubscribers {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long NOT_MASTER = -1;
 
-  /** The sender epoch with which a proxy approaches a new shard. */
+  /**
+   * The sender epoch that a proxy reports to a new shard, which has no previous master. The marker
+   * of a removed shard has it too.
+   */
   private static final long NO_PREDECESSOR = 0;
 
   /**
@@ -41,10 +44,16 @@ public final class ProxySubscribers {
   private final PubSub pubSub;
   private final RecentMessages recent;
 
-  /** The connections that understand epoch markers, each with the ID of its event loop. */
+  /**
+   * The connections that understand epoch markers, each with the ID of the proxy's event loop that
+   * owns it.
+   */
   private final Map<Session, String> connections = new LinkedHashMap<>();
 
-  /** The event loops that were subscribed on the predecessor and have no replay yet. */
+  /**
+   * The IDs of the proxy event loops that were subscribed on the previous master and have not
+   * received a replay yet.
+   */
   private final Set<String> expected = new HashSet<>();
 
   private Topology topology = Topology.none();
@@ -55,7 +64,10 @@ public final class ProxySubscribers {
   private long predecessorEpoch;
   private long appointedEpoch;
 
-  /** The first known epoch of the shard. It tells the shard from a removed one of its name. */
+  /**
+   * The first known epoch of the shard. It distinguishes the shard from a removed shard of the same
+   * name.
+   */
   private long creationEpoch;
 
   /** Whether this copy was promoted before its shard received its first slots. */
@@ -80,7 +92,7 @@ public final class ProxySubscribers {
     }
   }
 
-  /** Returns the IDs of the event loops that have subscriptions. */
+  /** Returns the IDs of the proxy event loops that have subscriptions. */
   public List<String> loopIds() {
     return connections.keySet().stream()
         .filter(session -> !session.subscriptions().isEmpty() && !recent.hasReader(session))
@@ -142,7 +154,7 @@ public final class ProxySubscribers {
       return;
     }
     if (shard.isEmpty() && promotionEpoch != NOT_MASTER) {
-      // Without this marker, a proxy would take the end of the connection for a failure.
+      // Without this marker, a proxy would mistake the closing of the connection for a failure.
       send(marker(appointedEpoch + 1, NO_PREDECESSOR, ""));
     }
     promotionEpoch = NOT_MASTER;
@@ -207,7 +219,8 @@ public final class ProxySubscribers {
       }
       x.reply().ok();
     } else if (recent.hasReader(session)) {
-      // A master that has missed its own replacement can be fenced for a later promotion.
+      // Check the marker's sender epoch too: a master that does not know it was replaced can be
+      // fenced for a later promotion.
       boolean followsMarker = epoch >= promotionEpoch && x.integer(4) >= predecessorEpoch;
       boolean isNewShard =
           isFirstMaster && x.integer(4) == NO_PREDECESSOR && epoch >= creationEpoch;

@@ -76,9 +76,9 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** Returns a channel's subscriber count, including each client behind a proxy. */
-  int hearers(ChannelKind kind, ChannelName name) {
+  int subscriberCount(ChannelKind kind, ChannelName name) {
     int[] sum = new int[1];
-    index.forEach(kind, name, session -> sum[0] += hearers(session, kind, name));
+    index.forEach(kind, name, session -> sum[0] += subscriberCount(session, kind, name));
     return sum[0];
   }
 
@@ -101,7 +101,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     }
   }
 
-  /** Delivers a message from another node, except to proxies, which get it from there. */
+  /** Delivers a message from another node, except to proxies, which receive it from that node. */
   public void deliverRelayed(byte[] channel, byte[] payload) {
     ChannelName name = ChannelName.of(channel, 0, channel.length);
     publish(ChannelKind.CHANNEL, name, payload, 0, payload.length, to -> to.proxy() == null);
@@ -112,15 +112,16 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     ReplyBuffer push = new ReplyBuffer();
     for (ChannelName name : List.copyOf(index.allNames(ChannelKind.SHARD_CHANNEL))) {
       if (which.test(name.bytes())) {
-        List<Session> hearers = new ArrayList<>();
-        index.forEach(ChannelKind.SHARD_CHANNEL, name, hearers::add);
-        hearers.removeIf(session -> session.proxy() != null);
-        for (Session session : hearers) {
+        List<Session> subscriberCount = new ArrayList<>();
+        index.forEach(ChannelKind.SHARD_CHANNEL, name, subscriberCount::add);
+        subscriberCount.removeIf(session -> session.proxy() != null);
+        for (Session session : subscriberCount) {
           unsubscribe(session, ChannelKind.SHARD_CHANNEL, name);
           push.clear();
           push.protocol(session.protocol());
-          int told = session.subscriptions().reportedCount(ChannelKind.SHARD_CHANNEL);
-          PubSubFrames.unsubscribed(push, ChannelKind.SHARD_CHANNEL, name, told);
+          int reportedSubscriptions =
+              session.subscriptions().reportedCount(ChannelKind.SHARD_CHANNEL);
+          PubSubFrames.unsubscribed(push, ChannelKind.SHARD_CHANNEL, name, reportedSubscriptions);
           server.push(session, push.bytes(), 0, push.size());
         }
       }
@@ -148,7 +149,9 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
       byte[] kept = Arrays.copyOfRange(payload, offset, offset + length);
       held.add(() -> publish(kind, channel, kept, 0, length));
       return index.publish(
-          kind, channel, (to, as, pattern) -> hearers(to, as, pattern == null ? channel : pattern));
+          kind,
+          channel,
+          (to, as, pattern) -> subscriberCount(to, as, pattern == null ? channel : pattern));
     }
     if (recent.isRecording()) {
       recent.add(kind, channel, payload, offset, length);
@@ -179,7 +182,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
       byte[] payload,
       int offset,
       int length,
-      Predicate<Session> whom) {
+      Predicate<Session> sessionFilter) {
     int delivered =
         index.publish(
             kind,
@@ -190,7 +193,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
 
               @Override
               public int deliver(Session to, ChannelKind as, ChannelName pattern) {
-                if (!whom.test(to)) {
+                if (!sessionFilter.test(to)) {
                   return 0;
                 }
                 if (!encoded || encodedFor != pattern) {
@@ -204,7 +207,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
                 if (!recent.hasReader(to)) {
                   server.push(to, frame.bytes(), 0, frame.size());
                 }
-                return hearers(to, as, pattern == null ? channel : pattern);
+                return subscriberCount(to, as, pattern == null ? channel : pattern);
               }
             });
     if (frame.size() > KEPT_FRAME_BYTES) {
@@ -213,8 +216,8 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     return delivered;
   }
 
-  private static int hearers(Session session, ChannelKind kind, ChannelName name) {
-    return session.subscriptions().hearers(kind, name);
+  private static int subscriberCount(Session session, ChannelKind kind, ChannelName name) {
+    return session.subscriptions().subscriberCount(kind, name);
   }
 
   @Override

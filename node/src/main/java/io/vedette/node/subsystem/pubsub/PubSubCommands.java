@@ -67,16 +67,16 @@ public final class PubSubCommands {
     }
     List<ChannelName> all = x.session().subscriptions().names(kind);
     if (all.isEmpty()) {
-      int told = x.session().subscriptions().reportedCount(kind);
-      PubSubFrames.unsubscribed(x.reply(), kind, null, told);
+      int reportedSubscriptions = x.session().subscriptions().reportedCount(kind);
+      PubSubFrames.unsubscribed(x.reply(), kind, null, reportedSubscriptions);
     }
     all.forEach(name -> unsubscribe(x, kind, name));
   }
 
   private void unsubscribe(Execution x, ChannelKind kind, ChannelName name) {
     pubSub.unsubscribe(x.session(), kind, name);
-    int told = x.session().subscriptions().reportedCount(kind);
-    PubSubFrames.unsubscribed(x.reply(), kind, name, told);
+    int reportedSubscriptions = x.session().subscriptions().reportedCount(kind);
+    PubSubFrames.unsubscribed(x.reply(), kind, name, reportedSubscriptions);
   }
 
   private void publish(Execution x, ChannelKind kind) {
@@ -103,7 +103,7 @@ public final class PubSubCommands {
     x.reply().array(2 * (x.argumentCount() - 2));
     for (int i = 2; i < x.argumentCount(); i++) {
       x.reply().bulk(x.bytes(), x.offset(i), x.length(i));
-      x.reply().integer(pubSub.hearers(kind, name(x, i)));
+      x.reply().integer(pubSub.subscriberCount(kind, name(x, i)));
     }
   }
 
@@ -115,7 +115,7 @@ public final class PubSubCommands {
     }
     for (ChannelKind kind : ChannelKind.values()) {
       if (kind.isSubscribe(x.bytes(), x.offset(2), x.length(2))) {
-        x.session().subscriptions().hearers(kind, name(x, 4), (int) count);
+        x.session().subscriptions().subscriberCount(kind, name(x, 4), (int) count);
       }
     }
     x.reply().ok();

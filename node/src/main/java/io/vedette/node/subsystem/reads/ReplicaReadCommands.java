@@ -75,13 +75,13 @@ public final class ReplicaReadCommands {
   }
 
   private byte[] settings() {
-    CopySettings now = copy.settings();
+    CopySettings current = copy.settings();
     return new ReadSettings(
-            now.get(DATABASE),
-            now.get(USERS),
-            now.get(MAX_STALENESS),
-            now.get(ConfirmDirectives.READS),
-            now.get(ConfirmDirectives.WRITES))
+            current.get(DATABASE),
+            current.get(USERS),
+            current.get(MAX_STALENESS),
+            current.get(ConfirmDirectives.READS),
+            current.get(ConfirmDirectives.WRITES))
         .toText()
         .getBytes(StandardCharsets.ISO_8859_1);
   }

@@ -28,8 +28,8 @@ final class AofManifestFile {
   static Optional<AofManifest> find(AofLocation place, LoadObserver observer) throws LoadException {
     try {
       AofManifest manifest =
-          DataFiles.isThere(place.manifest()) ? read(place.manifest()) : AofManifest.empty();
-      if (DataFiles.isThere(place.singleFile()) && needsAdoption(place, manifest)) {
+          DataFiles.mayExist(place.manifest()) ? read(place.manifest()) : AofManifest.empty();
+      if (DataFiles.mayExist(place.singleFile()) && needsAdoption(place, manifest)) {
         manifest = takeOver(place);
         observer.warning("Successfully migrated an old-style AOF into " + place.directory());
       }

@@ -42,7 +42,7 @@ public final class CopyRecovery {
     boolean appendOnly = config.get(AofDirectives.APPENDONLY);
     DataFiles files =
         isMember
-            ? DataFiles.ofMember(rdb, aofPlace(dir, config), appendOnly)
+            ? DataFiles.ofMember(rdb, aofLocation(dir, config), appendOnly)
             : new DataFiles(rdb, aof(dir, config), false);
     if (files.ignoresSnapshot()) {
       LOG.warn(
@@ -57,11 +57,11 @@ public final class CopyRecovery {
   /** Where the copy's append-only file is; empty if it has none. */
   public static Optional<AofLocation> aof(Path dir, ConfigSet config) {
     return config.get(AofDirectives.APPENDONLY)
-        ? Optional.of(aofPlace(dir, config))
+        ? Optional.of(aofLocation(dir, config))
         : Optional.empty();
   }
 
-  private static AofLocation aofPlace(Path dir, ConfigSet config) {
+  private static AofLocation aofLocation(Path dir, ConfigSet config) {
     return new AofLocation(
         dir.resolve(config.get(AofDirectives.APPENDDIRNAME)),
         config.get(AofDirectives.APPENDFILENAME),
@@ -84,10 +84,10 @@ public final class CopyRecovery {
     Types.register(commands);
     commands.registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
     LibraryCommands.register(commands);
-    ServerContext nobody = new NoClients();
+    ServerContext noClientsContext = new NoClients();
     // The file holds the replication stream, which includes published messages.
-    PubSubCommands.register(commands, new PubSub(nobody));
-    return new ReplicationStreamExecutor(keyspace, commands, nobody, clock);
+    PubSubCommands.register(commands, new PubSub(noClientsContext));
+    return new ReplicationStreamExecutor(keyspace, commands, noClientsContext, clock);
   }
 
   private record NoClients() implements ServerContext {

@@ -31,8 +31,9 @@ public record DataFiles(
    * changed since they were written, and an old file must not restore stale data.
    */
   public static DataFiles ofMember(Path rdb, AofLocation aof, boolean appendOnly) {
-    boolean looksAtAof = appendOnly || isNewer(aof, rdb);
-    return new DataFiles(rdb, looksAtAof ? Optional.of(aof) : Optional.empty(), true, appendOnly);
+    boolean shouldReadAof = appendOnly || isNewer(aof, rdb);
+    return new DataFiles(
+        rdb, shouldReadAof ? Optional.of(aof) : Optional.empty(), true, appendOnly);
   }
 
   /** Compares modification times. Stream positions decide once both files have been read. */
@@ -61,7 +62,7 @@ public record DataFiles(
 
   /** Whether there is anything to load. Accesses the disk. */
   public boolean exist() {
-    return hasAof() || readsSnapshot() && isThere(rdb);
+    return hasAof() || readsSnapshot() && mayExist(rdb);
   }
 
   /** Returns the snapshot or the AOF directory, whichever this data was loaded from. */
@@ -70,7 +71,7 @@ public record DataFiles(
   }
 
   private boolean hasAof() {
-    return aof.isPresent() && (isThere(aof.get().manifest()) || isThere(aof.get().singleFile()));
+    return aof.isPresent() && (mayExist(aof.get().manifest()) || mayExist(aof.get().singleFile()));
   }
 
   /** Whether the snapshot is loaded if there is no append-only file. */
@@ -80,14 +81,14 @@ public record DataFiles(
 
   /** Whether a snapshot exists but is ignored. Accesses the disk. */
   public boolean ignoresSnapshot() {
-    return !readsSnapshot() && !hasAof() && isThere(rdb);
+    return !readsSnapshot() && !hasAof() && mayExist(rdb);
   }
 
   /**
    * Whether a file may exist. An inaccessible file counts as present, so that the load fails and
    * the copy does not start empty.
    */
-  static boolean isThere(Path file) {
+  static boolean mayExist(Path file) {
     return !Files.notExists(file);
   }
 }

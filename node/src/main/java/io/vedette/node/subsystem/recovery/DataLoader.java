@@ -42,7 +42,7 @@ public final class DataLoader {
         keyspace = emptyKeyspace();
       }
     }
-    return files.readsSnapshot() && DataFiles.isThere(files.rdb())
+    return files.readsSnapshot() && DataFiles.mayExist(files.rdb())
         ? snapshot(keyspace)
         : nothing(keyspace);
   }

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.recovery;
 /** Receives the progress of a load. Called many times per second on the loading thread. */
 public interface LoadObserver {
   /** An observer that ignores all events. */
-  LoadObserver NOBODY =
+  LoadObserver NO_OP =
       new LoadObserver() {
         @Override
         public void onStart(long bytes) {

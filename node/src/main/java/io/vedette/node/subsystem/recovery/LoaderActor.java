@@ -53,7 +53,7 @@ public final class LoaderActor {
     private final Consumer<LoadEvent> shard;
     private final LongSupplier keyDelayMicros;
     private boolean isDelayed = true;
-    private long toldNs = System.nanoTime();
+    private long lastReportNs = System.nanoTime();
     private long writerMemoryBytes;
 
     Reporter(Consumer<LoadEvent> shard, LongSupplier keyDelayMicros) {
@@ -69,8 +69,8 @@ public final class LoaderActor {
     @Override
     public void onProgress(long bytes) {
       long nowNs = System.nanoTime();
-      if (nowNs - toldNs >= PROGRESS_INTERVAL_NS) {
-        toldNs = nowNs;
+      if (nowNs - lastReportNs >= PROGRESS_INTERVAL_NS) {
+        lastReportNs = nowNs;
         shard.accept(new LoadEvent.Progress(bytes, writerMemoryBytes));
       }
     }

@@ -53,11 +53,11 @@ public final class LoadingState {
    *
    * @throws IllegalStateException if one is under way
    */
-  public void begin(LoadRequest request, Listener whoAsks, long nowMs) {
+  public void begin(LoadRequest request, Listener loadListener, long nowMs) {
     if (listener != null) {
       throw new IllegalStateException("a load is already in progress");
     }
-    listener = whoAsks;
+    listener = loadListener;
     startedMs = nowMs;
     totalBytes = 0;
     loadedBytes = 0;

@@ -43,7 +43,7 @@ public final class RecoverySubsystem
   /** Null in a standalone server, which has no slots. */
   private DataFileGuard guard;
 
-  private long begunMs;
+  private long startedAtMs;
   private long droppedFlushedMs;
 
   /**
@@ -111,7 +111,7 @@ public final class RecoverySubsystem
   }
 
   private void beginLoad(LoadRequest request, Consumer<RecoveredState> then) {
-    begunMs = copy.clock().monotonicMs();
+    startedAtMs = copy.clock().monotonicMs();
     onLoaded = then;
     loading.begin(request, this, copy.clock().wallMs());
   }
@@ -124,7 +124,7 @@ public final class RecoverySubsystem
   @Override
   public void loaded(RecoveredState recovered) {
     copy.keyspace().adopt(recovered.keyspace());
-    long tookMs = copy.clock().monotonicMs() - begunMs;
+    long tookMs = copy.clock().monotonicMs() - startedAtMs;
     LOG.info(
         "DB loaded from {}: {}.{} seconds, keys loaded: {}",
         recovered.source(),

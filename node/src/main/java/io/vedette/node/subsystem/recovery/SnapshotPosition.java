@@ -33,7 +33,7 @@ record SnapshotPosition(long epoch, long offsetBytes) {
     }
     // Suppress warnings about dropped data. The real load reports them, if it happens at all.
     scratch.dropped().reportTo(_ -> {});
-    RdbFileVisitor visitor = new RdbFileVisitor(new SnapshotLoader(scratch), LoadObserver.NOBODY);
+    RdbFileVisitor visitor = new RdbFileVisitor(new SnapshotLoader(scratch), LoadObserver.NO_OP);
     try {
       new RdbReader(visitor).feed(head, 0, head.length);
     } catch (RdbException _) {

@@ -90,8 +90,8 @@ public final class Checkpoint {
   }
 
   /**
-   * Whether it is complete, and the same copies also have the writes up to a later offset: fsynced
-   * if they have an append-only file, otherwise in memory.
+   * Whether the checkpoint is complete, and the same copies also have the writes up to a later
+   * offset: fsynced if they have an append-only file, otherwise in memory.
    */
   public boolean isCompleteUpTo(long laterOffset) {
     return waits.isMet(condition(), laterOffset);
@@ -103,7 +103,7 @@ public final class Checkpoint {
   }
 
   /** Returns why the checkpoint is delayed, for the migration's status; empty if it is not. */
-  public String trouble() {
+  public String problemReason() {
     if (isComplete()) {
       return "";
     }

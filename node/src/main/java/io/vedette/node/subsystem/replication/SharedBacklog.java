@@ -19,7 +19,10 @@ public final class SharedBacklog implements Subsystem {
   /** The time that the previous master's followers, such as the archiver, have to reconnect. */
   static final long RECONNECT_MS = 60_000;
 
-  /** A log that shrinks more often would have to allocate its memory again more often. */
+  /**
+   * The interval at which the log shrinks. With a shorter one, the log would have to reallocate its
+   * memory more often.
+   */
   static final long SHRINK_EVERY_MS = 5_000;
 
   private static final long KEEP_ALL = Long.MIN_VALUE;
@@ -35,8 +38,9 @@ public final class SharedBacklog implements Subsystem {
   private long externalUntilOffset = Long.MIN_VALUE;
 
   /**
-   * On a master, an offset that all replicas have. Later bytes serve a replica that reconnects, and
-   * the lost-writes file. It is the offset of a tick, because that file can begin only at one.
+   * On a master, an offset that all replicas have. Later bytes are kept for a replica that
+   * reconnects and for the lost-writes file. The offset is sampled at a tick, because that file can
+   * begin only at such an offset.
    */
   private long replicatedOffset;
 
@@ -91,8 +95,9 @@ public final class SharedBacklog implements Subsystem {
       replicatedOffset = awaitedOffset;
       awaitedOffset = log.offset();
     }
-    // A log shrinks only while it grows, if only by pings. When the master fails, its replicas thus
-    // keep their backlogs for each other, however much the node's other copies write meanwhile.
+    // Shrink the log only if its offset has advanced; pings are enough for that. When the master
+    // fails, its replicas thus keep their backlogs for each other, however much the node's other
+    // copies write meanwhile.
     long nowMs = copy.clock().monotonicMs();
     if (log.offset() != tickedOffset && (nowMs >= shrinkAtMs || !budget.allowsExceptions())) {
       shrinkAtMs = nowMs + SHRINK_EVERY_MS;
@@ -104,7 +109,7 @@ public final class SharedBacklog implements Subsystem {
   /** Returns the offset from which the budget must not drop any bytes. */
   private long neededOffset() {
     if (!copy.settings().config().get(ReplicationDirectives.REPL_BACKLOG_SHARED)
-        || copy.settings().config().isGiven(ReplicationDirectives.REPL_BACKLOG_SIZE)) {
+        || copy.settings().config().isExplicitlySet(ReplicationDirectives.REPL_BACKLOG_SIZE)) {
       return KEEP_ALL;
     }
     if (!budget.allowsExceptions()) {

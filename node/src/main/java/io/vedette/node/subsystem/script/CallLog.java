@@ -35,7 +35,7 @@ final class CallLog {
   /**
    * Adds the next reply.
    *
-   * @param spec null if the reply is no basis for a guess
+   * @param spec the command; null if its reply must not be used to predict later replies
    */
   void add(byte[] reply, CommandSpec spec) {
     bytes += ENTRY_BYTES + (reply == null ? 0 : reply.length);

@@ -29,7 +29,10 @@ final class CommandPredictor implements ScriptHost.Predictor, LuaHost {
   /** The limit on the work of one prediction, in units of 100,000 steps of the script. */
   private static final int MAX_INTERVALS = 50;
 
-  /** The limit on the commands after the current one, including those that are not sent ahead. */
+  /**
+   * The maximum number of commands predicted after the current one, including those that are not
+   * sent in advance.
+   */
   private static final int MAX_GUESSES = 200_000;
 
   private static final ScriptKilled STOP = new ScriptKilled("ERR the prediction has ended");

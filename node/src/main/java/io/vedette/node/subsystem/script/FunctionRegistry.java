@@ -63,7 +63,8 @@ final class FunctionRegistry {
 
   /**
    * Calls a function in an instance of its library that no other call is using. A call that can be
-   * suspended needs one, because it may keep its state in the library's local variables.
+   * suspended needs its own instance, because it may keep its state in the library's local
+   * variables.
    */
   void callExclusively(FunctionLibrary.Function function, Consumer<FunctionLibrary.Function> call) {
     ArrayDeque<FunctionLibrary> idle =

@@ -77,7 +77,7 @@ final class ScriptCalls {
   /** Prepares for a script called by this client. */
   void begin(Session caller) {
     session.select(caller.db());
-    session.actsFor(caller);
+    session.impersonatedUser(caller);
     execution.beginScript();
 
     foreign = null;
@@ -90,7 +90,7 @@ final class ScriptCalls {
     Runnable restoreTime = execution.saveTime();
     return () -> {
       session.select(database);
-      session.actsFor(caller);
+      session.impersonatedUser(caller);
       restoreTime.run();
       foreign = null;
     };
@@ -122,14 +122,15 @@ final class ScriptCalls {
       return raised(error, raises);
     }
     if (spec.isForAllKeys() && run.host == null) {
-      // SCAN always runs in a transaction, so that its cursors are always those of the proxy.
+      // SCAN always runs in a cross-shard transaction, so that its cursors are the same as those of
+      // a SCAN through the proxy.
       boolean isKeys = spec.name().equals("keys");
       speculation.beforeAllKeysCommand(
           isKeys
               ? KeyPatterns.onlySlot(RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
               : KeyPatterns.ANY_SLOT);
     }
-    if (speculation.isDoomed()) {
+    if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
     }
 
@@ -154,7 +155,7 @@ final class ScriptCalls {
         spec,
         run.caller().nowMs(),
         (run.replicationFlags & ScriptRun.REPL_REPLICA) != 0);
-    if (speculation.isDoomed()) {
+    if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
     }
     if (reply.isOverfull()) {
@@ -197,8 +198,8 @@ final class ScriptCalls {
   }
 
   /** Sets the predictor of the scripts that run in cross-shard transactions. */
-  void setPredictor(ScriptHost.Predictor now) {
-    predictor = now;
+  void setPredictor(ScriptHost.Predictor predictor) {
+    this.predictor = predictor;
   }
 
   /** Returns the command that the script could issue with these arguments; null if it may not. */

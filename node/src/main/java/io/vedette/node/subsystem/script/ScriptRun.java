@@ -34,7 +34,7 @@ final class ScriptRun {
   /** Whether the script has written, so that it can no longer be killed. */
   boolean hasWritten;
 
-  /** Whether it has published a message, which a second run would publish again. */
+  /** Whether the script has published a message, which a second run would publish again. */
   boolean hasPublished;
 
   /** The last error with which the shard copy refused a command of the script, or null. */

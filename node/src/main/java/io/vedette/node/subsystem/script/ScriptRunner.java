@@ -180,7 +180,7 @@ final class ScriptRunner {
     CommandError failedAttempts;
     try {
       Object result = LuaFunction.first(world.call(callee.body(), arguments));
-      if (!speculation.isDoomed()) {
+      if (!speculation.isRollbackOnly()) {
         reply.write(x.reply(), result, run.protocol);
       }
     } catch (LuaError e) {
@@ -229,7 +229,7 @@ final class ScriptRunner {
   }
 
   private void fail(Execution x, LuaError error) {
-    if (speculation.isDoomed() || run.host != null && run.host.isAborted()) {
+    if (speculation.isRollbackOnly() || run.host != null && run.host.isAborted()) {
       return;
     }
     if (calls.isForeign(error)) {

@@ -119,12 +119,12 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   /**
-   * Appends a script cache update to the replication stream. A write pause does not prevent this,
-   * because no key changes. A fence does.
+   * Appends a script cache update to the replication stream, unless the master is fenced. A write
+   * pause does not prevent this, because no key changes.
    */
-  private void tell(byte[] news) {
+  private void tell(byte[] scriptUpdate) {
     if (!stream.isReplica() && copy.publishRefusal() == null) {
-      stream.log().appendRaw(news, 0, news.length);
+      stream.log().appendRaw(scriptUpdate, 0, scriptUpdate.length);
     }
   }
 

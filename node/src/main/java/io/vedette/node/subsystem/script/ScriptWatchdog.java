@@ -67,17 +67,17 @@ final class ScriptWatchdog implements LuaHost {
 
   @Override
   public void onInterval() {
-    long now = monotonicMs.getAsLong();
-    if (now >= loadingEndsMs) {
+    long currentMs = monotonicMs.getAsLong();
+    if (currentMs >= loadingEndsMs) {
       throw new ScriptKilled("ERR FUNCTION LOAD timeout");
     }
     if (!run.isRunning()) {
       return;
     }
-    if (speculation.isDoomed()) {
+    if (speculation.isRollbackOnly()) {
       throw new ScriptKilled("ERR " + ProxyCommands.FOREIGN_KEY);
     }
-    startedMs = Math.min(startedMs, now);
+    startedMs = Math.min(startedMs, currentMs);
     if (run.host == null) {
       onInterval.run();
     } else {

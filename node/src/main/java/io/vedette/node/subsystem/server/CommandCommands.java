@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * COMMAND and its subcommands. Lists what this process executes: commands of the table that have no
- * handler, and internal ones, are not shown.
+ * Implements COMMAND and its subcommands. It lists only the commands that this process executes,
+ * and omits internal commands and those without a handler.
  */
 public final class CommandCommands {
   /** The argument index of the inspected command in {@code COMMAND GETKEYS}. */
@@ -180,7 +180,7 @@ public final class CommandCommands {
 
   private static void replyKeys(Execution x, CommandSpec spec, boolean withFlags) {
     int keys = spec.keysIn(x.batch(), x.commandIndex(), COMMAND).length;
-    boolean isShort = spec.keySpecs().stream().anyMatch(some -> lacksCounted(x, some));
+    boolean isShort = spec.keySpecs().stream().anyMatch(some -> lacksDeclaredKeys(x, some));
     if (isShort || keys == 0 && !spec.has(CommandFlag.NO_MANDATORY_KEYS)) {
       throw new CommandError("ERR Invalid arguments specified for command");
     }
@@ -199,7 +199,7 @@ public final class CommandCommands {
   }
 
   /** Whether numkeys is nonzero but the keys are missing. */
-  private static boolean lacksCounted(Execution x, KeySpec keys) {
+  private static boolean lacksDeclaredKeys(Execution x, KeySpec keys) {
     return keys.place() instanceof KeyPosition.Counted counted
         && x.argumentCount() > counted.countAt() + COMMAND
         && !x.is(counted.countAt() + COMMAND, "0")

@@ -120,7 +120,7 @@ public final class CopyShutdown {
   }
 
   private boolean replicasHaveAll() {
-    return replication.isReplica() || replication.replicas().offsets().allHave(offset);
+    return replication.isReplica() || replication.replicas().offsets().haveAllAcknowledged(offset);
   }
 
   /** Advances to the next step if possible. Call it after every message. */

@@ -16,23 +16,23 @@ public final class ShutdownType implements DirectiveType<ShutdownRequest> {
   @Override
   public ShutdownRequest parse(List<String> arguments, ShutdownRequest current)
       throws InvalidValueException {
-    Set<String> said = new TreeSet<>();
+    Set<String> givenFlags = new TreeSet<>();
     for (String argument : arguments) {
       String word = argument.toLowerCase(Locale.ROOT);
       if (!WORDS.contains(word)) {
         throw new InvalidValueException(
             "argument(s) must be one of the following: " + String.join(", ", WORDS));
       }
-      said.add(word);
+      givenFlags.add(word);
     }
-    if (said.contains("save") && said.contains("nosave")) {
+    if (givenFlags.contains("save") && givenFlags.contains("nosave")) {
       throw new InvalidValueException("save and nosave cannot be combined");
     }
     return new ShutdownRequest(
-        said.contains("save"),
-        said.contains("nosave"),
-        said.contains("now"),
-        said.contains("force"));
+        givenFlags.contains("save"),
+        givenFlags.contains("nosave"),
+        givenFlags.contains("now"),
+        givenFlags.contains("force"));
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class ShutdownType implements DirectiveType<ShutdownRequest> {
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 }

@@ -133,16 +133,17 @@ final class HiddenKeys {
 
   /** Starts a search for stale keys after a full resynchronization or a promotion. */
   private void checkForStaleData() {
-    long now = copy.keyspace().exchanges();
-    mayHaveStaleKeys |= wasReplica && (now != exchanges || !replication.isReplica());
-    exchanges = now;
+    long current = copy.keyspace().exchanges();
+    mayHaveStaleKeys |= wasReplica && (current != exchanges || !replication.isReplica());
+    exchanges = current;
     wasReplica = replication.isReplica();
     // Until slots have moved, direct clients may store any key on any shard.
     if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
       mayHaveMisplacedKeys |= mayHaveStaleKeys;
       mayHaveStaleKeys = false;
     }
-    // Skip this count during a migration, which needs the keyspace's only per-slot key counter.
+    // Skip the count of misplaced keys during a migration, which needs the keyspace's only per-slot
+    // key counter.
     mayHaveMisplacedKeys =
         mayHaveMisplacedKeys && moving.topology().moves().isEmpty() && !otherSlots().isEmpty();
     hasLoggedStaleKeys &= mayHaveStaleKeys;
@@ -248,7 +249,7 @@ final class HiddenKeys {
                     copy.keyspace().migration().keyCount(),
                     0,
                     -1,
-                    deletion == null ? "" : deletion.trouble()))
+                    deletion == null ? "" : deletion.problemReason()))
         .toList();
   }
 
@@ -269,7 +270,7 @@ final class HiddenKeys {
         deletion = new Checkpoint(copy, replication);
       }
     }
-    return replication.replicas().offsets().allHave(cleanOffset)
+    return replication.replicas().offsets().haveAllAcknowledged(cleanOffset)
         && (deletion == null || deletion.isComplete());
   }
 

@@ -52,7 +52,7 @@ final class ImportDurability {
   /** Null until all keys are copied. */
   private Checkpoint beforeHandover;
 
-  /** When the import was last seen to lack keys. */
+  /** The last time at which the import had not yet copied all keys. */
   private long copyingAtMs;
 
   private Confirmation pending;
@@ -152,11 +152,11 @@ final class ImportDurability {
   }
 
   /** Why the handover is delayed; empty if there is no problem. */
-  String trouble() {
-    String trouble = beforeHandover == null ? "" : beforeHandover.trouble();
-    return trouble.isEmpty() && hasTimedOut
+  String problemReason() {
+    String problemReason = beforeHandover == null ? "" : beforeHandover.problemReason();
+    return problemReason.isEmpty() && hasTimedOut
         ? replication.persistence().failure().orElse(TOO_SLOW)
-        : trouble;
+        : problemReason;
   }
 
   /** Starts the second checkpoint at the master of a shard that has received slots. */
@@ -176,6 +176,11 @@ final class ImportDurability {
         .map(
             checkpoint ->
                 new SlotMoveProgress(
-                    received, SlotMoveProgress.Stage.FOLLOWING, 0, 0, -1, checkpoint.trouble()));
+                    received,
+                    SlotMoveProgress.Stage.FOLLOWING,
+                    0,
+                    0,
+                    -1,
+                    checkpoint.problemReason()));
   }
 }

@@ -20,7 +20,7 @@ final class ImportStream {
   private static final String REPLCONF = "replconf";
   private static final String FUNCTION = "function";
   private final SlotImport target;
-  private final SlotImport.Surroundings surroundings;
+  private final SlotImport.Surroundings importContext;
   private final ImportedKeys keys;
   private final Commands commands;
   private final SlotStreamFilter stream;
@@ -29,11 +29,11 @@ final class ImportStream {
 
   ImportStream(
       SlotImport target,
-      SlotImport.Surroundings surroundings,
+      SlotImport.Surroundings importContext,
       ImportedKeys keys,
       Commands commands) {
     this.target = target;
-    this.surroundings = surroundings;
+    this.importContext = importContext;
     this.keys = keys;
     this.commands = commands;
     this.stream = new SlotStreamFilter(target.move().slots());
@@ -84,7 +84,7 @@ final class ImportStream {
 
   private String applyWithoutKeys(CommandBatch batch, int command, CommandSpec spec) {
     if (spec.name().startsWith(FUNCTION)) {
-      if (!surroundings.ownsSlots()) {
+      if (!importContext.ownsSlots()) {
         keys.execute(batch, command, 0);
       }
       return null;
@@ -103,7 +103,7 @@ final class ImportStream {
     } else {
       Arrays.stream(databases).forEach(index -> target.staged().database(index).clear());
     }
-    surroundings.requestSlice();
+    importContext.requestSlice();
     return null;
   }
 

@@ -117,8 +117,8 @@ final class ImportedKeys {
   /** Adds a script of the other shard to the script cache, and passes it to replicas and files. */
   void takeScript(CachedScript script) {
     if (ScriptReplication.learn(keyspace.scripts(), script)) {
-      byte[] news = ScriptReplication.of(script);
-      stream.log().appendRaw(news, 0, news.length);
+      byte[] scriptUpdate = ScriptReplication.of(script);
+      stream.log().appendRaw(scriptUpdate, 0, scriptUpdate.length);
     }
   }
 
@@ -150,7 +150,8 @@ final class ImportedKeys {
     List<Database> affected =
         Arrays.stream(databases).mapToObj(keyspace::existing).filter(Objects::nonNull).toList();
     if (affected.stream().mapToLong(Database::size).sum() > scanLimit) {
-      // The copy restarts now. With a fixed limit, periodic flushes would restart it forever.
+      // The import restarts now. Raise the limit, or periodic flushes would restart the import
+      // forever.
       scanLimit *= 2;
       return false;
     }

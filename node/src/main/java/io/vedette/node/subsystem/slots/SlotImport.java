@@ -109,14 +109,14 @@ final class SlotImport {
 
   private record DeferredEvent(LinkEvent event, long arrivedAtMs) {}
 
-  private static final int KEYS_AT_ONCE = 64;
+  private static final int KEYS_PER_BATCH = 64;
   private static final long RETRY_MS = 100;
   private static final long MEMORY_RETRY_MS = 10_000;
   private static final long ALIVE_MS = 1_000;
   private static final long NEVER = Long.MAX_VALUE;
 
   private final SlotMove move;
-  private final Surroundings surroundings;
+  private final Surroundings importContext;
   private final UnownedKeyCleaner cleaner;
   private final ImportedKeys keys;
   private final ImportStream stream;
@@ -139,7 +139,7 @@ final class SlotImport {
    */
   private Keyspace staged;
 
-  private int takingDatabase;
+  private int importingDatabase;
   private long cursor;
   private long taken;
   private long expected;
@@ -154,7 +154,10 @@ final class SlotImport {
   /** Whether the import is paused until the replicas catch up and this master may write. */
   private boolean waits;
 
-  /** The handover epoch whose leader was told that the import is complete; 0 for none. */
+  /**
+   * The epoch of the handover for which the leading sentinel was told that the import is complete;
+   * 0 for none.
+   */
   private long promisedEpoch;
 
   /** Whether a flush on this shard has deleted imported keys. */
@@ -163,17 +166,17 @@ final class SlotImport {
   SlotImport(
       SlotMove move,
       Endpoint master,
-      Surroundings surroundings,
+      Surroundings importContext,
       UnownedKeyCleaner cleaner,
       ImportedKeys keys,
       Commands commands,
       LongSupplier clockNs) {
     this.move = move;
     this.master = master;
-    this.surroundings = surroundings;
+    this.importContext = importContext;
     this.cleaner = cleaner;
     this.keys = keys;
-    this.stream = new ImportStream(this, surroundings, keys, commands);
+    this.stream = new ImportStream(this, importContext, keys, commands);
     this.clockNs = clockNs;
     cleaner.begin(move.slots());
   }
@@ -187,12 +190,12 @@ final class SlotImport {
    *
    * @param epoch the epoch of the source's master
    */
-  void follow(Endpoint now, long epoch, long nowMs) {
+  void follow(Endpoint newMaster, long epoch, long nowMs) {
     if (epoch >= promisedEpoch) {
       promisedEpoch = 0;
     }
-    if (!now.equals(master)) {
-      master = now;
+    if (!newMaster.equals(master)) {
+      master = newMaster;
       if (stage != Stage.CLEANING) {
         connect();
       }
@@ -208,7 +211,7 @@ final class SlotImport {
    */
   boolean tryProtect(int[] databases) {
     boolean isProtected = promisedEpoch == 0 && (staged == null || tryStage(databases));
-    surroundings.requestSlice();
+    importContext.requestSlice();
     return isProtected;
   }
 
@@ -221,7 +224,7 @@ final class SlotImport {
       return false;
     }
     transitionTo(Stage.TAKING);
-    takingDatabase = 0;
+    importingDatabase = 0;
     cursor = 0;
     return true;
   }
@@ -234,7 +237,7 @@ final class SlotImport {
     if (stage != Stage.CLEANING) {
       isFlushed = true;
       if (promisedEpoch == 0) {
-        surroundings.logInfo(
+        importContext.logInfo(
             "Restarting the copy of slots " + move.slots() + ": databases were flushed");
         startOver();
       }
@@ -247,13 +250,13 @@ final class SlotImport {
     staged = null;
     // Stop the cleanup, or it would resume after a promotion, when the shard may own the slots.
     cleaner.stop();
-    surroundings.disconnect();
+    importContext.disconnect();
   }
 
   void tick(long nowMs) {
-    if (!deferred.isEmpty() && !surroundings.isReadOnly()) {
+    if (!deferred.isEmpty() && !importContext.isReadOnly()) {
       // A tick must not change data, because it also runs while a script is paused.
-      surroundings.requestSlice();
+      importContext.requestSlice();
     }
     if (stage == Stage.CLEANING) {
       if (cleaner.isReadyForImport()) {
@@ -264,26 +267,26 @@ final class SlotImport {
       connect();
     } else if (nowMs >= aliveAtMs) {
       aliveAtMs = nowMs + ALIVE_MS;
-      surroundings.sendHeartbeat();
+      importContext.sendHeartbeat();
     }
-    if (waits && !isHeldBack()) {
+    if (waits && !isThrottled()) {
       waits = false;
-      surroundings.requestSlice();
+      importContext.requestSlice();
     }
-    if (paused && !surroundings.lacksMemory()) {
+    if (paused && !importContext.lacksMemory()) {
       paused = false;
-      surroundings.requestSlice();
+      importContext.requestSlice();
     }
   }
 
-  private boolean isHeldBack() {
-    return surroundings.isReadOnly() || surroundings.areReplicasBehind();
+  private boolean isThrottled() {
+    return importContext.isReadOnly() || importContext.areReplicasBehind();
   }
 
   private void connect() {
     retryAtMs = NEVER;
     boolean known = reachedOffset >= 0;
-    surroundings.connect(
+    importContext.connect(
         ++link,
         move,
         master,
@@ -293,7 +296,7 @@ final class SlotImport {
 
   private void startOver() {
     link++;
-    surroundings.disconnect();
+    importContext.disconnect();
     retryAtMs = NEVER;
     staged = null;
     isFlushed = false;
@@ -307,17 +310,17 @@ final class SlotImport {
   // ---- link events
 
   void onLink(LinkEvent event, long nowMs) {
-    if (deferred.isEmpty() && !surroundings.isReadOnly()) {
+    if (deferred.isEmpty() && !importContext.isReadOnly()) {
       handle(event, nowMs);
     } else {
       deferred.add(new DeferredEvent(event, nowMs));
-      surroundings.setReading(false);
+      importContext.setReading(false);
     }
   }
 
   private void handleDeferred() {
-    if (!deferred.isEmpty() && !surroundings.isReadOnly()) {
-      surroundings.setReading(true);
+    if (!deferred.isEmpty() && !importContext.isReadOnly()) {
+      importContext.setReading(true);
       for (DeferredEvent next = deferred.poll(); next != null; next = deferred.poll()) {
         handle(next.event(), next.arrivedAtMs());
       }
@@ -331,7 +334,7 @@ final class SlotImport {
     switch (event) {
       case LinkEvent.Changed changed -> {
         if (changed.link() == MasterView.Link.SYNC && reachedOffset >= 0) {
-          mustStartOver(nowMs);
+          onFullResyncRequired(nowMs);
         }
       }
       case LinkEvent.Loaded snapshot -> onLoaded(snapshot, nowMs);
@@ -341,13 +344,13 @@ final class SlotImport {
       }
       case LinkEvent.Stream piece -> onStream(piece);
       case LinkEvent.Lost lost -> {
-        surroundings.logInfo(
+        importContext.logInfo(
             "Link to " + master + " for slots " + move.slots() + " down: " + lost.reason());
-        surroundings.reserveMemory(0);
+        importContext.reserveMemory(0);
         retryAtMs = nowMs + RETRY_MS;
       }
       case LinkEvent.Receiving part -> {
-        if (!surroundings.reserveMemory(part.size().loadedBytes())) {
+        if (!importContext.reserveMemory(part.size().loadedBytes())) {
           rejectSnapshot(nowMs);
         }
       }
@@ -357,10 +360,10 @@ final class SlotImport {
 
   private void rejectSnapshot(long nowMs) {
     link++;
-    surroundings.disconnect();
+    importContext.disconnect();
     isTooLarge = true;
     retryAtMs = nowMs + MEMORY_RETRY_MS;
-    surroundings.logInfo(
+    importContext.logInfo(
         "Cannot copy slots "
             + move.slots()
             + ": their keys do not fit in this node's free memory. Raise maxmemory or move fewer"
@@ -370,13 +373,13 @@ final class SlotImport {
   }
 
   /** Called when the source cannot continue with a partial resync. */
-  private void mustStartOver(long nowMs) {
+  private void onFullResyncRequired(long nowMs) {
     if (promisedEpoch == 0) {
-      surroundings.logInfo("Restarting the copy of slots " + move.slots() + " from " + master);
+      importContext.logInfo("Restarting the copy of slots " + move.slots() + " from " + master);
       startOver();
     } else {
       link++;
-      surroundings.disconnect();
+      importContext.disconnect();
       retryAtMs = nowMs + RETRY_MS;
     }
   }
@@ -384,7 +387,7 @@ final class SlotImport {
   private void onLoaded(LinkEvent.Loaded snapshot, long nowMs) {
     // Release the reservation. From now on, each key counts toward the copy's memory when it is
     // imported.
-    surroundings.reserveMemory(0);
+    importContext.reserveMemory(0);
     isTooLarge = false;
     staged = snapshot.data();
     staged.expiryPolicy(ExpiryPolicy.KEEP);
@@ -393,15 +396,15 @@ final class SlotImport {
     stream.select(snapshot.identity().database());
     expected = staged.size();
     hasReportedCopy = false;
-    takingDatabase = 0;
+    importingDatabase = 0;
     cursor = 0;
     transitionTo(Stage.TAKING);
     aliveAtMs = nowMs;
-    if (!surroundings.ownsSlots()) {
+    if (!importContext.ownsSlots()) {
       keys.takeLibraries(staged);
     }
     staged.scripts().all().forEach(keys::takeScript);
-    surroundings.requestSlice();
+    importContext.requestSlice();
   }
 
   /** Handles the deferred link events, and imports the next slice of staged keys. */
@@ -410,39 +413,39 @@ final class SlotImport {
     if (stage != Stage.TAKING || staged == null) {
       return;
     }
-    if (surroundings.lacksMemory()) {
+    if (importContext.lacksMemory()) {
       paused = true;
       return;
     }
-    if (isHeldBack()) {
+    if (isThrottled()) {
       waits = true;
       return;
     }
     long untilNs = clockNs.getAsLong() + BackgroundScheduler.SLICE_NS;
-    List<byte[]> found = new ArrayList<>(KEYS_AT_ONCE);
-    while (takingDatabase < staged.databases()) {
-      Database from = staged.database(takingDatabase);
-      cursor = from.scan(cursor, KEYS_AT_ONCE, entry -> found.add(Entry.copyKey(entry)));
+    List<byte[]> found = new ArrayList<>(KEYS_PER_BATCH);
+    while (importingDatabase < staged.databases()) {
+      Database from = staged.database(importingDatabase);
+      cursor = from.scan(cursor, KEYS_PER_BATCH, entry -> found.add(Entry.copyKey(entry)));
       found.forEach(key -> take(from, key));
       found.clear();
       if (cursor == 0) {
-        takingDatabase++;
+        importingDatabase++;
       }
       if (clockNs.getAsLong() - untilNs >= 0) {
-        surroundings.requestSlice();
+        importContext.requestSlice();
         return;
       }
     }
     if (staged.size() > 0) {
       // Scan again: removals may have moved other keys within the table.
-      takingDatabase = 0;
-      surroundings.requestSlice();
+      importingDatabase = 0;
+      importContext.requestSlice();
       return;
     }
     transitionTo(Stage.FOLLOWING);
     if (!hasReportedCopy) {
       hasReportedCopy = true;
-      surroundings.logInfo(
+      importContext.logInfo(
           "Copied " + taken + " keys of slots " + move.slots() + " from " + master);
     }
   }
@@ -460,11 +463,11 @@ final class SlotImport {
     for (int i = 0; i < batch.size() && obstacle == null; i++) {
       obstacle = stream.apply(batch, i);
     }
-    surroundings.recycle(batch);
+    importContext.recycle(batch);
     if (obstacle == null) {
       reachedOffset += bytes;
     } else {
-      surroundings.logInfo("Restarting the copy of slots " + move.slots() + ": " + obstacle);
+      importContext.logInfo("Restarting the copy of slots " + move.slots() + ": " + obstacle);
       startOver();
     }
   }
@@ -500,7 +503,7 @@ final class SlotImport {
     return reachedOffset;
   }
 
-  long keysTaken() {
+  long importedKeyCount() {
     return taken;
   }
 
@@ -508,9 +511,9 @@ final class SlotImport {
    * Returns the import's progress.
    *
    * @param safe whether a majority is nearly in sync and has persisted the copied keys
-   * @param diskTrouble why the keys are not persisted; empty if there is no problem
+   * @param diskProblem why the keys are not persisted; empty if there is no problem
    */
-  SlotMoveProgress progress(boolean safe, String diskTrouble) {
+  SlotMoveProgress progress(boolean safe, String diskProblem) {
     return new SlotMoveProgress(
         move.since(),
         stage == Stage.FOLLOWING && safe
@@ -519,7 +522,7 @@ final class SlotImport {
         Math.min(taken, expected),
         expected,
         reachedOffset,
-        paused || isTooLarge ? "not enough memory for more keys; check maxmemory" : diskTrouble);
+        paused || isTooLarge ? "not enough memory for more keys; check maxmemory" : diskProblem);
   }
 
   private void transitionTo(Stage next) {

@@ -15,12 +15,12 @@ final class SlotLoad implements CommandSampler {
 
   private final float[] commands = new float[SlotRange.SLOTS];
   private double countedMs;
-  private long lookedAtMs;
-  private long fadesAtMs;
+  private long lastCheckMs;
+  private long nextDecayMs;
 
   SlotLoad(long nowMs) {
-    lookedAtMs = nowMs;
-    fadesAtMs = nowMs + HALF_LIFE_MS;
+    lastCheckMs = nowMs;
+    nextDecayMs = nowMs + HALF_LIFE_MS;
   }
 
   /** Returns the number of commands per sample for a command rate. */
@@ -30,19 +30,19 @@ final class SlotLoad implements CommandSampler {
 
   /** Attributes the command to its first key's slot, which usually holds the others too. */
   @Override
-  public void onSample(CommandSpec spec, CommandBatch batch, int command, int standsFor) {
+  public void onSample(CommandSpec spec, CommandBatch batch, int command, int sampleWeight) {
     int[] keys = spec.keysIn(batch, command, 0);
     if (keys.length > 0) {
       int offset = batch.offset(command, keys[0]);
-      commands[Slots.slotOf(batch.bytes(), offset, batch.length(command, keys[0]))] += standsFor;
+      commands[Slots.slotOf(batch.bytes(), offset, batch.length(command, keys[0]))] += sampleWeight;
     }
   }
 
   void tick(long nowMs) {
-    countedMs += nowMs - lookedAtMs;
-    lookedAtMs = nowMs;
-    if (nowMs >= fadesAtMs) {
-      fadesAtMs = nowMs + HALF_LIFE_MS;
+    countedMs += nowMs - lastCheckMs;
+    lastCheckMs = nowMs;
+    if (nowMs >= nextDecayMs) {
+      nextDecayMs = nowMs + HALF_LIFE_MS;
       countedMs /= 2;
       for (int slot = 0; slot < commands.length; slot++) {
         commands[slot] /= 2;

@@ -23,11 +23,11 @@ public final class SlotMigrationState {
     this.shard = shard;
   }
 
-  void onTopology(Topology now) {
-    topology = now;
+  void onTopology(Topology topology) {
+    this.topology = topology;
     hidden = SlotSet.NONE;
     leaving = SlotSet.NONE;
-    for (SlotMove move : now.moves()) {
+    for (SlotMove move : topology.moves()) {
       if (move.isHiddenAt(shard)) {
         hidden = hidden.with(move.slots());
       }

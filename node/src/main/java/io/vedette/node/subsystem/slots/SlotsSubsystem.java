@@ -177,7 +177,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     if (section == InfoSection.CLUSTER) {
       hidden.report(out);
       if (arriving != null) {
-        out.count("moving_keys_copied", arriving.keysTaken());
+        out.count("moving_keys_copied", arriving.importedKeyCount());
       }
     }
   }
@@ -186,7 +186,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   public void tick() {
     hidden.tick();
     weightSampler.tick();
-    lookAtData();
+    detectDataReplacement();
     if (arriving != null) {
       arriving.tick(copy.clock().monotonicMs());
       answer();
@@ -212,16 +212,16 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   }
 
   private void beforeReplacing(int[] databases) {
-    lookAtData();
+    detectDataReplacement();
     if (arriving != null && arriving.tryProtect(databases)) {
       exchanges++;
     }
   }
 
-  private void lookAtData() {
-    long now = copy.keyspace().exchanges();
-    if (now != exchanges) {
-      exchanges = now;
+  private void detectDataReplacement() {
+    long current = copy.keyspace().exchanges();
+    if (current != exchanges) {
+      exchanges = current;
       if (arriving != null) {
         arriving.onFlushed();
       }
@@ -241,10 +241,10 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     hidden.onTopology();
     durability.onTopology();
     commandPath.setLeaving(migrationState.leaving());
-    boolean isHere =
+    boolean isLocal =
         migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
     Optional<SlotMove> wanted =
-        isHere && !replication.isReplica() ? migrationState.arriving() : Optional.empty();
+        isLocal && !replication.isReplica() ? migrationState.arriving() : Optional.empty();
     if (arriving != null
         && wanted.filter(move -> move.since().equals(arriving.move().since())).isEmpty()) {
       endImport();
@@ -253,7 +253,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       Shard from = topology.shard(wanted.get().from()).orElseThrow();
       Endpoint master = from.masterCopy().endpoint();
       if (arriving == null) {
-        lookAtData();
+        detectDataReplacement();
         arriving = begin(wanted.get(), master);
       }
       arriving.follow(master, from.epoch(), copy.clock().monotonicMs());
@@ -310,7 +310,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   /** Answers the leader's catch-up request if the import has reached its offset. */
   private void answer() {
-    lookAtData();
+    detectDataReplacement();
     // Wait while the whole shard is locked. The lock may belong to a FLUSHALL that the old owner
     // has already applied, and which would delete the later writes here too.
     if (asked == null
@@ -340,7 +340,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    * Whether a majority lags little enough for a slot handover, which blocks writes until a majority
    * has the keys.
    */
-  private boolean areReplicasNear() {
+  private boolean isReplicaLagLow() {
     long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
     return held >= replication.offset() - MAX_BEHIND_BYTES;
   }
@@ -361,8 +361,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   public List<SlotMoveProgress> progress() {
     List<SlotMoveProgress> all = new ArrayList<>(hidden.progress());
     if (arriving != null) {
-      boolean isSafe = areReplicasNear() && durability.isReadyForHandover();
-      all.add(arriving.progress(isSafe, durability.trouble()));
+      boolean isSafe = isReplicaLagLow() && durability.isReadyForHandover();
+      all.add(arriving.progress(isSafe, durability.problemReason()));
     }
     durability.progressAfterHandover().ifPresent(all::add);
     return all;

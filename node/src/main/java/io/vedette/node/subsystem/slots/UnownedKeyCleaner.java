@@ -18,7 +18,7 @@ public final class UnownedKeyCleaner {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
   /** The retry delay while deletions are not allowed. */
-  private static final long AGAIN_MS = 20;
+  private static final long RETRY_DELAY_MS = 20;
 
   private final ShardCopyContext copy;
   private final BooleanSupplier scriptPaused;
@@ -67,7 +67,7 @@ public final class UnownedKeyCleaner {
       return;
     }
     if (!mayDelete()) {
-      job.requestAfter(AGAIN_MS);
+      job.requestAfter(RETRY_DELAY_MS);
       return;
     }
     sweep.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);

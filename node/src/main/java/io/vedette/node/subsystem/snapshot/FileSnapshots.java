@@ -113,33 +113,33 @@ public final class FileSnapshots {
 
   /** Scans one time slice. Called in response to {@link SnapshotPorts#requestSlice}. */
   public void slice() {
-    Running now = running;
-    if (now == null || now.walked) {
+    Running current = running;
+    if (current == null || current.walked) {
       return;
     }
-    now.sliceRequested = false;
+    current.sliceRequested = false;
     try {
-      walk(now);
+      walk(current);
     } catch (RuntimeException | Error e) {
       // Usually out of memory. Fail the snapshot and keep the process running.
-      now.failure = e;
+      current.failure = e;
     }
-    if (now.failure != null) {
-      fail(now, now.failure.toString());
+    if (current.failure != null) {
+      fail(current, current.failure.toString());
     }
   }
 
-  private void walk(Running now) {
+  private void walk(Running current) {
     long untilNs = nanoTime.getAsLong() + BackgroundScheduler.SLICE_NS;
     do {
-      if (now.failure != null
-          || now.unwrittenBytes >= MAX_WALKED_BYTES
-          || now.unwrittenBytes >= 2 * DRAFT_BYTES && isMemoryShort.getAsBoolean()) {
+      if (current.failure != null
+          || current.unwrittenBytes >= MAX_WALKED_BYTES
+          || current.unwrittenBytes >= 2 * DRAFT_BYTES && isMemoryShort.getAsBoolean()) {
         // The scan resumes when the disk has written some buffers.
         return;
       }
       // Scan one hash table segment, or part of one if its entries are large.
-      if (!now.walk.walk(1, DRAFT_BYTES)) {
+      if (!current.walk.walk(1, DRAFT_BYTES)) {
         return;
       }
     } while (nanoTime.getAsLong() - untilNs < 0);
@@ -147,30 +147,30 @@ public final class FileSnapshots {
   }
 
   public void onEvent(SnapshotFileEvent event) {
-    Running now = running;
-    if (now == null || event.number() != now.number) {
+    Running current = running;
+    if (current == null || event.number() != current.number) {
       return;
     }
     switch (event) {
       case SnapshotFileEvent.Written written -> {
-        now.unwrittenBytes -= written.draft().length();
+        current.unwrittenBytes -= written.draft().length();
         keep(written.draft());
-        if (!now.walked && now.unwrittenBytes < MAX_WALKED_BYTES) {
+        if (!current.walked && current.unwrittenBytes < MAX_WALKED_BYTES) {
           requestSlice();
         }
       }
       case SnapshotFileEvent.Completed completed -> {
         ended();
-        now.listener.completed(completed.bytes(), now.walk.entriesTotal());
+        current.listener.completed(completed.bytes(), current.walk.entriesTotal());
       }
-      case SnapshotFileEvent.Failed failed -> fail(now, failed.reason());
+      case SnapshotFileEvent.Failed failed -> fail(current, failed.reason());
     }
   }
 
-  private void fail(Running now, String reason) {
-    now.file.abort();
+  private void fail(Running current, String reason) {
+    current.file.abort();
     ended();
-    now.listener.failed(reason);
+    current.listener.failed(reason);
   }
 
   private void keep(RdbDraft draft) {
@@ -188,9 +188,9 @@ public final class FileSnapshots {
 
   /** Aborts the running snapshot, if any, and passes the reason to its listener. */
   public void abort(String reason) {
-    Running now = running;
-    if (now != null) {
-      fail(now, reason);
+    Running current = running;
+    if (current != null) {
+      fail(current, reason);
     }
   }
 
@@ -200,7 +200,7 @@ public final class FileSnapshots {
   }
 
   /** Whether a snapshot is being sent to a replica, so that no other can start. */
-  public boolean isTakenElsewhere() {
+  public boolean isBusyWithReplica() {
     return running == null && keyspace.isTaken();
   }
 

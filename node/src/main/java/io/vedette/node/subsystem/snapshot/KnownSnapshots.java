@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records in {@code <dbfilename>.id} which snapshot a shard copy last saved or admitted, so that
- * its own file can be told from one that was copied into its directory. A snapshot is identified by
- * its size and checksum. All methods block and are thread-safe.
+ * Records in {@code <dbfilename>.id} which snapshot a shard copy last saved or accepted at startup,
+ * so that its own file can be distinguished from one that was copied into its directory. A snapshot
+ * is identified by its size and checksum. All methods block and are thread-safe.
  */
 public final class KnownSnapshots {
   /** The number of bytes searched for the shard origin field, which follows a few short fields. */
@@ -83,7 +83,7 @@ public final class KnownSnapshots {
 
   private static void write(Path snapshot, List<String> identities) throws IOException {
     Path record = recordOf(snapshot);
-    Path temporary = TemporaryFiles.nextBeside(record);
+    Path temporary = TemporaryFiles.nextSiblingPath(record);
     byte[] text = (String.join("\n", identities) + "\n").getBytes(ISO_8859_1);
     try {
       DurableFile.replace(record, temporary, ByteBuffer.wrap(text));

@@ -118,7 +118,7 @@ public final class RdbSaver implements SnapshotSaver {
 
   /** Refuses SAVE during another save or a snapshot transfer, which may take long. */
   public void requireNoneInProgress() {
-    if (saving.isInProgress() || snapshots.isTakenElsewhere()) {
+    if (saving.isInProgress() || snapshots.isBusyWithReplica()) {
       throw new CommandError(IN_PROGRESS);
     }
   }

@@ -68,12 +68,12 @@ final class SavePointsType implements DirectiveType<SavePoints> {
   }
 
   @Override
-  public boolean takesSeveral() {
+  public boolean allowsMultipleArguments() {
     return true;
   }
 
   @Override
-  public boolean takesNone() {
+  public boolean allowsNoArguments() {
     return true;
   }
 }

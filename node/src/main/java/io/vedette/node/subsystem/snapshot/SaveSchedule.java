@@ -21,8 +21,8 @@ public final class SaveSchedule {
   private boolean isBackground;
   private boolean scheduled;
   private boolean tried;
-  private long begunMs;
-  private long begunChanges;
+  private long startedAtMs;
+  private long changesAtStart;
   private long lastTookMs = -1;
   private long saves;
   private long lastPeakBytes;
@@ -33,8 +33,8 @@ public final class SaveSchedule {
     this.savedWallMs = wallMs;
   }
 
-  public void points(SavePoints now) {
-    points = now;
+  public void points(SavePoints points) {
+    this.points = points;
   }
 
   public SavePoints points() {
@@ -55,7 +55,7 @@ public final class SaveSchedule {
   }
 
   private boolean isInRetryDelay(long nowMs) {
-    return !lastOk && tried && nowMs - begunMs <= RETRY_MS;
+    return !lastOk && tried && nowMs - startedAtMs <= RETRY_MS;
   }
 
   /** Asks for a save as soon as one is possible. */
@@ -78,8 +78,8 @@ public final class SaveSchedule {
     isBackground = background;
     scheduled = false;
     tried = true;
-    begunMs = nowMs;
-    begunChanges = changes;
+    startedAtMs = nowMs;
+    changesAtStart = changes;
     saves++;
   }
 
@@ -90,7 +90,7 @@ public final class SaveSchedule {
    */
   public void completed(long peakBytes, long nowMs, long wallMs) {
     lastPeakBytes = peakBytes;
-    savedChanges = begunChanges;
+    savedChanges = changesAtStart;
     savedMs = nowMs;
     savedWallMs = wallMs;
     ended(true, nowMs);
@@ -106,7 +106,7 @@ public final class SaveSchedule {
     // A failed foreground save is reported to its caller and does not stop writes.
     lastOk = ok || !isBackground && lastOk;
     if (isBackground) {
-      lastTookMs = nowMs - begunMs;
+      lastTookMs = nowMs - startedAtMs;
     }
   }
 
@@ -155,8 +155,8 @@ public final class SaveSchedule {
   }
 
   /** How long the background save in progress has taken; -1 without one. */
-  public long takesMs(long nowMs) {
-    return isBackground() ? nowMs - begunMs : -1;
+  public long currentSaveDurationMs(long nowMs) {
+    return isBackground() ? nowMs - startedAtMs : -1;
   }
 
   /** Returns the peak buffer size of the last successful save. */

@@ -16,10 +16,10 @@ public final class SnapshotDirectives {
           .guarded();
 
   /** Marks {@code save} as not configured, so that the process can apply its default. */
-  private static final SavePoints UNSAID = new SavePoints(List.of());
+  private static final SavePoints NOT_CONFIGURED = new SavePoints(List.of());
 
   public static final Directive<SavePoints> SAVE =
-      Directive.of("save", new SavePointsType(UNSAID), UNSAID);
+      Directive.of("save", new SavePointsType(NOT_CONFIGURED), NOT_CONFIGURED);
   public static final Directive<Boolean> STOP_WRITES_ON_BGSAVE_ERROR =
       Directive.yesNo("stop-writes-on-bgsave-error", true);
   public static final Directive<Boolean> RDBCHECKSUM =

@@ -8,6 +8,8 @@ import io.vedette.protocol.rdb.RdbDraft;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes one snapshot file, on a dispatcher for blocking work: compression, checksum and disk stay
@@ -17,6 +19,8 @@ import java.util.function.Consumer;
  * SnapshotFileEvent.Failed} and ignores its messages until the shard aborts the file.
  */
 final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActor.Command> {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
   sealed interface Command {}
 
   /** Appends a piece. The actor owns the draft until it returns it in its reply. */
@@ -91,7 +95,7 @@ final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActo
     try {
       writer.discard();
     } catch (IOException | RuntimeException | Error e) {
-      getContext().getLog().warn("Could not delete a temporary snapshot file: {}", reason(e));
+      LOG.warn("Could not delete a temporary snapshot file: {}", reason(e));
     }
   }
 

@@ -22,7 +22,7 @@ final class SnapshotFileAdapter implements SnapshotPorts {
   @Override
   public SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings) {
     SnapshotFileWriter writer =
-        new SnapshotFileWriter(target, TemporaryFiles.nextBeside(target.path()), settings);
+        new SnapshotFileWriter(target, TemporaryFiles.nextSiblingPath(target.path()), settings);
     ChildActorsAdapter.Child<SnapshotFileActor.Command> actor =
         runtime
             .children()

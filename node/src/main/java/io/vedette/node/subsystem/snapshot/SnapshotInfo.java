@@ -20,8 +20,8 @@ final class SnapshotInfo {
   private SnapshotInfo() {}
 
   /**
-   * The fields about snapshots of INFO's section Persistence. What Redis calls copy-on-write memory
-   * is here the memory of a snapshot that waits for the disk.
+   * Reports the snapshot fields of INFO persistence. Redis's copy-on-write fields report the memory
+   * of snapshot data that has not been written to disk yet.
    */
   static void report(StatsSink out, FileSnapshots snapshots, RdbSaver saves, long nowMs) {
     SaveSchedule saving = saves.saving();
@@ -39,7 +39,7 @@ final class SnapshotInfo {
     out.count("rdb_last_save_time", saving.savedWallMs() / 1000);
     out.text("rdb_last_bgsave_status", saving.lastWasOk() ? "ok" : "err");
     out.count("rdb_last_bgsave_time_sec", seconds(saving.lastTookMs()));
-    out.count("rdb_current_bgsave_time_sec", seconds(saving.takesMs(nowMs)));
+    out.count("rdb_current_bgsave_time_sec", seconds(saving.currentSaveDurationMs(nowMs)));
     out.count("rdb_saves", saving.saves());
     out.count("rdb_last_cow_size", saving.lastPeakBytes());
   }

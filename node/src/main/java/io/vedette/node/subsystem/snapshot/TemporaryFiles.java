@@ -18,7 +18,7 @@ public final class TemporaryFiles {
   private TemporaryFiles() {}
 
   /** Returns a temporary path, unique within this process, in the target's directory. */
-  static Path nextBeside(Path target) {
+  static Path nextSiblingPath(Path target) {
     long pid = ProcessHandle.current().pid();
     return target.resolveSibling("temp-" + pid + "-" + NEXT.incrementAndGet() + ".rdb");
   }

@@ -19,7 +19,7 @@ final class BroadcastTracking {
   private static final int PREFIX_BYTES = 480;
 
   private static final class Group {
-    final Set<Tracker> hearers = new LinkedHashSet<>();
+    final Set<Tracker> trackingClients = new LinkedHashSet<>();
 
     /** The changed keys, each with its last writer; null if that client does not track. */
     Map<HashedBytes, Tracker> changed = new TreeMap<>();
@@ -40,20 +40,20 @@ final class BroadcastTracking {
     return groups.size();
   }
 
-  void join(Tracker hearer, HashedBytes prefix) {
-    if (groups.computeIfAbsent(prefix, key -> new Group()).hearers.add(hearer)) {
+  void join(Tracker trackingClient, HashedBytes prefix) {
+    if (groups.computeIfAbsent(prefix, key -> new Group()).trackingClients.add(trackingClient)) {
       memoryBytes += PREFIX_BYTES + prefix.length();
       measure();
     }
   }
 
   /** Unsubscribes a client from all its prefixes. */
-  void leave(Tracker hearer) {
-    for (HashedBytes prefix : hearer.prefixes) {
+  void leave(Tracker trackingClient) {
+    for (HashedBytes prefix : trackingClient.prefixes) {
       Group group = groups.get(prefix);
-      if (group != null && group.hearers.remove(hearer)) {
+      if (group != null && group.trackingClients.remove(trackingClient)) {
         memoryBytes -= PREFIX_BYTES + prefix.length();
-        if (group.hearers.isEmpty()) {
+        if (group.trackingClients.isEmpty()) {
           groups.remove(prefix);
         }
       }
@@ -86,22 +86,26 @@ final class BroadcastTracking {
   }
 
   /** Passes each client the changed keys of each of its prefixes, and clears them. */
-  void drain(BiConsumer<Tracker, Set<HashedBytes>> telling) {
+  void drain(BiConsumer<Tracker, Set<HashedBytes>> invalidationSink) {
     for (Group group : groups.values()) {
       if (!group.changed.isEmpty()) {
         Map<HashedBytes, Tracker> changed = group.changed;
         group.changed = new TreeMap<>();
-        for (Tracker hearer : List.copyOf(group.hearers)) {
-          Set<HashedBytes> keys = hearer.noLoop ? byOthers(changed, hearer) : changed.keySet();
+        for (Tracker trackingClient : List.copyOf(group.trackingClients)) {
+          Set<HashedBytes> keys =
+              trackingClient.noLoop
+                  ? keysChangedByOthers(changed, trackingClient)
+                  : changed.keySet();
           if (!keys.isEmpty()) {
-            telling.accept(hearer, keys);
+            invalidationSink.accept(trackingClient, keys);
           }
         }
       }
     }
   }
 
-  private static Set<HashedBytes> byOthers(Map<HashedBytes, Tracker> changed, Tracker self) {
+  private static Set<HashedBytes> keysChangedByOthers(
+      Map<HashedBytes, Tracker> changed, Tracker self) {
     Map<HashedBytes, Tracker> others = new TreeMap<>(changed);
     others.values().removeIf(by -> by == self);
     return others.keySet();

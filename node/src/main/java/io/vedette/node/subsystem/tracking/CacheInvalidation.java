@@ -80,8 +80,8 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /** Sets {@code tracking-table-max-keys}; 0 means no limit. */
-  public void maxKeys(long now) {
-    maxKeys = now;
+  public void maxKeys(long maxKeys) {
+    this.maxKeys = maxKeys;
     evictExcessKeys();
   }
 
@@ -167,8 +167,8 @@ public final class CacheInvalidation implements ChangeListener {
    */
   private static boolean endsCaching(Execution x) {
     CommandSpec family = x.spec().container();
-    boolean aboutClients = family != null && family.name().equals("client");
-    return !aboutClients
+    boolean isClientSubcommand = family != null && family.name().equals("client");
+    return !isClientSubcommand
         && !ProxiedTracking.isPreface(x.spec())
         && x.session().transaction() == null;
   }

@@ -23,7 +23,7 @@ public final class ProxiedTracking {
   public static void register(Commands commands, CacheInvalidation tracking) {
     ProxiedTracking own = new ProxiedTracking(tracking);
     commands
-        .register("vedette|as", own::nextIsOf)
+        .register("vedette|as", own::setNextCommandClient)
         .register("vedette|track", own::track)
         .register("vedette|untrack", own::untrack);
   }
@@ -33,7 +33,7 @@ public final class ProxiedTracking {
     return spec.name().equals("vedette|as") || spec.name().equals("vedette|block");
   }
 
-  private void nextIsOf(Execution x) {
+  private void setNextCommandClient(Execution x) {
     x.requireProxy();
     Tracker tracker = tracking.of(x.session(), x.integer(2));
     if (tracker.mode != Mode.BCAST) {

@@ -26,7 +26,8 @@ final class AllKeysCommands {
   }
 
   PendingReply submit(TransactionCommand command) {
-    // The coordinator would list the copies as its own keys, and a flush makes them outdated.
+    // Evict the local copies of other shards' keys: the coordinator would list them as its own
+    // keys, and a flush makes them outdated.
     dispatcher.values.evictAll();
     if (command.spec().name().equals("scan")) {
       return scan(command);
@@ -89,7 +90,7 @@ final class AllKeysCommands {
     PendingReply reply =
         submitTo(
             topology.shards().get(index).name(),
-            new TransactionCommand(command.call().withWords(words), command.spec(), List.of()));
+            new TransactionCommand(command.call().withArguments(words), command.spec(), List.of()));
     if (!reply.isComplete()) {
       dispatcher.awaitAll();
     }

@@ -15,8 +15,8 @@ import java.util.Set;
 abstract sealed class Branch permits OwnBranch, RemoteBranch {
 
   /**
-   * A deletion counts with this fraction of its size, so that 2 MiB of them need no reservation.
-   * Deleting is how clients free memory.
+   * The size of a deletion is divided by this value, so that 2 MiB of deletions need no memory
+   * reservation. Clients must be able to delete keys to free memory.
    */
   private static final int DELETION_DISCOUNT = 16;
 
@@ -79,7 +79,10 @@ abstract sealed class Branch permits OwnBranch, RemoteBranch {
     return isWholeShardUnrequested || !unrequestedKeys.isEmpty();
   }
 
-  /** Returns what must be added to the lock, and considers it requested; null for nothing. */
+  /**
+   * Returns the locks that have not been requested yet and marks them as requested; null if there
+   * are none.
+   */
   LockScope takeUnrequestedLocks() {
     if (!hasUnrequestedLocks()) {
       return null;

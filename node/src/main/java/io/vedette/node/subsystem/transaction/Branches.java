@@ -75,7 +75,7 @@ final class Branches {
     return branch;
   }
 
-  /** Adds the locks that an earlier attempt had found it needs. */
+  /** Adds the locks that an earlier attempt needed. */
   void lockAllOf(Branches earlier) {
     for (Branch branch : earlier.all.values()) {
       branch.keys().forEach(this::lock);
@@ -85,7 +85,7 @@ final class Branches {
     }
   }
 
-  /** Returns a participant's branch; null if the shard is none. */
+  /** Returns a participant's branch; null if the shard is not a participant. */
   RemoteBranch find(String shard) {
     return remote.get(shard);
   }

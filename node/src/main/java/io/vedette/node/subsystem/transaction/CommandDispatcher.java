@@ -19,7 +19,10 @@ import java.util.Set;
  */
 final class CommandDispatcher {
 
-  /** Commands whose reply depends on how the owner stores a value, which a copy does not show. */
+  /**
+   * Commands whose reply depends on how the owning shard stores a value, so that they cannot run on
+   * the coordinator's copy of it.
+   */
   private static final Set<String> NEED_ORIGINAL =
       Set.of(
           "object|encoding",
@@ -161,7 +164,7 @@ final class CommandDispatcher {
     return result;
   }
 
-  /** Makes sure that a participant's version of a key contains no predicted command. */
+  /** Makes sure that a participant's version of a key contains no effects of predicted commands. */
   void discardPredictions(RemoteBranch branch, String key) {
     if (predictions.discard(key)) {
       predictions.discard(branch);

@@ -50,7 +50,7 @@ final class CommandSplitter {
         if (keepsOrder) {
           open.clear();
         }
-        Call call = command.call().withWords(new ArrayList<>(words.subList(0, 1)));
+        Call call = command.call().withArguments(new ArrayList<>(words.subList(0, 1)));
         pieces.add(new TransactionCommand(call, spec, new ArrayList<>()));
         open.put(shard, pieces.getLast());
       }
@@ -81,7 +81,9 @@ final class CommandSplitter {
       words.add(all.get(options.id(stream)));
       pieces.add(
           new TransactionCommand(
-              command.call().withWords(words), command.spec(), List.of(command.call().text(key))));
+              command.call().withArguments(words),
+              command.spec(),
+              List.of(command.call().text(key))));
     }
     return pieces;
   }

@@ -153,7 +153,8 @@ final class CommitDelivery {
     }
     long nowMs = context.nowMs();
     for (Delivery delivery : new ArrayList<>(deliveries.values())) {
-      // A removed shard needs no delivery: it could give up its last slots only without locks.
+      // A removed shard needs no delivery: it held no locks when it gave up its last slots, or they
+      // could not have moved.
       delivery.pending.keySet().removeIf(shard -> context.topology().shard(shard).isEmpty());
       if (delivery.isDurable && nowMs >= delivery.resendAtMs) {
         send(delivery);

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells a proxy when the keys of a refused command are unlocked, and keeps transactions off them
- * until the command has come again; see {@link ProxyCommands}. Confined to the shard's thread.
+ * Tells a proxy when the keys of a refused command are unlocked, and keeps transactions from
+ * locking them until the proxy has resent the command; see {@link ProxyCommands}. Confined to the
+ * shard's thread.
  */
 final class KeyReservations {
   private static final int ID = 2;

@@ -11,7 +11,6 @@ public interface PeerConnector {
   interface Listener {
     void onReceived(byte[] bytes);
 
-    /** The connection failed or was closed. */
     void onClosed();
   }
 

@@ -28,9 +28,9 @@ record PeerConnectorAdapter(
   @Override
   public Connection connect(Endpoint to, Listener listener) {
     Optional<byte[]> muxLogin =
-        sockets.asksForMuxes().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
+        sockets.prefersMux().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
     Socket socket = new Socket(listener);
-    socket.hangUp =
+    socket.closeConnection =
         sockets
             .dialer()
             .dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), muxLogin), socket);
@@ -41,7 +41,7 @@ record PeerConnectorAdapter(
       implements Connection, OutboundHandler {
     private final Listener listener;
     private final List<byte[]> early = new ArrayList<>();
-    private Runnable hangUp;
+    private Runnable closeConnection;
     private Channel channel;
 
     Socket(Listener listener) {
@@ -65,7 +65,7 @@ record PeerConnectorAdapter(
 
     @Override
     public void close() {
-      hangUp.run();
+      closeConnection.run();
     }
 
     @Override

@@ -23,10 +23,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends messages to the masters of other shards, over one connection to each.
  *
- * <p>All messages of one turn leave in one write, as {@code VEDETTE PEER <from> <MORE|LAST>
- * <chunk>} commands that have no reply unless they fail. A connection opens with {@code VEDETTE
- * PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent. When it fails,
- * its messages are dropped and the failure is reported. Confined to the shard's thread.
+ * <p>All messages that are queued between two flushes leave in one write, as {@code VEDETTE PEER
+ * <from> <MORE|LAST> <chunk>} commands that have no reply unless they fail. A connection opens with
+ * {@code VEDETTE PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent.
+ * When a connection fails, its messages are dropped and the failure is reported. Confined to the
+ * shard's thread.
  */
 final class PeerLinks {
   static final String HELLO = "HELLO";
@@ -101,8 +102,8 @@ final class PeerLinks {
     link.queued.writeBytes(message.encode());
     link.hasQueuedRequest |= message instanceof Request || message instanceof Running;
     if (message.isReply()) {
-      // Reconnect at once for a reply. Its coordinator is alive, and would hold its locks until a
-      // timeout if the reply were dropped.
+      // Reconnect at once to send a reply. The coordinator that awaits it is alive, and would hold
+      // its locks until a timeout if the reply were dropped.
       link.reconnectAtMs = Long.MIN_VALUE;
     }
     return link;
@@ -125,10 +126,11 @@ final class PeerLinks {
   }
 
   /** Drops the connections to masters that were replaced. */
-  void onTopology(Topology now) {
-    topology = now;
+  void onTopology(Topology topology) {
+    this.topology = topology;
     for (Link link : links.values()) {
-      if (link.connection != null && !link.endpoint.equals(now.masterOf(link.shard).orElse(null))) {
+      if (link.connection != null
+          && !link.endpoint.equals(topology.masterOf(link.shard).orElse(null))) {
         link.fail();
       }
       link.reconnectAtMs = Long.MIN_VALUE;
@@ -169,8 +171,8 @@ final class PeerLinks {
   }
 
   /**
-   * Returns the round trip to the most distant master, rounded down. Each link counts with its
-   * shortest one, because longer ones include the time in queues.
+   * Returns the round-trip time to the most distant master, rounded down. It uses each link's
+   * shortest round trip, because longer ones include queueing time.
    */
   long maxRoundTripMs() {
     long longest = 0;
@@ -313,7 +315,8 @@ final class PeerLinks {
       if (!isOpen && awaitedReplies == 0) {
         isOpen = true;
         if (isLegacy() && hasQueuedRequest) {
-          // The transactions retry, and their requests are then translated.
+          // Drop the queued requests. The transactions retry, and their requests are then
+          // translated for release 0.5.
           clearQueue();
           failed.accept(shard);
         }
@@ -322,17 +325,17 @@ final class PeerLinks {
     }
 
     void tick() {
-      long now = nowMs.getAsLong();
+      long currentMs = nowMs.getAsLong();
       // Allow a few more ticks after the deadline: if this thread has stalled, the reply may be
       // waiting unread.
-      if (awaitedReplies > 0 && now > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
+      if (awaitedReplies > 0 && currentMs > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
         fail();
       } else if (isOpen
           && awaitedReplies == 0
           && bytesSinceHello > 0
-          && now - helloAtMs >= HEARTBEAT_MS) {
+          && currentMs - helloAtMs >= HEARTBEAT_MS) {
         sendHello();
-      } else if (isOpen && queued.size() == 0 && now - usedAtMs > IDLE_TIMEOUT_MS) {
+      } else if (isOpen && queued.size() == 0 && currentMs - usedAtMs > IDLE_TIMEOUT_MS) {
         disconnect();
       }
       if (queued.size() > 0) {

@@ -80,7 +80,9 @@ final class Predictions {
     return null;
   }
 
-  /** Drops the predictions for a key; returns whether they have changed its private version. */
+  /**
+   * Drops the predictions for a key; returns whether they have changed the key's private version.
+   */
   boolean discard(String key) {
     ArrayDeque<Prediction> queue = byKey.isEmpty() ? null : byKey.remove(key);
     return queue != null && queue.stream().anyMatch(Prediction::hasEffects);

@@ -6,7 +6,7 @@ import io.vedette.store.command.Session;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Sends results to proxies as push frames, with one flush per connection and turn. */
+/** Sends results to proxies as push frames. Results for the same connection share one flush. */
 final class ProxyResults {
   private final ReplyBuffer frame = new ReplyBuffer();
   private final Set<Session> unflushed = new LinkedHashSet<>();

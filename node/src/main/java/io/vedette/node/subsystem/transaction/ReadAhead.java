@@ -13,7 +13,9 @@ final class ReadAhead {
   private static final int FIRST_WINDOW = 1024;
   private static final int MAX_WINDOW = 32 * 1024;
 
-  /** The commands that can be replayed during one round trip on loopback, or in 0.1 ms. */
+  /**
+   * The number of commands that can be replayed during one round trip on loopback, or in 0.1 ms.
+   */
   private static final int REPLAYED_PER_WAIT = 500;
 
   private final CommandDispatcher dispatcher;
@@ -23,7 +25,7 @@ final class ReadAhead {
   private long waits;
   private int predicted;
   private int usedBefore;
-  private boolean isJudged = true;
+  private boolean isEvaluated = true;
 
   ReadAhead(CommandDispatcher dispatcher, LongSupplier roundTripMs) {
     this.dispatcher = dispatcher;
@@ -32,8 +34,8 @@ final class ReadAhead {
 
   /** Called before the script waits for a reply. Returns whether it has queued predictions. */
   boolean beforeWait(ScriptHost.Predictor predictor) {
-    if (!isJudged) {
-      judge();
+    if (!isEvaluated) {
+      evaluatePredictions();
     }
     long affordable = ++waits * REPLAYED_PER_WAIT * (1 + 10 * roundTripMs.getAsLong());
     int replayed = predictor.replayedCommands();
@@ -44,14 +46,14 @@ final class ReadAhead {
     Set<String> skipped = Set.copyOf(dispatcher.predictions.keys());
     waits = 0;
     predicted = 0;
-    isJudged = false;
+    isEvaluated = false;
     usedBefore = dispatcher.predictions.usedCount();
     predictor.predict(command -> add(command, skipped));
     return predicted > 0;
   }
 
-  private void judge() {
-    isJudged = true;
+  private void evaluatePredictions() {
+    isEvaluated = true;
     int used = dispatcher.predictions.usedCount() - usedBefore;
     if (used > 0 && used >= predicted / 4) {
       minWaits = 1;

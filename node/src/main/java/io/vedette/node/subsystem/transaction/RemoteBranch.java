@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
 final class RemoteBranch extends Branch {
 
   /**
-   * A lock is made durable whenever it grows, while the transaction goes on. Each record repeats
-   * all keys, so a lock with more keys than this is made durable once more, at the end.
+   * A lock with up to this many keys is made durable whenever it grows. Each record repeats all
+   * keys, so a larger lock is made durable only on the first request and before the commit.
    */
   private static final int MAX_EAGERLY_PREPARED_KEYS = 64;
 
@@ -41,7 +41,10 @@ final class RemoteBranch extends Branch {
   /** The result handlers of each unanswered request. */
   private final ArrayDeque<List<Consumer<ActionResult>>> inFlight = new ArrayDeque<>();
 
-  /** Operations that the participant's private versions lack. Only a later action needs them. */
+  /**
+   * Operations not yet applied to the participant's private versions. They are needed only if
+   * another action follows.
+   */
   private List<Operation> unapplied = new ArrayList<>();
 
   private int nextSequence;
@@ -102,7 +105,10 @@ final class RemoteBranch extends Branch {
     }
   }
 
-  /** Asks for what a commit still needs: a durable lock on all keys, and memory. */
+  /**
+   * Asks the participant to make its lock on all keys durable and to reserve memory for the commit,
+   * if it has not done so yet.
+   */
   void prepare() {
     boolean isPrepared = lastPrepareSequence >= lastLockSequence && !hasUnrequestedLocks();
     if (!isPrepared && writeRefusal == null

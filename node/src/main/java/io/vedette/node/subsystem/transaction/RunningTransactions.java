@@ -39,7 +39,7 @@ final class RunningTransactions {
 
   private final Map<String, TransactionCoordinator> running = new LinkedHashMap<>();
 
-  /** The attempts that hold all their locks and wait for the end of a cut, by ID. */
+  /** The IDs of the attempts that hold all their locks and wait for the end of a backup cut. */
   private final ArrayDeque<String> blockedByCut = new ArrayDeque<>();
 
   /** The random part of transaction IDs, which makes them unique across shards and restarts. */

@@ -11,7 +11,7 @@ public interface ScriptHost {
   enum ReplyUse {
     USED,
 
-    /** The script discards the reply, but an error would end it. */
+    /** The script discards the reply, but an error reply would abort the script. */
     ONLY_ERROR,
     UNUSED
   }
@@ -40,7 +40,7 @@ public interface ScriptHost {
    */
   byte[] call(TransactionCommand command, ReplyUse use, Predictor predictor);
 
-  /** Lets the shard serve others during a long script. */
+  /** Lets the shard serve other clients during a long script. */
   void yieldThread();
 
   /** Whether the script must stop at once, because the attempt has ended. */

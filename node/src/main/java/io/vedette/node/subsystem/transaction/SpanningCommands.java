@@ -185,7 +185,8 @@ final class SpanningCommands {
       Map<DatabaseKey, Branch> owners,
       Set<DatabaseKey> sources) {
     if (shard instanceof RemoteBranch remote && command.spec().hasUndeclaredKeys()) {
-      // A pattern can read any key that is locked there, also one with predicted commands.
+      // A SORT pattern can read any locked key on that shard, including keys with predicted
+      // commands.
       dispatcher.discardPredictions(remote);
     }
     List<KeyValue> inputs = inputsFor(shard, owners, sources);
@@ -211,7 +212,7 @@ final class SpanningCommands {
         forward(effect, owner);
       }
     }
-    // Only the copies on which the command has run here are still current.
+    // A cached copy of a remote value is still current only if the command ran on it locally.
     for (DatabaseKey key : owners.keySet()) {
       if (!result.effects().isEmpty() && (shard != branches.own() || !values.hasCopy(key))) {
         values.evict(key.name());
@@ -225,13 +226,13 @@ final class SpanningCommands {
     List<KeyValue> inputs = new ArrayList<>();
     boolean hasRequests = false;
     for (DatabaseKey key : owners.keySet()) {
-      boolean isHere = values.stubOf(key) == null;
-      if (owners.get(key) == shard || isHere && shard == branches.own()) {
+      boolean isLocal = values.stubOf(key) == null;
+      if (owners.get(key) == shard || isLocal && shard == branches.own()) {
         continue;
       }
       if (!sources.contains(key)) {
         inputs.add(stubOrCopy(key));
-      } else if (isHere) {
+      } else if (isLocal) {
         inputs.add(dispatcher.executor.fetch(dispatcher.workspace, key, Long.MAX_VALUE).value());
       } else {
         ((RemoteBranch) owners.get(key))
@@ -245,7 +246,7 @@ final class SpanningCommands {
     return inputs;
   }
 
-  /** Brings an effect to the private versions of a shard that has not executed the command. */
+  /** Applies an effect to the private versions of a shard that has not executed the command. */
   private void forward(CommitEffect effect, Branch owner) {
     if (owner instanceof RemoteBranch remote) {
       remote.addUnapplied(effect.operation());

@@ -39,7 +39,10 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   private final KeyUndo undo;
   private final List<Expiry> expired = new ArrayList<>();
 
-  /** The key that the run lacks, or none if it needs all keys; null while it may complete. */
+  /**
+   * The key that is locked or on another shard; an empty list if the execution needs all keys; null
+   * while it can still complete here.
+   */
   private List<byte[]> missing;
 
   private Mark start;
@@ -67,7 +70,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
   }
 
-  /** Returns the point where the run began. */
+  /** Returns the rollback point at the start of the execution. */
   public Mark start() {
     return start;
   }
@@ -113,7 +116,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   }
 
   @Override
-  public boolean isDoomed() {
+  public boolean isRollbackOnly() {
     return missing != null;
   }
 

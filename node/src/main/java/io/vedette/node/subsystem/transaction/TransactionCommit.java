@@ -30,7 +30,7 @@ final class TransactionCommit {
   /** The participants that have not finished. */
   private final Set<String> awaited = new LinkedHashSet<>();
 
-  private boolean answersEarly;
+  private boolean repliesEarly;
 
   TransactionCommit(
       RunningTransactions coordinator,
@@ -93,8 +93,9 @@ final class TransactionCommit {
     CommitRecord.Current record =
         operations.isEmpty() ? null : new CommitRecord.Current(attempt.id(), operations);
     awaited.addAll(operations.keySet());
-    // A participant of release 0.5 does not delay KEYS or SCAN until it has applied a commit.
-    answersEarly = call.request().mayAnswerEarly() && !context.peers.hasLegacyPeer();
+    // No early reply with a participant of release 0.5, which serves KEYS and SCAN before it has
+    // applied a commit.
+    repliesEarly = call.request().mayAnswerEarly() && !context.peers.hasLegacyPeer();
     long offsetBefore = context.stream.offset();
     context.commands.run(
         execution.session(),
@@ -112,7 +113,7 @@ final class TransactionCommit {
             coordinator.delivery.start(
                 record,
                 call.protocol(),
-                answersEarly ? ConfirmPolicy.NO : call.policy(),
+                repliesEarly ? ConfirmPolicy.NO : call.policy(),
                 confirmed);
           }
         });
@@ -172,7 +173,10 @@ final class TransactionCommit {
         .run();
   }
 
-  /** Each owner deletes its expired keys itself, so only these events remain of a read. */
+  /**
+   * Returns the key miss events, the only operations that a read needs to send. Each shard deletes
+   * its expired keys itself.
+   */
   private static List<Operation> keyMisses(Branch branch) {
     return branch.operations().stream().filter(CommitAnnotations::isKeyMiss).toList();
   }
@@ -190,8 +194,8 @@ final class TransactionCommit {
   }
 
   /** Whether the client gets its replies as soon as the commit record is durable. */
-  boolean answersEarly() {
-    return answersEarly;
+  boolean repliesEarly() {
+    return repliesEarly;
   }
 
   TransactionBatch.Outcome outcome() {

@@ -69,7 +69,9 @@ final class TransactionContext {
 
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
-  /** A stand-in session that carries the client's confirmation policy into the admission checks. */
+  /**
+   * An internal session that carries the client's confirmation policy into the admission checks.
+   */
   private final Session client = InternalCommands.newSession(0, "", "");
 
   /** The memory that this shard has reserved as a participant, by transaction. */
@@ -126,10 +128,10 @@ final class TransactionContext {
     return topology;
   }
 
-  void onTopology(Topology now) {
-    topology = now;
+  void onTopology(Topology topology) {
+    this.topology = topology;
 
-    peers.onTopology(now);
+    peers.onTopology(topology);
   }
 
   long nowMs() {
@@ -164,7 +166,9 @@ final class TransactionContext {
     return executor;
   }
 
-  /** Returns a context for a script or a command without keys. Pass it to {@link #giveBack}. */
+  /**
+   * Returns a context for a script or a command without keys. Pass it to {@link #recycleExecution}.
+   */
   Execution takeExecution() {
     Execution taken = spareExecution;
     spareExecution = null;
@@ -176,7 +180,7 @@ final class TransactionContext {
     return taken;
   }
 
-  void giveBack(Execution execution) {
+  void recycleExecution(Execution execution) {
     spareExecution = execution;
   }
 
@@ -216,8 +220,8 @@ final class TransactionContext {
   // ---- admission
 
   /** Sets whether new work is refused because a handover waits. */
-  void draining(boolean now) {
-    isDraining = now;
+  void draining(boolean isDraining) {
+    this.isDraining = isDraining;
   }
 
   /**

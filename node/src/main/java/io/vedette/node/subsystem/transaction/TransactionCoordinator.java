@@ -50,14 +50,18 @@ final class TransactionCoordinator {
   /** How long a transaction that locks whole shards waits for a lock or a vote. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
 
-  /** Enough to outlast a failover or a replica stall. Waiting commands run between attempts. */
+  /**
+   * Enough attempts to outlast a failover or a replica stall. Waiting commands run between
+   * attempts.
+   */
   private static final int MAX_WHOLE_SHARD_ATTEMPTS = 3;
 
   /** How long the members of a batch wait for a lock that only some of them may need. */
   private static final long BATCH_TIMEOUT_MS = 300;
 
   /**
-   * A batch runs its scripts one by one, so it is split if they would wait for more large values.
+   * A batch that needs more large remote values than this is split, because it runs its scripts one
+   * by one and would wait for each value.
    */
   private static final int MAX_BATCH_STUBS = 8;
 
@@ -132,7 +136,6 @@ final class TransactionCoordinator {
     this.timestamp = context.nextTimestamp();
   }
 
-  /** Handles an event. */
   void on(TransactionEvent event) {
     try {
       switch (state) {
@@ -289,7 +292,7 @@ final class TransactionCoordinator {
 
   private void prepare() {
     if (!steps.isWrite()) {
-      // All locks are held, so the check can follow the last commands without waiting for them.
+      // All locks are held, so validation can be pipelined behind the last commands.
       branches.flush();
       validate();
       return;
@@ -342,8 +345,8 @@ final class TransactionCoordinator {
               ? new Failure.Restart()
               : new Failure.Rejected(TransactionErrors.shardLockTimeout(late.shard)));
     }
-    boolean holdsUpBatch = batch.isShared() && (state == State.LOCKING || late.isBlocked);
-    if (waitedMs >= (holdsUpBatch ? BATCH_TIMEOUT_MS : timeoutMs())) {
+    boolean blocksBatch = batch.isShared() && (state == State.LOCKING || late.isBlocked);
+    if (waitedMs >= (blocksBatch ? BATCH_TIMEOUT_MS : timeoutMs())) {
       throw new TransactionAbort(TransactionErrors.lockTimeout(late.shard));
     }
   }
@@ -412,7 +415,7 @@ final class TransactionCoordinator {
       case Tick _ when isOverdue() -> giveUp("replicas or disks did not confirm it in time");
       default -> {}
     }
-    if (state == State.COLLECTING && (commit.answersEarly() || !commit.awaitsAny())) {
+    if (state == State.COLLECTING && (commit.repliesEarly() || !commit.awaitsAny())) {
       answer();
     }
   }

@@ -46,7 +46,10 @@ final class TransactionExecution implements ScriptHost {
   /** The keys that the commands declare, which the first requests lock. */
   private final Set<String> declaredKeys = new HashSet<>();
 
-  /** From this command of its scripts on, the transaction waits for every reply that may fail. */
+  /**
+   * The number of the first script command from which the transaction awaits every reply that may
+   * be an error.
+   */
   private long checkedFrom;
 
   private long commandCount;
@@ -126,7 +129,10 @@ final class TransactionExecution implements ScriptHost {
     }
   }
 
-  /** SCRIPT FLUSH also goes to shards without slots, because a slot import does not copy it. */
+  /**
+   * Returns the target shards. SCRIPT FLUSH also goes to shards without slots, because a slot
+   * import does not carry the flush over.
+   */
   private List<String> allShardsFor(TransactionCommand step) {
     return step.spec().name().equals("script|flush")
         ? steps.topology().shards().stream().map(Shard::name).toList()
@@ -171,7 +177,8 @@ final class TransactionExecution implements ScriptHost {
       return new PendingReply();
     }
     if (!spec.runsScript() && ScriptHost.handles(spec)) {
-      // A script makes this check itself, with Redis's exceptions.
+      // Only commands outside scripts are checked here. A script does its own OOM check, with the
+      // same exemptions as in Redis.
       lacksOwnMemory |= spec.has(CommandFlag.DENYOOM) && context.copy.state().lacksMemory();
       return dispatcher.submit(step);
     }
@@ -181,14 +188,14 @@ final class TransactionExecution implements ScriptHost {
     Execution x = context.takeExecution();
     byte[] reply =
         context.commands.call(x, session, step.call().toBatch(), 0, spec, branches.timeMs());
-    context.giveBack(x);
+    context.recycleExecution(x);
     runningScript = null;
     return PendingReply.of(reply);
   }
 
   /**
-   * A change of functions is replicated, so it waits for the commit, with the commands that read
-   * them.
+   * Whether a step is deferred to the commit. Changes to functions are replicated, so all FUNCTION
+   * commands of a transaction that changes them are deferred.
    */
   private boolean runsAtCommit(TransactionCommand step) {
     return steps.changesFunctions() && step.spec().name().startsWith("function|");

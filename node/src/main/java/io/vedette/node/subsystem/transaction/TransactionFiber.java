@@ -16,7 +16,7 @@ final class TransactionFiber {
   enum Status {
     WAITING,
 
-    /** The fiber can continue, but has had its share of the thread. */
+    /** The fiber can continue, but has used up its time slice. */
     YIELDED,
     FINISHED
   }
@@ -44,7 +44,7 @@ final class TransactionFiber {
             });
   }
 
-  /** Whether the fiber waits for something that has happened. */
+  /** Whether the condition that the fiber waits for now holds. */
   boolean isReady() {
     return status == Status.WAITING && condition.getAsBoolean();
   }

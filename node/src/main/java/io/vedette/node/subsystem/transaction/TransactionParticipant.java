@@ -139,7 +139,7 @@ final class TransactionParticipant {
       case Commit _ -> refuse(coordinator, id, lostLock());
       case Abort _ when state != State.DECIDED -> abort(coordinator, id);
       default -> {
-        // A repeated Abort, or Running.
+        // Ignore a repeated Abort message, or a Running message.
       }
     }
   }
@@ -301,7 +301,10 @@ final class TransactionParticipant {
     }
   }
 
-  /** Ends a transaction as far as that is possible without its coordinator. */
+  /**
+   * Drops a transaction's state and releases its lock. A prepared lock stays until the coordinator
+   * decides.
+   */
   private void abandon(String id) {
     forget(id);
     Lock lock = context.locks.get(id);

@@ -131,7 +131,10 @@ final class TransactionSteps {
     changesFunctions |= isOnAllShards(spec) && spec.isWrite();
   }
 
-  /** Whether a command may write. PFCOUNT does only with a single key, whose estimate it caches. */
+  /**
+   * Whether a command may write. PFCOUNT writes only if it has a single key, whose estimate it
+   * caches.
+   */
   private static boolean mayWrite(TransactionCommand step) {
     return step.spec().mayReplicate()
         && !(step.spec().name().equals("pfcount") && step.keys().size() > 1);
@@ -191,7 +194,10 @@ final class TransactionSteps {
     return hasWriteCommand || hasWritableScript;
   }
 
-  /** Whether it has a write outside its scripts, so that a shard that refuses writes ends it. */
+  /**
+   * Whether the transaction has a write command outside its scripts. If so, a shard that refuses
+   * writes aborts it.
+   */
   boolean hasWriteCommand() {
     return hasWriteCommand;
   }

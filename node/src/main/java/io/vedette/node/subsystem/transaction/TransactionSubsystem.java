@@ -272,7 +272,7 @@ public final class TransactionSubsystem implements Subsystem {
       context.draining(false);
     }
     context.peers.tick();
-    if (!isTickPosted && !isAtRest()) {
+    if (!isTickPosted && !isQuiescent()) {
       isTickPosted = true;
       context.post(this::onTick);
     }
@@ -280,10 +280,10 @@ public final class TransactionSubsystem implements Subsystem {
 
   @Override
   public long idleUntilMs() {
-    return !isDraining && isAtRest() && context.peers.isIdle() ? TickPacer.IDLE : TickPacer.BUSY;
+    return !isDraining && isQuiescent() && context.peers.isIdle() ? TickPacer.IDLE : TickPacer.BUSY;
   }
 
-  private boolean isAtRest() {
+  private boolean isQuiescent() {
     return context.queue.isEmpty()
         && reservations.isEmpty()
         && (context.stream.isReplica()
@@ -400,13 +400,13 @@ public final class TransactionSubsystem implements Subsystem {
 
   private void process() {
     long untilNs = copy.clock().monotonicNs() + SLICE_NS;
-    boolean isCutShort = false;
-    while (!isCutShort && !isSuspended() && step()) {
-      isCutShort = copy.clock().monotonicNs() - untilNs >= 0;
+    boolean isBudgetExhausted = false;
+    while (!isBudgetExhausted && !isSuspended() && step()) {
+      isBudgetExhausted = copy.clock().monotonicNs() - untilNs >= 0;
     }
     context.peers.flush();
     results.flush();
-    if (isCutShort) {
+    if (isBudgetExhausted) {
       // Use a timer to yield to socket I/O.
       copy.ports().schedule(0, ProcessQueue.INSTANCE);
     } else {

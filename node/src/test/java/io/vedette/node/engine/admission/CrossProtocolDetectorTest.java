@@ -20,7 +20,7 @@ class CrossProtocolDetectorTest {
   }
 
   @Test
-  void otherUnknownWordsAreOnlyRefused() {
+  void otherUnknownCommandsGetAnOrdinaryError() {
     assertThat(rig.connect().send("posts a")).startsWith("-ERR unknown command 'posts'");
   }
 }

@@ -27,7 +27,7 @@ class BlockedClientsTest {
   private long nextId;
 
   @Test
-  void servesKeysAsTheyBecameReadyAndClientsAsTheyCame() {
+  void servesKeysInReadyOrderAndClientsInArrivalOrder() {
     waits("a", 0, "x", "y");
     waits("b", 0, "y");
     waits("c", 0, "x");
@@ -44,7 +44,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void stopsWhereAClientTookWhatWasThere() {
+  void stopsServingAKeyOnceItIsEmpty() {
     waits("a", 0, "x");
     waits("b", 0, "x");
     set("x");
@@ -77,7 +77,7 @@ class BlockedClientsTest {
   void offersAKeyOnlyToClientsWaitingForItsType() {
     waits("list", 0, new KeyWait(ValueType.LIST, 1, 1, 0), "x");
     waits("gone", 0, new KeyWait(ValueType.LIST, 1, 1, 0, true, false, null), "x");
-    assertThat(blocked.keysAwaitedGone()).isEqualTo(1);
+    assertThat(blocked.unblockOnNoKeyCount()).isEqualTo(1);
     unsatisfied.add("gone");
     set("x");
     serve();
@@ -89,7 +89,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void servesWhatServedClientsWrite() {
+  void servesKeysWrittenByUnblockedClients() {
     waits("a", 0, "x");
     waits("b", 0, "y");
     set("x");
@@ -114,7 +114,7 @@ class BlockedClientsTest {
   }
 
   @Test
-  void endsByTheEarliestDeadline() {
+  void timesOutClientsInDeadlineOrder() {
     waits("late", 0, new KeyWait(ValueType.STRING, 1, 1, 50), "x");
     waits("early", 0, new KeyWait(ValueType.STRING, 1, 1, 20), "x");
     waits("never", 0, "x");

@@ -27,7 +27,7 @@ class ClientsTest {
   private long nextId;
 
   @Test
-  void turnsAwayWhoIsOneTooMany() {
+  void rejectsAClientAboveMaxclients() {
     policy.maxClients = 1;
     assertThat(connect(HERE).sent).isEmpty();
     TestPeer second = connect(HERE);
@@ -39,7 +39,7 @@ class ClientsTest {
   }
 
   @Test
-  void protectedModeTurnsOtherMachinesAwayUntilThereIsAPassword() {
+  void protectedModeRejectsRemoteClientsUntilAPasswordIsSet() {
     assertThat(connect(ELSEWHERE).sent).startsWith("-DENIED Redis is running in protected mode");
     assertThat(connect("[fd00::2]:5000").closed).isTrue();
     assertThat(connect(HERE).closed).isFalse();
@@ -73,7 +73,7 @@ class ClientsTest {
   }
 
   @Test
-  void whoIsKilledIsGoneBeforeTheConnectionIs() {
+  void aKilledClientIsRemovedBeforeItsConnectionCloses() {
     List<Session> left = new ArrayList<>();
     clients.onLeave(left::add);
     TestPeer killed = connect(HERE);
@@ -89,7 +89,7 @@ class ClientsTest {
   }
 
   @Test
-  void closesWhoLeavesTooManyRepliesUntaken() {
+  void closesClientsOverTheOutputBufferLimit() {
     OutputBufferLimit limit = new OutputBufferLimit(1000, 100, 5000);
     policy.outputLimits = new OutputLimits(limit, OutputBufferLimit.REPLICA, limit);
     TestPeer hard = connect(HERE);

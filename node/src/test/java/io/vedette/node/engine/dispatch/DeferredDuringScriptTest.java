@@ -10,7 +10,7 @@ class DeferredDuringScriptTest {
   private final DeferredDuringScript waiting = new DeferredDuringScript();
 
   @Test
-  void isFullOfSoMuchOfTheStreamAndOfNothingElse() {
+  void onlyReplicationStreamBytesCountTowardTheLimit() {
     waiting.add(ShardMessage.Tick.INSTANCE);
     int batches = 0;
     while (!waiting.isFull()) {

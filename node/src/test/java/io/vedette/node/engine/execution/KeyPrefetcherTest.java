@@ -25,7 +25,7 @@ class KeyPrefetcherTest {
   }
 
   @Test
-  void commandsThatFollowEachOtherGetWhatIsThere() {
+  void prefetchingDoesNotChangePipelinedRepliesOrStats() {
     client.send("HSET hash field value");
     client.send("SET short v PX 100");
     rig.nowMs += 200;
@@ -39,7 +39,7 @@ class KeyPrefetcherTest {
   }
 
   @Test
-  void aCommandOfManyKeysCountsEachOnce() {
+  void aMultiKeyCommandCountsEachHitOrMissOnce() {
     StringBuilder exists = new StringBuilder("EXISTS");
     for (int i = 0; i < 1_100; i++) {
       exists.append(" key:").append(i * 10);

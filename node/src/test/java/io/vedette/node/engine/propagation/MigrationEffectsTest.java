@@ -134,7 +134,7 @@ class MigrationEffectsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void readersHaveTheKeysOfTheirSlots(int seed) {
+  void replicasAndImportersReproduceTheKeysOfTheirSlots(int seed) {
     Random random = new Random(seed);
     ShardRig.Connection waiting = rig.connect();
     client.send("SELECT 0");
@@ -192,7 +192,7 @@ class MigrationEffectsTest {
   }
 
   @Test
-  void nothingIsExplainedWhileNoSlotsLeave() {
+  void logsExtraEffectsOnlyWhileSlotsAreMigrating() {
     client.send("SELECT 0");
     client.send("SADD k0 a");
     long before = rig.log.offset();

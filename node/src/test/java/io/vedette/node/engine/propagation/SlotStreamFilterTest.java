@@ -52,7 +52,7 @@ class SlotStreamFilterTest {
     "SWAPDB 0 1, SWAPDB 0 1",
     "FUNCTION FLUSH, FUNCTION FLUSH",
   })
-  void whatConcernsTheSlotsStays(String command, String expected) {
+  void keepsOnlyWritesToTheSelectedSlots(String command, String expected) {
     CommandBatch batch = new CommandBatch();
     batch.addCommand(words("PING"));
     batch.addCommand(words(command));
@@ -62,7 +62,7 @@ class SlotStreamFilterTest {
   }
 
   @Test
-  void whatHasNoKeysIsNamed() {
+  void identifiesCommandsThatAffectAllSlots() {
     for (String command : List.of("flushall", "swapdb", "function|load", "function|delete")) {
       assertThat(SlotStreamFilter.isWhole(commands.table().find(command))).as(command).isTrue();
     }

@@ -31,7 +31,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void whatComesAfterAHeldReplyWaitsBehindIt() {
+  void laterRepliesAndACloseQueueBehindAHeldReply() {
     TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
     send(peer, "read");
@@ -63,7 +63,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void whatIsPushedWaitsForTheWriteBehindItUnlessNobodyWaitsAnyMore() {
+  void aPushMessageWaitsOnlyWhileItsWriteIsUnconfirmed() {
     held.setConfirmation(new ByReplicas());
     TestPeer peer = new TestPeer(1, "here");
     byte[] message = {'m'};
@@ -114,7 +114,7 @@ class HeldRepliesTest {
   }
 
   @Test
-  void aClientWithMuchHeldWaits() {
+  void tooManyHeldBytesCauseBackpressure() {
     TestPeer peer = new TestPeer(1, "here");
     byte[] large = new byte[(int) OrderedSocket.MAX_HELD_BYTES];
     held.hold(peer.client, large, large.length, 10, true, ConfirmPolicy.NO);

@@ -37,7 +37,7 @@ class ArrivingCommandTest {
   }
 
   @Test
-  void aLongValueCounts() {
+  void aPartlyReceivedValueCountsAsClientMemory() {
     receive(HALF_SET + "$9000000\r\n" + "x".repeat(SENT_BYTES));
     assertThat(used()).isGreaterThan(SENT_BYTES);
     assertThat(figure("qbuf")).isGreaterThanOrEqualTo(SENT_BYTES);
@@ -46,14 +46,14 @@ class ArrivingCommandTest {
   }
 
   @Test
-  void manyArgumentsCount() {
+  void partlyReceivedArgumentsCountAsClientMemory() {
     receive("*300000\r\n$4\r\nMSET\r\n" + "$10\r\n0123456789\r\n".repeat(100_000) + "$10\r\n0123");
     assertThat(used()).isGreaterThan(SENT_BYTES);
     assertThat(figure("argv-mem")).isEqualTo("MSET".length() + 1_000_000);
   }
 
   @Test
-  void aTransactionCounts() {
+  void queuedTransactionCommandsCountAsClientMemory() {
     receive("MULTI\r\n");
     receive("PUBLISH c " + "x".repeat(30_000) + "\r\n");
     runShard();

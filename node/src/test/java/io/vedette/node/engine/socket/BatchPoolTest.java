@@ -16,7 +16,7 @@ class BatchPoolTest {
   void theMemoryOfALongCommandServesTheNext() {
     CommandBatch first = pool.take();
     first.reserve(LONG_BYTES);
-    pool.giveBack(first);
+    pool.returnToPool(first);
     CommandBatch second = pool.take();
     assertThat(second.bytes()).hasSizeGreaterThanOrEqualTo(LONG_BYTES);
     assertThat(second.bufferedBytes()).isZero();
@@ -31,7 +31,7 @@ class BatchPoolTest {
         batch.reserve(LONG_BYTES);
         taken.add(batch);
       }
-      taken.forEach(pool::giveBack);
+      taken.forEach(pool::returnToPool);
     }
     long heldBytes = 0;
     for (int i = 0; i < 100; i++) {

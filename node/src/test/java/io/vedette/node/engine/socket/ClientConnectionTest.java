@@ -36,7 +36,7 @@ class ClientConnectionTest {
   }
 
   @Test
-  void aLongCommandBehindALoginIsJudgedByIt() {
+  void aLargeCommandPipelinedAfterAuthWaitsForItsResult() {
     receive("PING\r\n");
     receive("AUTH secret\r\n");
     receive(LONG_SET.substring(0, 100));
@@ -50,7 +50,7 @@ class ClientConnectionTest {
   }
 
   @Test
-  void itIsRefusedBehindAFailedLoginAndBehindNone() {
+  void aLargeCommandIsRejectedAfterAFailedOrMissingAuth() {
     receive("AUTH wrong\r\n");
     receive(LONG_SET);
     runShard();

@@ -48,7 +48,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void whatArrivesAfterARefusedReplyIsExecuted() {
+  void executesCommandsReceivedAfterOutputShutdown() {
     receive("INCR a\r\n");
     runShard();
     channel.pipeline().fireUserEventTriggered(ChannelOutputShutdownEvent.INSTANCE);
@@ -87,7 +87,7 @@ class ClientDisconnectTest {
   }
 
   @Test
-  void aWriteThatHasToWaitIsExecutedWhenItMay() {
+  void aPausedWriteOfADisconnectedClientRunsWhenWritesResume() {
     rig.state.holdsWrites = true;
     receive("INCR a\r\n");
     end();

@@ -43,7 +43,7 @@ class AccessTest {
         "SORT a1 GET w* = -ERR GET option of SORT denied due to insufficient ACL permissions.",
         "SORT a1 = *0",
       })
-  void aCommandNeedsLeave(String command, String reply) {
+  void aCommandRequiresAclPermission(String command, String reply) {
     assertThat(ann.send(command)).isEqualTo(reply);
   }
 
@@ -62,7 +62,7 @@ class AccessTest {
   }
 
   @Test
-  void deletedUsersAndForbiddenSubscribersAreSentAway() {
+  void deletedUsersAndForbiddenSubscribersAreDisconnected() {
     ann.send("SUBSCRIBE a1");
     admin.send("ACL SETUSER ann &b*");
     assertThat(ann.isClosed()).isFalse();
@@ -75,7 +75,7 @@ class AccessTest {
   }
 
   @Test
-  void refusalsAreKeptAndCounted() {
+  void aclLogRecordsAndCountsDenials() {
     ann.send("SET b 1");
     ann.send("GET b");
     ann.send("CLIENT LIST");
@@ -131,7 +131,7 @@ class AccessTest {
   }
 
   @Test
-  void aDefaultUserThatIsOffMakesOthersLogIn() {
+  void disablingTheDefaultUserRequiresNewClientsToAuthenticate() {
     admin.send("ACL SETUSER root on nopass +@all ~* &*");
     admin.send("ACL SETUSER default off");
     ShardRig.Connection next = rig.connect();

@@ -42,7 +42,7 @@ class AofFilesTest {
   }
 
   @Test
-  void aTaskThatCannotBeDoneIsAnsweredAsAFileThatIsLost() {
+  void anImpossibleTaskIsReportedAsAFailedSync() {
     AofTaskResult done = files.run(1, new AofTask.Sync(0));
     assertThat(done.failure()).isNotNull();
     assertThat(done.syncFailed()).isTrue();
@@ -58,7 +58,7 @@ class AofFilesTest {
   }
 
   @Test
-  void everyStepOfARewriteLeavesWhatCanBeLoaded() throws Exception {
+  void theAofIsLoadableAfterEveryRewriteStep() throws Exception {
     run(new AofTask.Prepare());
     assertThat(loaded()).isEmpty();
     firstChain();
@@ -85,7 +85,7 @@ class AofFilesTest {
   }
 
   @Test
-  void findsWhatACrashLeft() throws Exception {
+  void findsOrphanedFilesAfterACrash() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
     Files.writeString(directory.resolve(NAME + ".7.incr.aof"), "orphan");
@@ -93,14 +93,14 @@ class AofFilesTest {
     Files.writeString(directory.resolve("mine.txt"), "not ours");
     files = new AofFiles(directory, NAME);
     AofTaskResult seen = run(new AofTask.Prepare());
-    assertThat(seen.inForce().toLoad()).hasSize(2);
+    assertThat(seen.activeManifest().toLoad()).hasSize(2);
     assertThat(files.takeUnlisted())
         .extracting(path -> path.getFileName().toString())
         .containsExactlyInAnyOrder(NAME + ".7.incr.aof", "temp-1-1.rdb");
   }
 
   @Test
-  void goesOnBehindATornTail() throws Exception {
+  void resumesAppendingAfterATornTail() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
@@ -115,7 +115,7 @@ class AofFilesTest {
   }
 
   @Test
-  void smallSyncedBlocksAreWrittenOverAReserve() throws Exception {
+  void smallSyncedBlocksAreWrittenIntoPreallocatedSpace() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
@@ -142,7 +142,7 @@ class AofFilesTest {
   }
 
   @Test
-  void otherBlocksGiveTheReserveUp() throws Exception {
+  void largeOrUnsyncedBlocksReleaseThePreallocatedSpace() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
@@ -159,7 +159,7 @@ class AofFilesTest {
   }
 
   @Test
-  void theIncrementBeforeTheLastKeepsNoReserve() throws Exception {
+  void aFinishedIncrementalFileKeepsNoPreallocatedSpace() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
@@ -181,7 +181,7 @@ class AofFilesTest {
   }
 
   @Test
-  void aFileInAnotherDatabaseSelectsItItself() throws Exception {
+  void anIncrementalFileStartsWithSelectForANonZeroDatabase() throws Exception {
     run(new AofTask.Prepare());
     write0(100);
     AofAnnotation.History head =

@@ -37,7 +37,7 @@ final class FakeAofDisk {
 
   private final Map<String, Increment> increments = new HashMap<>();
   private final Map<String, Long> bases = new HashMap<>();
-  private AofManifest inForce = AofManifest.empty();
+  private AofManifest activeManifest = AofManifest.empty();
   private Increment open;
 
   void baseWritten(String name, long offset) {
@@ -48,7 +48,8 @@ final class FakeAofDisk {
     boolean writes = !(task instanceof AofTask.Sync);
     boolean syncs = !(task instanceof AofTask.Write write) || write.sync();
     if (fate == Fate.CANNOT_WRITE && writes) {
-      return new AofTaskResult(chain, task, "No space left on device", false, 0, size(), inForce);
+      return new AofTaskResult(
+          chain, task, "No space left on device", false, 0, size(), activeManifest);
     }
     boolean syncFails = fate == Fate.CANNOT_SYNC && syncs && open != null;
     if (syncFails && !(task instanceof AofTask.Prepare)) {
@@ -56,10 +57,10 @@ final class FakeAofDisk {
         write(write);
       }
       open.broken = true;
-      return new AofTaskResult(chain, task, "Input/output error", true, 0, size(), inForce);
+      return new AofTaskResult(chain, task, "Input/output error", true, 0, size(), activeManifest);
     }
     succeed(task);
-    return new AofTaskResult(chain, task, null, false, 0, size(), inForce);
+    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest);
   }
 
   private long size() {
@@ -81,7 +82,7 @@ final class FakeAofDisk {
       case AofTask.Increment increment -> {
         if (increment.listed()) {
           open.sync();
-          inForce = increment.manifest();
+          activeManifest = increment.manifest();
         }
         open = new Increment(increment.head().streamOffset());
         String name = increment.manifest().lastIncrement().orElseThrow().name();
@@ -89,7 +90,7 @@ final class FakeAofDisk {
       }
       case AofTask.Install install -> {
         open.sync();
-        inForce = install.manifest();
+        activeManifest = install.manifest();
       }
       case AofTask.Close _ -> {
         open.sync();
@@ -114,7 +115,7 @@ final class FakeAofDisk {
   /** Returns the stream bytes of the active incremental files. Blocks end at command boundaries. */
   byte[] loadable() {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    inForce
+    activeManifest
         .increments()
         .forEach(file -> all.writeBytes(increments.get(file.name()).stream.toByteArray()));
     return all.toByteArray();
@@ -122,13 +123,13 @@ final class FakeAofDisk {
 
   /** Returns the start offset of {@link #loadable}; -1 if there is no active base file. */
   long loadableFrom() {
-    return inForce.base().map(AofFile::name).map(bases::get).orElse(-1L);
+    return activeManifest.base().map(AofFile::name).map(bases::get).orElse(-1L);
   }
 
   /** Returns the offset that would survive a power loss; -1 if there is no active base file. */
   long safeOffset() {
     long reached = loadableFrom();
-    for (AofFile file : inForce.increments()) {
+    for (AofFile file : activeManifest.increments()) {
       Increment increment = increments.get(file.name());
       if (reached < 0 || increment.start > reached) {
         return reached;
@@ -150,6 +151,6 @@ final class FakeAofDisk {
 
   /** Returns the names of the files that are loaded at startup. */
   List<String> loaded() {
-    return new ArrayList<>(inForce.toLoad().stream().map(AofFile::name).toList());
+    return new ArrayList<>(activeManifest.toLoad().stream().map(AofFile::name).toList());
   }
 }

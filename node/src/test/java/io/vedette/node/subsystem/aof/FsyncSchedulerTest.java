@@ -18,7 +18,7 @@ class FsyncSchedulerTest {
   }
 
   @Test
-  void everysecGathersAndSyncsBeforeASecondIsOver() {
+  void everysecBatchesWritesAndSyncsWithinASecond() {
     pacing.restart(0);
     pacing.onAppended(10, 0);
     assertThat(next(FsyncPolicy.EVERYSEC, MS - 1)).isEqualTo(FsyncScheduler.Step.NOTHING);
@@ -42,7 +42,7 @@ class FsyncSchedulerTest {
   }
 
   @Test
-  void muchIsWrittenWithoutWaitingForMore() {
+  void writesImmediatelyAtTheCoalescingThreshold() {
     pacing.restart(0);
     pacing.onAppended(FsyncScheduler.COALESCE_BYTES - 1, 0);
     assertThat(next(FsyncPolicy.NO, 0)).isEqualTo(FsyncScheduler.Step.NOTHING);
@@ -51,7 +51,7 @@ class FsyncSchedulerTest {
   }
 
   @Test
-  void whoWaitsIsServedAtOnceUnderEveryPolicy() {
+  void aRequestedSyncStartsImmediatelyRegardlessOfPolicy() {
     pacing.restart(0);
     pacing.onAppended(10, 0);
     pacing.requestSync(10);

@@ -8,7 +8,7 @@ class FsyncWaitPolicyTest {
   private final FsyncWaitPolicy resting = new FsyncWaitPolicy();
 
   @Test
-  void restsWhereHalfOfAllWhoWereServedWaitForTheDisk() {
+  void waitsForFsyncIfAtLeastHalfOfTheServedClientsNeedIt() {
     handle(10);
     assertThat(resting.isWorthwhile(5)).isTrue();
     handle(10);

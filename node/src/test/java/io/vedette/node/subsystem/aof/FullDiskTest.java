@@ -24,11 +24,11 @@ class FullDiskTest {
     settings.policy = policy;
     aof.start();
     run(1000);
-    assertThat(aof.isInForce()).isTrue();
+    assertThat(aof.isManifestCommitted()).isTrue();
   }
 
   @Test
-  void writesAreRefusedForAsLongAsItLastsAndDoNotWait() {
+  void writesAreRefusedImmediatelyWhileTheDiskIsFull() {
     begin(FsyncPolicy.EVERYSEC);
     fate = FakeAofDisk.Fate.CANNOT_WRITE;
     write();
@@ -73,12 +73,12 @@ class FullDiskTest {
       aof.tick();
     }
     run(1000);
-    assertThat(aof.isInForce()).isTrue();
+    assertThat(aof.isManifestCommitted()).isTrue();
     assertThat(aof.holdsClients()).isFalse();
   }
 
   @Test
-  void whatTheFirstFileMustConfirmIsNotExecutedBefore() {
+  void writesNeedingDiskConfirmationWaitForTheFirstAofFile() {
     settings.enabled = true;
     settings.policy = FsyncPolicy.ALWAYS;
     settings.isForConfirmations = true;

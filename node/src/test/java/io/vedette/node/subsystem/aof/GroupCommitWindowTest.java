@@ -24,7 +24,7 @@ class GroupCommitWindowTest {
   void endsWhenNoMoreWritesArrive() {
     gathering.begin(10, 2, 0);
     assertThat(gathering.waits(5, 100 * US)).isTrue();
-    assertThat(gathering.againAfterNs(100 * US)).isEqualTo(GroupCommitWindow.GAP_NS);
+    assertThat(gathering.recheckDelayNs(100 * US)).isEqualTo(GroupCommitWindow.GAP_NS);
 
     assertThat(gathering.waits(5, 100 * US + GroupCommitWindow.GAP_NS - 1)).isTrue();
     assertThat(gathering.waits(5, 100 * US + GroupCommitWindow.GAP_NS)).isFalse();
@@ -52,7 +52,7 @@ class GroupCommitWindowTest {
   }
 
   @Test
-  void seldomWaitsWhereItBringsFew() {
+  void rarelyWaitsIfWaitingGathersFewWrites() {
     for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       attempt(4);
     }
@@ -65,7 +65,7 @@ class GroupCommitWindowTest {
   }
 
   @Test
-  void waitsAgainAsSoonAsItPays() {
+  void resumesWaitingOnceItGathersEnoughWrites() {
     for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       attempt(4);
     }

@@ -71,7 +71,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void helloChangesTheProtocolOnlyIfEverythingElseFits() {
+  void helloChangesTheProtocolOnlyIfAllOptionsAreValid() {
     assertThat(client.send("HELLO 3 SETNAME 'b a'")).startsWith("-ERR Client names");
     assertThat(client.send("CLIENT GETNAME")).isEqualTo("$-1");
     assertThat(client.send("HELLO 3 SETNAME me"))
@@ -84,7 +84,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void aPasswordLocksEverythingButTheWayIn() {
+  void aPasswordRequiresAuthenticationBeforeOtherCommands() {
     rig.authenticator.password("se cret");
     assertThat(client.send("PING")).isEqualTo("+PONG");
     ShardRig.Connection late = rig.connect();
@@ -109,7 +109,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void killClosesOthersAtOnceAndOneselfAfterTheReply() {
+  void killClosesOtherClientsAtOnceAndTheCallerAfterTheReply() {
     ShardRig.Connection other = rig.connect();
     assertThat(client.send("CLIENT KILL TYPE normal")).isEqualTo(":1");
     assertThat(other.isClosed()).isTrue();
@@ -127,7 +127,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void listShowsWhatClientsDo() {
+  void clientListShowsTheStateOfEachClient() {
     ShardRig.Connection other = rig.connect();
     other.send("CLIENT SETNAME worker");
     other.send("CLIENT SETINFO LIB-NAME jedis");

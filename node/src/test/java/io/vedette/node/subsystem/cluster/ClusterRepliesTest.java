@@ -160,7 +160,7 @@ class ClusterRepliesTest {
   }
 
   @Test
-  void nodesAreLinesAsInRedis() {
+  void clusterNodesUsesTheRedisLineFormat() {
     assertThat(replies.nodes(5))
         .isEqualTo(
             id(0, 0)
@@ -195,7 +195,7 @@ class ClusterRepliesTest {
   }
 
   @Test
-  void shardsSayWhatIsKnownOfTheirNodes() {
+  void clusterShardsReportsTheRoleOffsetAndHealthOfNodes() {
     report(AnnouncedAddress.NONE, new CopyStatus("shard-1", "b", true, 42));
     assertThat(written(ClusterReplies::shards))
         .startsWith(

@@ -49,7 +49,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void oneAnswerConfirmsAllThatCameBefore() throws Exception {
+  void oneReplicaAckConfirmsAllEarlierWrites() throws Exception {
     confirm("replica");
     client.send("SET k a");
     other.send("SET l b");
@@ -59,7 +59,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whatMayBeLostIsKeptFromReadersAndNothingElseIs() throws Exception {
+  void onlyReadsOfUnconfirmedKeysWait() throws Exception {
     client.send("SET k a");
     client.send("SET l b");
     confirm("replica");
@@ -87,7 +87,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whatANewMasterHasIsShownWhenOthersHaveIt() throws Exception {
+  void readsOnANewMasterWaitUntilItsDataIsReplicated() throws Exception {
     client.send("SET k a");
     confirm("replica");
     rig.confirm.onAppointed();
@@ -98,7 +98,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void readersMayBeLetAlone() throws Exception {
+  void readsDoNotWaitWhenConfirmReadsIsOff() throws Exception {
     rig.config.change(List.of("confirm-reads", "no"), false);
     confirm("replica");
     client.send("SET k a");
@@ -107,7 +107,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void eachReplyOfAPipelineIsAnErrorWhenTimeIsUp() throws Exception {
+  void everyPipelinedReplyBecomesAnErrorOnTimeout() throws Exception {
     confirm("replica");
     client.sendRaw("SET k a\r\nMULTI\r\nGET k\r\nEXEC\r\n");
     after(999);
@@ -130,7 +130,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void aWriteThatNobodyWouldConfirmIsNotExecuted() throws Exception {
+  void aWriteThatCannotBeConfirmedIsNotExecuted() throws Exception {
     confirm("majority");
     ConfirmSubsystem part = rig.confirm;
     rig.state.writeRefusal = part.writeRefusal(null);
@@ -171,7 +171,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void withoutAConditionNobodyWaitsAnyMore() throws Exception {
+  void disablingConfirmationReleasesWaitingClients() throws Exception {
     confirm("replica");
     client.send("SET k a");
     confirm("no");
@@ -263,7 +263,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whoWaitedForAnElementGetsItWhenNobodyElseWill() throws Exception {
+  void aBlockedPopRepliesOnlyAfterItIsConfirmed() throws Exception {
     confirm("replica");
     other.send("BLPOP queue 0");
     assertThat(client.send("LPUSH queue a")).isEmpty();
@@ -274,7 +274,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void aClientMayWantMoreThanTheDatabase() throws Exception {
+  void aClientMayUseAStricterPolicyThanTheDatabase() throws Exception {
     assertThat(client.send("CLIENT CONFIRM")).isEqualTo("$7 default");
     assertThat(client.send("CLIENT CONFIRM Replica")).isEqualTo("+OK");
     assertThat(client.send("CLIENT CONFIRM")).isEqualTo("$7 replica");
@@ -292,7 +292,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void aClientMayWantLessThanTheDatabase() throws Exception {
+  void aClientMayUseAWeakerPolicyThanTheDatabase() throws Exception {
     confirm("replica");
     client.send("CLIENT CONFIRM no");
     assertThat(client.send("SET k a")).isEqualTo("+OK");
@@ -305,7 +305,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void whatWasAskedBeforeFollowsWhatHeldThen() throws Exception {
+  void aPolicyChangeDoesNotAffectEarlierPipelinedWrites() throws Exception {
     client.send("CLIENT CONFIRM replica");
     assertThat(client.sendRaw("SET k a\r\nCLIENT CONFIRM no\r\nSET k b\r\n")).isEmpty();
     first.has(rig.log.offset());
@@ -344,7 +344,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void oneAnswerIsHeardByAllWhomItConcerns() throws Exception {
+  void aReplicaAckReleasesTheClientsWhosePolicyItSatisfies() throws Exception {
     vote(fiveVoters());
     client.send("CLIENT CONFIRM majority");
     other.send("CLIENT CONFIRM replica");
@@ -358,7 +358,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void lessIsConfirmedWhereThatIsPreferredToErrors() throws Exception {
+  void usesTheFallbackPolicyAfterATimeoutUntilReplicasCatchUp() throws Exception {
     vote(fiveVoters());
     rig.config.change(List.of("confirm-fallback", "replica"), false);
     confirm("majority");
@@ -387,7 +387,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void nobodyGetsLessThanTheFallback() throws Exception {
+  void aWriteFailsIfTheFallbackPolicyIsNotMetEither() throws Exception {
     rig.config.change(List.of("confirm-fallback", "disk"), false);
     confirm("replica");
     client.send("SET k a");

@@ -34,7 +34,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void namesTheFirstKeyThatHasSomethingAndTakesNothing() {
+  void reportsTheFirstNonEmptyKeyWithoutPopping() {
     client.send("RPUSH b 1");
     client.send("RPUSH c 1");
     assertThat(proxy.send("VEDETTE AWAIT 1 LIST a b c")).isEqualTo(":2");
@@ -46,7 +46,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void aWriteWakesAsManyAsItBringsElements() {
+  void aPushWakesOneWaiterPerElement() {
     await(proxy, 1, "a b");
     await(other, 2, "b a");
     await(proxy, 3, "a");
@@ -59,7 +59,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void whatOneDoesNotTakeIsOfferedToTheNext() {
+  void aDeclinedElementIsOfferedToTheNextWaiter() {
     await(proxy, 1, "a");
     await(other, 2, "a");
     client.send("BLPOP a 0");

@@ -19,14 +19,14 @@ class CleanShutdownFileTest {
 
   @ParameterizedTest
   @CsvSource({"id, 100, -7", "id, 120, -7", "id, 99, 0", "id, 121, 0", "other, 100, 0"})
-  void onlyTheRecordedDataHasAPredecessor(String id, long offset, long predecessor) {
+  void returnsThePredecessorOnlyIfTheLoadedDataMatches(String id, long offset, long predecessor) {
     CleanShutdownFile file = new CleanShutdownFile(directory);
     file.write(-7, "id", 100, 120);
     assertThat(file.take(loaded(id, offset))).isEqualTo(predecessor);
   }
 
   @Test
-  void theFileCountsOnce() {
+  void theFileIsValidForOnlyOneStart() {
     CleanShutdownFile file = new CleanShutdownFile(directory);
     file.write(7, "id", 100, 100);
     assertThat(file.take(loaded("id", 100))).isEqualTo(7);

@@ -42,7 +42,7 @@ class CopyRoleControllerTest {
   private long seq;
 
   @Test
-  void servesNobodyBeforeItHasARole() {
+  void refusesCommandsUntilItHasARole() {
     assertThat(copy.role()).isEqualTo(CopyRole.NONE);
     assertThat(copy.refusal(0).reply()).startsWith("MASTERDOWN");
   }
@@ -96,7 +96,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void whomItIsToFollowCanBeToldBeforeItDoes() {
+  void looksUpItsMasterInATopologyWithoutApplyingIt() {
     assertThat(copy.masterIn(appointing("node-2", 5))).contains(copy(2).endpoint());
     assertThat(copy.masterIn(appointing("node-1", 5))).isEmpty();
     assertThat(told).isEmpty();
@@ -126,7 +126,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void anEarlierProcessOfTheNodeWasAppointed() {
+  void ignoresTheAppointmentOfAnEarlierIncarnation() {
     Topology topology = topology("node-1", INCARNATION - 1, 5);
     copy.onTopology(topology, 0);
     assertThat(copy.role()).isEqualTo(CopyRole.NONE);

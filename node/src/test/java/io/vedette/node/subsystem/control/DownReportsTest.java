@@ -17,7 +17,7 @@ class DownReportsTest {
   }
 
   @Test
-  void eachSentinelCountsOnceAndForAWhile() {
+  void countsOneReportPerSentinelUntilItExpires() {
     DownVote down = new DownVote("shard-1", "node-2", 4, false);
     reports.on(check(1, down), 0);
     reports.on(check(1, down), 1_000);

@@ -23,7 +23,7 @@ class CommandRecorderTest {
   private final ShardRig.Connection other = rig.connect();
 
   @Test
-  void theSlowLogKeepsTheLatestAndShortensWhatIsLong() {
+  void theSlowLogKeepsTheLatestEntriesAndTruncatesArguments() {
     rig.observe.slowerThanMicros = 0;
     rig.observe.slowLogEntries = 2;
     client.send("SET a 1");
@@ -87,7 +87,7 @@ class CommandRecorderTest {
   }
 
   @Test
-  void timesOnlyWhatMayBeSlowUnlessAskedForMore() {
+  void timesFastCommandsOnlyIfAThresholdRequiresIt() {
     CommandTable table = CommandTable.standard();
     assertThat(rig.observation.shouldTime(table.find("get"))).isFalse();
     assertThat(rig.observation.shouldTime(table.find("set"))).isFalse();
@@ -218,7 +218,7 @@ class CommandRecorderTest {
   }
 
   @Test
-  void notToTouchHoldsFromTheNextCommandOnAndForWritesToo() {
+  void noTouchAppliesFromTheNextCommandAndToWrites() {
     client.sendRaw("SET k v\r\nHSET h f v\r\nSADD s 1\r\n");
     rig.nowMs += 100_000;
     client.sendRaw("CLIENT NO-TOUCH ON\r\nGET k\r\nHSET h f longer g v\r\nSADD s a\r\n");
@@ -231,7 +231,7 @@ class CommandRecorderTest {
   }
 
   @Test
-  void commandsOfAClientThatDoesNotTouchAreNoUse() {
+  void readsOfANoTouchClientDoNotResetTheIdleTime() {
     client.send("SET k v");
     rig.nowMs += 100_000;
     client.send("CLIENT NO-TOUCH ON");

@@ -48,7 +48,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void onlyWhoHasProvenToBeTheOperatorMayAsk() {
+  void requiresAnAuthenticatedPrivilegedUser() {
     register(true);
     ShardRig.Connection anybody = rig.connect();
     assertThat(anybody.send("VEDETTE DRILL END"))
@@ -65,7 +65,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void eachFaultHasItsMeasure() {
+  void parsesAndValidatesTheArgumentsOfEachFault() {
     register(true);
     ShardRig.Connection admin = rig.connect();
     admin.send("ACL SETUSER default >pw");
@@ -83,7 +83,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void noProcessTakesPartThatWasNotStartedForIt() {
+  void rejectsDrillsUnlessTheyAreEnabled() {
     register(false);
     ShardRig.Connection admin = rig.connect();
     admin.send("ACL SETUSER default >pw");

@@ -15,8 +15,8 @@ class SuspendedClocksTest {
       new SuspendAwareClock(clocks::monotonicMs, clocks::wallMs);
 
   @Test
-  void whoWasSuspendedMissesTheTimeAndSeesSoByTheWallClock() {
-    clocks.fallAsleep(false);
+  void aSuspendStopsTheMonotonicClockButNotTheWallOrLeaseClock() {
+    clocks.beginSuspend(false);
     machineMs += 3_000;
     assertThat(clocks.monotonicMs()).isEqualTo(1_000);
     assertThat(clocks.wallMs()).isEqualTo(54_000);
@@ -24,8 +24,8 @@ class SuspendedClocksTest {
   }
 
   @Test
-  void whoWasFrozenSeesNothingOfIt() {
-    clocks.fallAsleep(true);
+  void aFreezeStopsAllClocks() {
+    clocks.beginSuspend(true);
     machineMs += 3_000;
     assertThat(clocks.wallMs()).isEqualTo(51_000);
     assertThat(clocks.monotonicMs()).isEqualTo(1_000);
@@ -33,8 +33,8 @@ class SuspendedClocksTest {
   }
 
   @Test
-  void timeOfWhoIsAwakeIsNeverMissed() {
-    clocks.fallAsleep(true);
+  void clocksLoseNoTimeWhileTheProcessRuns() {
+    clocks.beginSuspend(true);
     for (int i = 0; i < 100; i++) {
       machineMs += 100;
       assertThat(clocks.monotonicMs()).isEqualTo(machineMs);

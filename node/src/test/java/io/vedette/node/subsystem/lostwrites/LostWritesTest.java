@@ -94,7 +94,7 @@ class LostWritesTest {
 
   /** A large value is shared with the log instead of being copied. */
   @Test
-  void aLongValueIsWhole() throws Exception {
+  void savesALargeValueIntact() throws Exception {
     tick(1);
     byte[] command = CommandText.of("SET", "k", LONG);
     int value = new String(command, StandardCharsets.US_ASCII).indexOf('v');
@@ -106,7 +106,7 @@ class LostWritesTest {
   }
 
   @Test
-  void signsOfLifeAreNoLoss() throws IOException {
+  void heartbeatsDoNotCountAsLostWrites() throws IOException {
     write(0, "SET", "k", "v");
     tick(1);
     long shared = log.offset();
@@ -117,7 +117,7 @@ class LostWritesTest {
 
   /** The file starts at a command boundary, even if a value looks like a command. */
   @Test
-  void whatTheLogHasForgottenIsCounted() throws Exception {
+  void countsBytesNoLongerInTheLogAsMissing() throws Exception {
     String command = text("SET", "k", text("FLUSHALL") + "v".repeat(1000));
     long written = 0;
     for (int i = 0; i < 200; i++) {
@@ -133,7 +133,7 @@ class LostWritesTest {
   }
 
   @Test
-  void theFirstThatFindNoRoomEndTheFileAndOlderFilesMakeRoom() throws Exception {
+  void theSizeLimitTruncatesTheFileAndDeletesOlderFiles() throws Exception {
     tick(1);
     for (int i = 0; i < 10; i++) {
       write(0, "SET", "k" + i, "v".repeat(100));

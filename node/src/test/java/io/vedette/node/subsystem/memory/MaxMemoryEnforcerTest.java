@@ -109,7 +109,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void nothingGoesWhileWritesMustWait() {
+  void evictsNothingWhileWritesArePaused() {
     rig.state.holdsWrites = true;
     set("maxmemory-policy", "allkeys-lru", "maxmemory", "50kb");
     assertThat(rig.keyspace.size()).isEqualTo(100);
@@ -119,7 +119,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void aReplicaLeavesItToItsMasterUnlessItIsToldNotTo() {
+  void aReplicaEvictsOnlyIfReplicaIgnoreMaxmemoryIsOff() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
     set("maxmemory-policy", "allkeys-lru", "maxmemory", "50kb");
     assertThat(rig.keyspace.size()).isEqualTo(100);
@@ -130,7 +130,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void theLargestClientsGoFirst() {
+  void evictsTheLargestClientsFirst() {
     ShardRig.Connection large = rig.connect();
     ShardRig.Connection spared = rig.connect();
     large.untakenBytes = 80_000;
@@ -146,7 +146,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void aReadEvictsAndItsClientIsToldBeforeTheReply() {
+  void anEvictionByAReadSendsItsInvalidationBeforeTheReply() {
     client.send("HELLO 3");
     client.send("CLIENT TRACKING ON");
     client.send("SETEX v 1000 x");

@@ -142,7 +142,7 @@ class MemoryCommandsTest {
   }
 
   @Test
-  void statsAreThoseOfHeapAndCopy() {
+  void memoryStatsReportsHeapAndShardCopyUsage() {
     client.send("SET k v");
     String stats = client.send("MEMORY STATS");
     assertThat(stats)
@@ -167,7 +167,7 @@ class MemoryCommandsTest {
   }
 
   @Test
-  void theDoctorNamesWhatIsUnusual() {
+  void memoryDoctorReportsAnomalies() {
     assertThat(client.send("MEMORY DOCTOR")).contains("too little to diagnose");
     client.send("SET k " + "x".repeat(8 * (int) MIB));
     assertThat(client.send("MEMORY DOCTOR")).contains("No memory problems found");

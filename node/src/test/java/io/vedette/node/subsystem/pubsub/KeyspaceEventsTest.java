@@ -30,12 +30,12 @@ class KeyspaceEventsTest {
     "gnK, gnK",
     "xE$, $xE",
   })
-  void showsItsLettersInRedisOrder(String given, String shown) {
+  void printsEventFlagsInRedisOrder(String given, String shown) {
     assertThat(EventSelection.parse(given).letters()).isEqualTo(shown);
   }
 
   @Test
-  void knowsNoOtherLetters() {
+  void rejectsUnknownEventFlags() {
     assertThat(EventSelection.parse("KEq")).isNull();
   }
 

@@ -38,7 +38,7 @@ class PubSubTest {
   }
 
   @Test
-  void aSubscriberWithRespTwoMayNotDoMuchElse() {
+  void aResp2SubscriberIsLimitedToPubSubCommands() {
     subscriber.send("SUBSCRIBE a");
     assertThat(subscriber.send("GET x"))
         .isEqualTo(
@@ -81,7 +81,7 @@ class PubSubTest {
   }
 
   @Test
-  void endsWithTheConnectionAndWithReset() {
+  void subscriptionsEndOnDisconnectAndOnReset() {
     subscriber.send("SUBSCRIBE a");
     assertThat(subscriber.send("RESET")).isEqualTo("+RESET");
     assertThat(publisher.send("PUBSUB CHANNELS")).isEqualTo("*0");
@@ -92,7 +92,7 @@ class PubSubTest {
   }
 
   @Test
-  void goesToReplicasOnceThereWereSomeAndIsNoChange() {
+  void publishIsReplicatedOnceAReplicaWasSeenAndCountsAsNoChange() {
     long start = rig.log.offset();
     publisher.send("PUBLISH a x");
     assertThat(rig.log.offset()).isEqualTo(start);
@@ -114,7 +114,7 @@ class PubSubTest {
   }
 
   @Test
-  void closesASubscriberThatLeavesMoreThanItsLimitUntaken() {
+  void closesASubscriberThatExceedsItsOutputBufferLimit() {
     rig.policy.outputLimits =
         new OutputLimits(
             OutputLimits.DEFAULT.normal(),

@@ -203,13 +203,13 @@ class AofLoaderTest {
   }
 
   @Test
-  void aMemberThatSavedAtItsEndGoesOnWithItsAof() throws Exception {
+  void aMemberLoadsTheAofIfItsSnapshotHasTheSameOffset() throws Exception {
     snapshotBesideAof(1000 + command("SET", "logged", "1").length(), -60_000);
     assertThat(loadOfMember(true).aof()).isPresent();
   }
 
   @Test
-  void loadsTheBaseAndThenEveryIncrement() throws Exception {
+  void loadsTheBaseAndThenEveryIncrementalFile() throws Exception {
     String first = command("SELECT", "0") + command("SET", "a", "1") + command("PING");
     String second =
         command("MULTI") + command("INCR", "a") + command("SET", "b", "x") + command("EXEC");
@@ -277,7 +277,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void onlyTheLastIncrementMayBeTorn() throws Exception {
+  void refusesATornTailInAnyButTheLastIncrementalFile() throws Exception {
     String text = command("SET", "a", "1");
     byte[] whole = increment(head(ID, 0, 1, 0), text);
     file(NAME + ".1.incr.aof", Arrays.copyOf(whole, whole.length - 3));
@@ -289,7 +289,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void refusesDamageAndSaysWhatToDo() throws Exception {
+  void refusesACorruptFileAndSuggestsCheckAof() throws Exception {
     byte[] whole = increment(head(ID, 0, 1, 0), command("SET", "a", "1"), command("SET", "b", "2"));
     int at = new String(whole, StandardCharsets.US_ASCII).indexOf("\r\n1\r\n") + 2;
     whole[at] ^= 1;
@@ -313,7 +313,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void refusesWhatItCannotExecute() throws Exception {
+  void refusesAnUnknownCommand() throws Exception {
     file(
         NAME + ".1.incr.aof",
         increment(head(ID, 0, 1, 0), command("SET", "a", "1") + command("NOSUCH", "b")));
@@ -357,7 +357,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void cutsRedissTailAtTheUnfinishedTransaction() throws Exception {
+  void truncatesARedisAofAtAnUnfinishedTransaction() throws Exception {
     String kept = command("SELECT", "0") + command("SET", "a", "1");
     Path path =
         file(NAME + ".1.incr.aof", ascii(kept + command("MULTI") + command("SET", "b", "1")));
@@ -368,7 +368,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void takesOverASingleFileWithARdbAtItsHead() throws Exception {
+  void upgradesASingleFileAofWithAnRdbPreamble() throws Exception {
     ByteArrayOutputStream old = new ByteArrayOutputStream();
     old.writeBytes(rdb(ID, 1000, "base"));
     old.writeBytes(ascii(command("SELECT", "0") + command("SET", "a", "1")));

@@ -36,11 +36,11 @@ class CopyRecoveryTest {
   }
 
   @Test
-  void aMasterDeletesWhatRanOutWhileItWasDownSoThatReplicasHearOfIt() throws Exception {
+  void aMasterReportsTheDeletionOfKeysThatExpiredWhileItWasDown() throws Exception {
     Files.write(directory.resolve("dump.rdb"), dumpWithAKeyThatRanOut());
     RecoveredState recovered =
         new DataLoader(
-                CopyRecovery.files(directory, config, false).orElseThrow(), LoadObserver.NOBODY)
+                CopyRecovery.files(directory, config, false).orElseThrow(), LoadObserver.NO_OP)
             .load();
     assertThat(recovered.history().isKnown()).isTrue();
     List<String> told = new ArrayList<>();

@@ -84,7 +84,7 @@ class DataFileGuardTest {
   private boolean load(DataFileGuard started, Topology topology) throws Exception {
     started.admit(topology);
     LoadRequest request = CopyRecovery.files(directory, config, true).orElseThrow();
-    RecoveredState data = new DataLoader(request, LoadObserver.NOBODY).load();
+    RecoveredState data = new DataLoader(request, LoadObserver.NO_OP).load();
     keyspace.adopt(data.keyspace());
     return started.admit(request.files().loadedFrom(data), data);
   }
@@ -168,7 +168,7 @@ class DataFileGuardTest {
   }
 
   @Test
-  void refusesSuchAFileOnceTheEpochHasCaughtUp() throws Exception {
+  void refusesAFileWithMoreMigrationsOnceTheEpochHasCaughtUp() throws Exception {
     assertThat(start(topology(2, 1, 0), origin("db", 0, 3, 7, 2), "b")).isTrue();
     assertThat(guard.admit(topology(2, 8, 0))).isFalse();
     assertRefused("it was written for slots 0-");

@@ -48,7 +48,7 @@ class LoaderActorTest {
   }
 
   @Test
-  void whateverGoesWrongIsTold() {
+  void reportsAnUnexpectedExceptionAsALoadFailure() {
     DataFiles files = DataFiles.snapshot(directory.resolve("dump.rdb"));
     Supplier<Keyspace> broken =
         () -> {
@@ -58,7 +58,7 @@ class LoaderActorTest {
   }
 
   @Test
-  void aFileThatCannotBeLookedAtIsNotTakenForNone() throws IOException {
+  void anInaccessibleFileFailsTheLoadInsteadOfCountingAsMissing() throws IOException {
     Path rdb = directory.resolve("dump.rdb");
     Files.createSymbolicLink(rdb, rdb);
     assertThat(DataFiles.snapshot(rdb).exist()).isTrue();

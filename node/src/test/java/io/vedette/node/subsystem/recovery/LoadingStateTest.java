@@ -39,7 +39,7 @@ class LoadingStateTest implements LoadingState.Listener {
   }
 
   @Test
-  void tellsRedissFieldsWhileItLoads() {
+  void reportsTheRedisInfoFieldsWhileLoading() {
     RecordedStats told = new RecordedStats();
     loading.report(told, 0);
     assertThat(told.stats)
@@ -59,7 +59,7 @@ class LoadingStateTest implements LoadingState.Listener {
   }
 
   @Test
-  void endsWithTheDataOrTheReason() {
+  void reportsTheLoadedDataOrTheFailureReason() {
     loading.begin(request, this, 0);
     loading.on(new LoadEvent.Warned("cut"));
     assertThat(loading.isInProgress()).isTrue();

@@ -58,7 +58,7 @@ class NewerFilesTest {
     LoadRequest request =
         new LoadRequest(
             files, NewerFilesTest::keyspace, NewerFilesTest::executor, () -> 1_000, () -> 0);
-    assertThat(digest(new DataLoader(request, LoadObserver.NOBODY).load().keyspace()))
+    assertThat(digest(new DataLoader(request, LoadObserver.NO_OP).load().keyspace()))
         .isEqualTo(digest);
   }
 

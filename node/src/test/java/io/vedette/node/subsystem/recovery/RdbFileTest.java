@@ -67,10 +67,10 @@ class RdbFileTest {
   }
 
   @Test
-  void saysWhatTheFileSaysOfItself() throws Exception {
+  void returnsTheMetadataOfTheFile() throws Exception {
     Keyspace into = keyspace();
     byte[] content = rdb();
-    RdbContents rdb = RdbFile.load(file(content), into, LoadObserver.NOBODY);
+    RdbContents rdb = RdbFile.load(file(content), into, LoadObserver.NO_OP);
     assertThat(rdb)
         .isEqualTo(new RdbContents(content.length, 103, ID, 1_234_567, 3, 9, false, Map.of()));
     assertThat(into.database(0).size()).isEqualTo(102);
@@ -78,19 +78,19 @@ class RdbFileTest {
   }
 
   @Test
-  void keepsExpiredKeysForWhoeverServesThem() throws Exception {
+  void loadsExpiredKeysToo() throws Exception {
     Keyspace into = keyspace();
-    RdbFile.load(file(rdb()), into, LoadObserver.NOBODY);
+    RdbFile.load(file(rdb()), into, LoadObserver.NO_OP);
     assertThat(into.size()).isEqualTo(103);
   }
 
   @Test
-  void aDumpWithoutHistoryIsNobodys() throws Exception {
+  void aDumpWithoutHistoryHasNoReplicationId() throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
     out.writeHeader();
     out.finish();
-    RdbContents rdb = RdbFile.load(file(bytes.toByteArray()), keyspace(), LoadObserver.NOBODY);
+    RdbContents rdb = RdbFile.load(file(bytes.toByteArray()), keyspace(), LoadObserver.NO_OP);
     assertThat(rdb.hasHistory()).isFalse();
     assertThat(rdb.replicationId()).isEqualTo(ReplicationHistory.NO_ID);
   }
@@ -100,7 +100,7 @@ class RdbFileTest {
     byte[] content = rdb();
     for (int length = 0; length < content.length; length++) {
       Path cut = file(Arrays.copyOf(content, length));
-      assertThatThrownBy(() -> RdbFile.load(cut, keyspace(), LoadObserver.NOBODY))
+      assertThatThrownBy(() -> RdbFile.load(cut, keyspace(), LoadObserver.NO_OP))
           .as("%d of %d bytes", length, content.length)
           .isInstanceOf(LoadException.class)
           .hasMessageContaining("dump.rdb")
@@ -116,7 +116,7 @@ class RdbFileTest {
       byte[] flipped = content.clone();
       flipped[random.nextInt(content.length)] ^= (byte) (1 << random.nextInt(8));
       Path damaged = file(flipped);
-      assertThatThrownBy(() -> RdbFile.load(damaged, keyspace(), LoadObserver.NOBODY))
+      assertThatThrownBy(() -> RdbFile.load(damaged, keyspace(), LoadObserver.NO_OP))
           .isInstanceOf(LoadException.class);
     }
   }
@@ -126,15 +126,15 @@ class RdbFileTest {
     byte[] content = rdb();
     int at = new String(content, StandardCharsets.ISO_8859_1).indexOf("\u0000\u0004key0");
     content[at] = 99;
-    assertThatThrownBy(() -> RdbFile.load(file(content), keyspace(), LoadObserver.NOBODY))
+    assertThatThrownBy(() -> RdbFile.load(file(content), keyspace(), LoadObserver.NO_OP))
         .hasMessageContaining("'key0' has a value of RDB type 99")
         .hasMessageContaining("at byte " + at);
   }
 
   @Test
-  void aMissingFileIsSaidToBeMissing() {
+  void theErrorForAMissingFileNamesIt() {
     assertThatThrownBy(
-            () -> RdbFile.load(directory.resolve("no.rdb"), keyspace(), LoadObserver.NOBODY))
+            () -> RdbFile.load(directory.resolve("no.rdb"), keyspace(), LoadObserver.NO_OP))
         .isInstanceOf(LoadException.class)
         .hasMessageContaining("no.rdb");
   }
@@ -145,7 +145,7 @@ class RdbFileTest {
     Keyspace into = keyspace();
     into.dropped().reportTo(warnings::add);
     Path file = file(Arrays.copyOf(rdb(), rdb().length + 7));
-    RdbFile.load(file, into, LoadObserver.NOBODY);
+    RdbFile.load(file, into, LoadObserver.NO_OP);
     assertThat(warnings)
         .containsExactly("Dropped data after the end of the RDB: 7 bytes of " + file);
   }

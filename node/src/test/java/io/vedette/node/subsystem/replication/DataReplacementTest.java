@@ -114,7 +114,7 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
   }
 
   @Test
-  void aFailureToSaveDoesNotHoldTheFiles() throws Exception {
+  void aFailureToSaveLostWritesDoesNotBlockNewDataFiles() throws Exception {
     Files.createFile(directory.resolve("lost-writes"));
     Files.createFile(directory.resolve("replaced"));
     replaceData(Cause.FULL_RESYNC);

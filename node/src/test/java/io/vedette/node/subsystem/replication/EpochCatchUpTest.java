@@ -44,7 +44,7 @@ class EpochCatchUpTest {
   }
 
   @Test
-  void dataBelongToTheNewEpochOnceAllBeforeItIsThere() {
+  void aReplicaAdoptsTheNewEpochAtItsStartOffset() {
     successor.replication.becomeMaster(2);
     long began = successor.replication.offset();
     write(successor);
@@ -69,7 +69,7 @@ class EpochCatchUpTest {
   }
 
   @Test
-  void aLinkThatBreaksOnTheWayLeavesTheOldEpoch() {
+  void aLinkThatBreaksDuringCatchUpKeepsTheOldEpoch() {
     successor.replication.becomeMaster(2);
     lagging.replication.follow(successor.endpoint, 2, world.nowMs);
     long before = lagging.replication.offset();

@@ -149,7 +149,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
   }
 
   @Test
-  void garbagePausesAResyncAndOnlyLastingPressureReleases() {
+  void memoryPressurePausesAResyncAndReleasesDataOnlyIfItLasts() {
     isNearLimit = true;
     receive(stored(300));
     pass(2_900);

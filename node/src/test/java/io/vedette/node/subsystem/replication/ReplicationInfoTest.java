@@ -13,7 +13,7 @@ class ReplicationInfoTest {
   private final ShardRig.Connection client = rig.connect();
 
   @Test
-  void aCopyThatStillLoadsTellsWhomItIsGoingToFollow() {
+  void roleReportsTheExpectedMasterWhileACopyIsLoading() {
     assertThat(client.send("ROLE")).contains("master");
     rig.replication.expectMaster(Optional.of(new Endpoint("10.0.0.1", 6379)), rig.nowMs);
     assertThat(client.send("ROLE")).contains("slave", "10.0.0.1", "connect");

@@ -161,7 +161,7 @@ class ReplicationSimTest {
   }
 
   @Test
-  void schedulesMeetBothKindsOfResyncAndManyAcknowledgements() {
+  void schedulesCoverFullAndPartialResyncsAndManyAcknowledgements() {
     long full = 0;
     long partial = 0;
     long acknowledged = 0;

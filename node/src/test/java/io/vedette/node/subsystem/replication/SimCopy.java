@@ -124,7 +124,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
     masterSocket = mine;
     MasterHandshake handshake =
         new MasterHandshake(
-            target.settings(), target.askId(), target.askOffset(), target.takeOver());
+            target.settings(), target.psyncId(), target.psyncOffset(), target.takeOver());
     input[0] =
         new MasterInput(
             handshake,

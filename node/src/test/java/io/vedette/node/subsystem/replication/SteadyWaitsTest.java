@@ -35,7 +35,7 @@ class SteadyWaitsTest {
   }
 
   @Test
-  void areAskedForNowAndThenOnly() {
+  void frequentWaitsCauseOnlyOccasionalGetackRequests() {
     replica.replication.follow(master.endpoint, 0, world.nowMs);
     world.run(1000);
     writeAndWait();

@@ -64,7 +64,7 @@ class WaitAofTest {
   }
 
   @Test
-  void asksForNoFsyncHereWhereOnlyReplicasCount() {
+  void requestsNoLocalFsyncIfNumlocalIsZero() {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 0 1 0")).isEmpty();
     assertThat(disk.wanted).isZero();
@@ -202,7 +202,7 @@ class WaitAofTest {
   }
 
   @Test
-  void aHeldStreamIsReadAgainWhenTheDiskKeepsUpToo() {
+  void aPausedStreamResumesOnlyOnceTheDiskHasCaughtUpToo() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
     rig.replication.holdStream(HoldReason.PAUSED_SCRIPT, true);
     rig.replication.holdStream(HoldReason.PAUSED_SCRIPT, true);

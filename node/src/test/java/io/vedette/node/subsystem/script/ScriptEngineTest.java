@@ -50,7 +50,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void severalWritesAreOneTransactionAndOneIsNone() {
+  void wrapsSeveralWritesInMultiExecButNotASingleWrite() {
     eval("redis.call('set', 'a', 1)");
     assertThat(rig.logged(0)).doesNotContain("MULTI").contains("$3 set $1 a $1 1");
     long before = rig.log.offset();
@@ -90,7 +90,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void nothingOfAScriptsKeysAndArgumentsIsLeftToTheNext() {
+  void changesToKeysAndArgvDoNotLeakIntoTheNextScript() {
     eval(
         "KEYS[3] = 'c' KEYS.more = 1 setmetatable(ARGV, {__index = function() return 7 end})", "k");
     assertThat(eval("return {#KEYS, #ARGV, type(KEYS.more), type(ARGV[1]), type(KEYS[1])}"))
@@ -107,7 +107,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void evalshaFindsWhatEvalBrought() {
+  void evalshaRunsALoadedScriptUntilScriptFlush() {
     String sha = send(client, "SCRIPT", "LOAD", "return 7").substring(4);
     assertThat(send(client, "EVALSHA", sha, "0")).isEqualTo(":7");
     assertThat(send(client, "SCRIPT", "EXISTS", sha, "x")).isEqualTo("*2 :1 :0");
@@ -116,7 +116,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void scriptsOfEvalLeaveAndLoadedOnesStay() {
+  void scriptsFromEvalAreEvictedButThoseFromScriptLoadStay() {
     String loaded = send(client, "SCRIPT", "LOAD", "return 'loaded'").substring(4);
     eval("return 'first'");
     for (int i = 0; i < 500; i++) {
@@ -146,7 +146,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aLongScriptLetsOthersInAndCanBeKilled() {
+  void aLongScriptCausesBusyRepliesAndCanBeKilled() {
     assertThat(eval("while true do end")).isEmpty();
     ShardRig.Connection other = rig.connect();
     assertThat(other.send("GET k")).isEmpty();
@@ -175,7 +175,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aLongScriptThatWroteIsNotKilledAndItsWritesComeTogether() {
+  void aLongScriptThatWroteIsUnkillableAndReplicatesAtomically() {
     assertThat(
             eval(
                 "redis.call('set', 'a', 1) for i = 1, 3000000 do end redis.call('set', 'b', 1)"
@@ -190,7 +190,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void whatAClientSentBehindItsLongScriptIsExecutedAfterIt() {
+  void commandsPipelinedBehindALongScriptRunAfterIt() {
     ShardRig.Connection other = rig.connect();
     assertThat(other.send("BLPOP list 0")).isEmpty();
     String slow = "for i = 1, 3000000 do end return redis.call('incr', 'n')";
@@ -204,7 +204,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aScriptThatWaitsByTimeEnds() {
+  void aScriptThatPollsTimeSeesTheClockAdvance() {
     rig.commands.register(
         "time", x -> x.reply().integer(x.nowMicros(() -> rig.nowMs * 1000) / 1000));
     String script =
@@ -225,7 +225,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aPauseOfWritesDoesNotConcernTransactionsThatRead() {
+  void aWritePauseDoesNotBlockReadOnlyTransactions() {
     String reads = "#!lua flags=no-writes\nreturn 1";
     client.send("CLIENT PAUSE 1000 WRITE");
     client.send("MULTI");
@@ -240,7 +240,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void whoWatchesSeesACallThatFails() {
+  void monitorShowsFailedScriptCalls() {
     ShardRig.Connection watching = rig.connect();
     watching.send("MONITOR");
     send(client, "EVALSHA", "0", "0");
@@ -250,7 +250,7 @@ class ScriptEngineTest {
 
   /** Earlier commands of the transaction keep their effects and are replicated. */
   @Test
-  void aScriptThatNeedsAnotherShardsKeyLeavesNothing() {
+  void aScriptThatAccessesAnotherShardsKeyIsRolledBack() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     String script = "redis.call('rpush', 'near', 'x') redis.call('get', 'far')";
     assertThat(eval(script)).startsWith("-ERR Script attempted to access a non local key");
@@ -306,7 +306,7 @@ class ScriptEngineTest {
 
   /** COPY is rolled back like any write, and a script that waits for a missing key is stopped. */
   @Test
-  void aScriptThatMeetsAForeignKeyLeavesNothingBehind() {
+  void aProxiedScriptThatAccessesAForeignKeyIsRolledBackAndRedirected() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
@@ -326,7 +326,7 @@ class ScriptEngineTest {
           + " return redis.call('get', keys[1]) end, flags={'no-writes'}}";
 
   @Test
-  void functionsAreCalledAndAreData() {
+  void functionsCanBeLoadedCalledReplicatedAndDeleted() {
     assertThat(send(client, "FUNCTION", "LOAD", LIBRARY)).isEqualTo("$3 lib");
     assertThat(send(client, "FCALL", "f", "0", "x")).isEqualTo("$1 x");
     client.send("SET k v");
@@ -342,7 +342,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void onlyALibraryThatIsLoadedRegistersFunctions() {
+  void registerFunctionWorksOnlyDuringFunctionLoad() {
     String library =
         "#!lua name=lib\nlocal register = redis.register_function\n"
             + "register('f', function() register('g', function() end) end)";
@@ -352,7 +352,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aLibrarySeesOnlyWhatItMayWhileItIsLoaded() {
+  void aLibraryHasRestrictedGlobalsDuringFunctionLoad() {
     assertThat(
             send(
                 client,

@@ -24,7 +24,7 @@ class LolwutCommandTest {
   }
 
   @Test
-  void tellsTheVersion() {
+  void reportsTheVersion() {
     assertThat(redis.send("LOLWUT")).isEqualTo("$17 " + VERSION);
     assertThat(redis.send("LOLWUT VERSION 9 1 1")).isEqualTo("$17 " + VERSION);
     assertThat(redis.send("LOLWUT VERSION")).isEqualTo("$17 " + VERSION);
@@ -33,12 +33,12 @@ class LolwutCommandTest {
   }
 
   @Test
-  void theFirstSquaresStandStraight() {
+  void drawsTheFirstSquaresUnrotated() {
     assertThat(drawing("4 1 1")).contains("⠀⡤⠤⡄\n⠀⠧⠤⠇").endsWith(VERSION);
   }
 
   @Test
-  void isAsLargeAsAskedForWithinLimits() {
+  void clampsTheRequestedSizeToItsLimits() {
     assertThat(drawing("10 2 4").lines().filter(line -> line.matches(".*[\u2800-\u28ff]{10}")))
         .hasSizeBetween(8, 10);
     assertThat(drawing("-5 0 0").length()).isBetween(40, 80);

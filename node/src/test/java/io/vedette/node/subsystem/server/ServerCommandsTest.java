@@ -112,13 +112,13 @@ class ServerCommandsTest {
   }
 
   @Test
-  void configSetChangesWhatGetShows() {
+  void configGetReturnsTheValueOfConfigSet() {
     assertThat(client.send("CONFIG SET maxclients 77")).isEqualTo("+OK");
     assertThat(client.send("CONFIG GET MAX*")).isEqualTo("*2 $10 maxclients $2 77");
   }
 
   @Test
-  void populateSetsWhatIsMissingHereOnly() {
+  void debugPopulateAddsOnlyMissingKeysAndIsNotReplicated() {
     client.send("SET key:1 mine");
     long before = rig.log.offset();
     assertThat(client.send("DEBUG POPULATE 3")).isEqualTo("+OK");

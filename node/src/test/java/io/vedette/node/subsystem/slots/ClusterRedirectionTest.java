@@ -42,7 +42,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void aTransactionIsOfOneSlot() {
+  void aTransactionMustUseASingleSlot() {
     begin();
     client.send("MULTI");
     client.send("SET " + out(0) + " 1");
@@ -68,7 +68,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void proxiesAreLedByTheirGreeting() {
+  void proxyConnectionsAreExemptFromClusterRestrictions() {
     begin();
     client.client.session().proxy(new ProxySocket("p"));
     assertThat(client.send("SELECT 1")).isEqualTo("+OK");
@@ -85,7 +85,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void aReplicaServesThoseWhoSaySo() {
+  void aReplicaServesReadsOnlyToClientsThatSentReadonly() {
     begin();
     rig.replaced();
     rig.synced();
@@ -126,7 +126,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void whoWaitsIsToldWhereTheKeysAreNow() {
+  void aSlotMoveRedirectsBlockedClientsAndEndsShardSubscriptions() {
     rig.leaving();
     rig.redirect();
     rig.lease();

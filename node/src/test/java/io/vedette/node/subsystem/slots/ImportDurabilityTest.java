@@ -131,11 +131,12 @@ class ImportDurabilityTest {
   @Test
   void reportsAFailingOrStalledDisk() {
     durability.tick(true, ON_DISK);
-    assertThat(durability.trouble()).isEmpty();
+    assertThat(durability.problemReason()).isEmpty();
     rig.shard.nowMs += 30_000;
-    assertThat(durability.trouble()).contains("waiting 30 s");
+    assertThat(durability.problemReason()).contains("waiting 30 s");
     saver.failure = "No space left on device";
-    assertThat(durability.trouble()).contains("cannot save a snapshot: No space left on device");
+    assertThat(durability.problemReason())
+        .contains("cannot save a snapshot: No space left on device");
   }
 
   @Test
@@ -147,6 +148,6 @@ class ImportDurabilityTest {
     durability.confirm(7, () -> replies++);
     rig.shard.nowMs += 500;
     durability.tick(true, ON_DISK);
-    assertThat(durability.trouble()).contains("within 500 ms");
+    assertThat(durability.problemReason()).contains("within 500 ms");
   }
 }

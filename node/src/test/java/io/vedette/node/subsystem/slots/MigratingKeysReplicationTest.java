@@ -25,7 +25,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void whatIsCopiedIsHiddenUntilItArrives() {
+  void importedKeysAreHiddenUntilTheHandover() {
     client.send("SET " + out(0) + " 1");
     rig.arriving();
     client.client.session().proxy(new ProxySocket("p"));
@@ -47,7 +47,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void whatHasLeftIsHiddenAndDeleted() {
+  void keysOfMovedSlotsAreHiddenAndDeleted() {
     for (int i = 0; i < 500; i++) {
       client.send("SET " + in(i) + " " + i);
       client.send("SET " + out(i) + " " + i);

@@ -44,7 +44,7 @@ class SlotImportTest {
   private boolean isReading = true;
   private SlotImport copying;
 
-  private final SlotImport.Surroundings surroundings =
+  private final SlotImport.Surroundings importContext =
       new SlotImport.Surroundings() {
         @Override
         public void connect(int number, SlotMove move, Endpoint master, String id, long nextByte) {
@@ -113,7 +113,7 @@ class SlotImportTest {
         new SlotImport(
             new SlotMove(new TopologyVersion(1, 1), MOVING, "shard-1", "shard-0", Phase.COPYING),
             new Endpoint("127.0.0.1", 7001),
-            surroundings,
+            importContext,
             new UnownedKeyCleaner(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
             new ImportedKeys(rig.shard.copy, rig.shard.replication),
             rig.shard.commands,
@@ -179,7 +179,7 @@ class SlotImportTest {
   }
 
   @Test
-  void keysAreCopiedAndFollowed() {
+  void copiesKeysAndThenAppliesTheStreamOfTheSource() {
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     assertThat(client.send("DBSIZE")).isEqualTo(":1");
     assertThat(rig.shard.keyspace.size()).isEqualTo(3);
@@ -216,7 +216,7 @@ class SlotImportTest {
   }
 
   @Test
-  void keysComeNoFasterThanReplicasTakeThem() {
+  void theImportPausesWhileReplicasLag() {
     copying.onFlushed();
     areReplicasBehind = true;
     load();
@@ -233,7 +233,7 @@ class SlotImportTest {
    * master would have to buffer its writes meanwhile.
    */
   @Test
-  void theStreamGoesOnWhileKeysAreTaken() {
+  void theStreamIsAppliedWhileKeysAreStillBeingImported() {
     copying.onFlushed();
     slicesWait = true;
     load();
@@ -243,7 +243,7 @@ class SlotImportTest {
     assertThat(copying.reachedOffset()).isEqualTo(100 + append.length() + copy.length());
     assertThat(copying.promise(HISTORY, 100, 7)).as("not all keys are here").isFalse();
     copying.slice();
-    assertThat(copying.keysTaken()).isEqualTo(2);
+    assertThat(copying.importedKeyCount()).isEqualTo(2);
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
     rig.passMs(50);
     rig.shard.tick();
@@ -279,7 +279,7 @@ class SlotImportTest {
   }
 
   @Test
-  void whatIsFlushedIsCopiedAgain() {
+  void aFlushOfTheImportedKeysRestartsTheCopy() {
     client.send("FLUSHALL");
     asked.clear();
     copying.onFlushed();

@@ -95,7 +95,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void isTheDataOfItsBeginningThoughWritesGoOnWhileTheDiskIsSlow() throws Exception {
+  void isPointInTimeDespiteWritesAndASlowDisk() throws Exception {
     fill(5_000, 200);
     byte[] then = keyspace.digest(Types::value);
     assertThat(begin()).isTrue();
@@ -120,7 +120,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void pausesTheWalkAndThenHoldsWritesWhenTheDiskStandsStill() {
+  void aStalledDiskPausesTheScanAndThenBlocksWrites() {
     fill(2_000, 60_000);
     begin();
     while (disk.sliceRequested) {
@@ -167,7 +167,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void onlyOneAtATime() {
+  void runsOnlyOneSnapshotAtATime() {
     fill(10, 10);
     assertThat(begin()).isTrue();
     assertThat(begin()).isFalse();
@@ -181,9 +181,9 @@ class FileSnapshotsTest {
     fill(10, 10);
     var other = keyspace.beginSnapshot((database, entry) -> {}).orElseThrow();
     assertThat(begin()).isFalse();
-    assertThat(snapshots.isTakenElsewhere()).isTrue();
+    assertThat(snapshots.isBusyWithReplica()).isTrue();
     other.close();
-    assertThat(snapshots.isTakenElsewhere()).isFalse();
+    assertThat(snapshots.isBusyWithReplica()).isFalse();
     assertThat(begin()).isTrue();
   }
 
@@ -226,7 +226,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void whereThereIsNoMemoryOnlyTheSnapshotFails() throws Exception {
+  void anOutOfMemoryErrorFailsOnlyTheSnapshot() throws Exception {
     fill(3_000, 300);
     disk.noMemory = true;
     assertThat(begin()).isTrue();
@@ -330,7 +330,8 @@ class FileSnapshotsTest {
 
     Open(SnapshotTarget target, long number, SnapshotSettings settings) {
       this.writer =
-          new SnapshotFileWriter(target.path(), TemporaryFiles.nextBeside(target.path()), settings);
+          new SnapshotFileWriter(
+              target.path(), TemporaryFiles.nextSiblingPath(target.path()), settings);
       this.number = number;
       enqueue(writer::open);
     }

@@ -33,7 +33,7 @@ class SaveScheduleTest {
   }
 
   @Test
-  void neverWithoutPoints() {
+  void isNeverDueWithoutSavePoints() {
     saving.points(SavePoints.NONE);
     assertThat(due(1_000_000, 1_000_000)).isFalse();
   }
@@ -53,7 +53,7 @@ class SaveScheduleTest {
   }
 
   @Test
-  void restsAfterAFailure() {
+  void delaysTheRetryAfterAFailure() {
     saving.onSaveStarted(true, 1000, START_MS + 61_000);
     saving.failed(START_MS + 62_000);
     assertThat(saving.lastWasOk()).isFalse();
@@ -87,20 +87,20 @@ class SaveScheduleTest {
   }
 
   @Test
-  void tellsForegroundFromBackground() {
+  void distinguishesForegroundFromBackgroundSaves() {
     saving.onSaveStarted(false, 0, START_MS);
     assertThat(saving.isInProgress()).isTrue();
     assertThat(saving.isBackground()).isFalse();
-    assertThat(saving.takesMs(START_MS + 10)).isEqualTo(-1);
+    assertThat(saving.currentSaveDurationMs(START_MS + 10)).isEqualTo(-1);
     saving.completed(0, START_MS + 10, WALL_MS);
     assertThat(saving.lastTookMs()).as("of a background save").isEqualTo(-1);
     saving.onSaveStarted(true, 0, START_MS + 20);
-    assertThat(saving.takesMs(START_MS + 30)).isEqualTo(10);
+    assertThat(saving.currentSaveDurationMs(START_MS + 30)).isEqualTo(10);
     assertThat(saving.saves()).isEqualTo(2);
   }
 
   @Test
-  void onlyAFailureInTheBackgroundIsOneThatNobodyHeardOf() {
+  void onlyABackgroundFailureSetsTheLastSaveStatusToError() {
     saving.onSaveStarted(false, 1000, START_MS);
     saving.failed(START_MS);
     assertThat(saving.lastWasOk()).isTrue();

@@ -77,7 +77,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void cachingHoldsForOneCommandOrTransaction() {
+  void clientCachingAppliesToTheNextCommandOrTransaction() {
     reads("CLIENT TRACKING ON OPTIN", "GET k");
     assertThat(heardAfter("SET k 1")).isEmpty();
     reads("CLIENT CACHING YES", "GET l", "GET k");

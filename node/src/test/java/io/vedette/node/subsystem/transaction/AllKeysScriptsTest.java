@@ -205,7 +205,7 @@ class AllKeysScriptsTest {
     fill(1, "{a}", 30_000);
     Keyspace importer = rig.shards.get(1).keyspace;
     importer.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
-    assertThat(importer.migration().countBriefly()).as("one attempt is short").isFalse();
+    assertThat(importer.migration().countIncrementally()).as("one attempt is short").isFalse();
 
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":5");
   }

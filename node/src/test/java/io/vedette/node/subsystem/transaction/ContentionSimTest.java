@@ -37,7 +37,7 @@ class ContentionSimTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void twoKeysThatAreNeverFreeTogetherCanBeHad(long seed) {
+  void aCommandOnTwoAlternatelyLockedKeysDoesNotStarve(long seed) {
     allGetTheirShare(
         seed, who -> who == 0 ? "MSETNX {b}0 x {b}1 x a x" : "COPY {b}" + who % 2 + " a");
   }
@@ -45,7 +45,7 @@ class ContentionSimTest {
   /** The key that the script needs changes whenever another client runs. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void scriptsThatNumberTheirKeysAreNotOutrun(long seed) {
+  void scriptsThatDeriveKeysFromACounterDoNotStarve(long seed) {
     allGetTheirShare(
         seed, _ -> "EVAL return(redis.call('incr','{b}'..redis.call('incr',KEYS[1]))) 1 a");
   }

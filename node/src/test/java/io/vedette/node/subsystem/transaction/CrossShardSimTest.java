@@ -90,7 +90,7 @@ class CrossShardSimTest {
   /** The replies and the data must equal those of a single server. */
   @ParameterizedTest
   @MethodSource("fourSeeds")
-  void threeShardsAnswerAsOne(long seed) {
+  void threeShardsReplyLikeASingleShard(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
     if (seed % 4 == 0) {
@@ -139,7 +139,7 @@ class CrossShardSimTest {
   /** The sum of all accounts is constant despite failures, and every reader sees that sum. */
   @ParameterizedTest
   @MethodSource("eightSeeds")
-  void moneyIsNeitherLostNorMade(long seed) {
+  void concurrentTransfersPreserveTheTotalBalance(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 3);
     if (seed % 4 == 0) {
@@ -211,7 +211,7 @@ class CrossShardSimTest {
   /** In atomic mode, all keys change at once even without MULTI. */
   @ParameterizedTest
   @MethodSource("twoSeeds")
-  void commandsThatCanBeCutMayBeAtomic(long seed) {
+  void msetAndMgetAcrossShardsAreAtomicIfConfigured(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 0);
     for (int i = 0; i < 2; i++) {
@@ -394,7 +394,7 @@ class CrossShardSimTest {
 
   /** Shards do not track reads made by a coordinator, so those keys are invalidated at once. */
   @Test
-  void aTrackingClientDropsWhatItReadAcrossShards() {
+  void aCrossShardReadIsInvalidatedAtOnceForATrackingClient() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
     sim.call(client, "HELLO 3", "CLIENT TRACKING ON", "MSET k1 a k2 b k3 c");

@@ -179,7 +179,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void sortStoresWhatItsPatternsNameOnAnotherShard() {
+  void sortStoreResolvesGetPatternsOnAnotherShard() {
     rig.call(client, "RPUSH {b}l 1 2", "MSET {b}n_1 one {b}n_2 two");
 
     assertThat(rig.call(client, "SORT {b}l GET {b}n_* STORE a")).isEqualTo(":2");

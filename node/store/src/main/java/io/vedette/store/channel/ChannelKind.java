@@ -43,15 +43,15 @@ public enum ChannelKind {
     return Arrays.equals(word, 0, word.length, bytes, offset, offset + length);
   }
 
-  byte[] subscribeWord() {
+  byte[] subscribeKeyword() {
     return subscribe;
   }
 
-  byte[] unsubscribeWord() {
+  byte[] unsubscribeKeyword() {
     return unsubscribe;
   }
 
-  byte[] messageWord() {
+  byte[] messageKeyword() {
     return message;
   }
 }

@@ -7,26 +7,25 @@ import io.vedette.protocol.resp.ReplyBuffer;
 public final class PubSubFrames {
   private PubSubFrames() {}
 
-  /** Writes a subscribe command. */
   public static void subscribe(ReplyBuffer out, ChannelKind kind, ChannelName name) {
     out.array(2);
-    out.bulk(kind.subscribeWord());
+    out.bulk(kind.subscribeKeyword());
     out.bulk(name.bytes());
   }
 
-  /** Writes an unsubscribe command. */
   public static void unsubscribe(ReplyBuffer out, ChannelKind kind, ChannelName name) {
     out.array(2);
-    out.bulk(kind.unsubscribeWord());
+    out.bulk(kind.unsubscribeKeyword());
     out.bulk(name.bytes());
   }
 
   /** Writes the command that reports how many proxy clients share a subscription. */
-  public static void hearers(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
+  public static void subscriberCount(
+      ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.array(5);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.HEARERS);
-    out.bulk(kind.subscribeWord());
+    out.bulk(kind.subscribeKeyword());
     out.bulkLong(count);
     out.bulk(name.bytes());
   }
@@ -34,7 +33,7 @@ public final class PubSubFrames {
   /** Writes a subscribe confirmation. The count includes the new subscription. */
   public static void subscribed(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.push(3);
-    out.bulk(kind.subscribeWord());
+    out.bulk(kind.subscribeKeyword());
     out.bulk(name.bytes());
     out.integer(count);
   }
@@ -42,7 +41,7 @@ public final class PubSubFrames {
   /** Writes an unsubscribe confirmation. The name is null if there was no subscription. */
   public static void unsubscribed(ReplyBuffer out, ChannelKind kind, ChannelName name, int count) {
     out.push(3);
-    out.bulk(kind.unsubscribeWord());
+    out.bulk(kind.unsubscribeKeyword());
     if (name == null) {
       out.nullBulk();
     } else {
@@ -65,7 +64,7 @@ public final class PubSubFrames {
       int offset,
       int length) {
     out.push(pattern == null ? 3 : 4);
-    out.bulk(kind.messageWord());
+    out.bulk(kind.messageKeyword());
     if (pattern != null) {
       out.bulk(pattern.bytes());
     }

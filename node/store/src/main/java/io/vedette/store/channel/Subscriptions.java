@@ -15,7 +15,7 @@ public final class Subscriptions {
   private Map<ChannelKind, Set<ChannelName>> byKind;
 
   /** The number of proxy clients per subscription, where it is not 1; null if unused. */
-  private Map<ChannelKind, Map<ChannelName, Integer>> hearers;
+  private Map<ChannelKind, Map<ChannelName, Integer>> subscriberCount;
 
   /** Adds a name; returns whether it is a new one. */
   public boolean add(ChannelKind kind, ChannelName name) {
@@ -25,7 +25,6 @@ public final class Subscriptions {
     return byKind.computeIfAbsent(kind, k -> new LinkedHashSet<>()).add(name);
   }
 
-  /** Whether a name is subscribed to. */
   public boolean has(ChannelKind kind, ChannelName name) {
     Set<ChannelName> names = setOf(kind);
     return names != null && names.contains(name);
@@ -34,29 +33,29 @@ public final class Subscriptions {
   /** Removes a name; returns whether it was there. */
   public boolean remove(ChannelKind kind, ChannelName name) {
     Set<ChannelName> names = setOf(kind);
-    if (hearers != null) {
-      hearers.get(kind).remove(name);
+    if (subscriberCount != null) {
+      subscriberCount.get(kind).remove(name);
     }
     return names != null && names.remove(name);
   }
 
   /** Sets how many proxy clients share a subscription. Ignored if it does not exist. */
-  public void hearers(ChannelKind kind, ChannelName name, int count) {
+  public void subscriberCount(ChannelKind kind, ChannelName name, int count) {
     Set<ChannelName> names = setOf(kind);
     if (names != null && names.contains(name)) {
-      if (hearers == null) {
-        hearers = new EnumMap<>(ChannelKind.class);
+      if (subscriberCount == null) {
+        subscriberCount = new EnumMap<>(ChannelKind.class);
         for (ChannelKind each : ChannelKind.values()) {
-          hearers.put(each, new HashMap<>());
+          subscriberCount.put(each, new HashMap<>());
         }
       }
-      hearers.get(kind).put(name, count);
+      subscriberCount.get(kind).put(name, count);
     }
   }
 
   /** Returns how many clients share a subscription. */
-  public int hearers(ChannelKind kind, ChannelName name) {
-    return hearers == null ? 1 : hearers.get(kind).getOrDefault(name, 1);
+  public int subscriberCount(ChannelKind kind, ChannelName name) {
+    return subscriberCount == null ? 1 : subscriberCount.get(kind).getOrDefault(name, 1);
   }
 
   /** A copy of the names of a kind. */
@@ -65,7 +64,6 @@ public final class Subscriptions {
     return names == null ? List.of() : List.copyOf(names);
   }
 
-  /** Number of names of a kind. */
   public int count(ChannelKind kind) {
     Set<ChannelName> names = setOf(kind);
     return names == null ? 0 : names.size();

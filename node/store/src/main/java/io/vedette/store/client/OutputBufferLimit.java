@@ -22,8 +22,8 @@ public record OutputBufferLimit(long hardBytes, long softBytes, long softMs) {
 
   /** Tracks how long a reader has exceeded the soft limit. */
   public static final class Watch {
-    private static final long NOT_OVER = -1;
-    private long overSinceMs = NOT_OVER;
+    private static final long NOT_EXCEEDED = -1;
+    private long overSinceMs = NOT_EXCEEDED;
 
     /**
      * Whether the reader lags so much that it must be disconnected.
@@ -35,10 +35,10 @@ public record OutputBufferLimit(long hardBytes, long softBytes, long softMs) {
         return true;
       }
       if (limit.softBytes <= 0 || lagBytes <= Math.max(limit.softBytes, backlogBytes)) {
-        overSinceMs = NOT_OVER;
+        overSinceMs = NOT_EXCEEDED;
         return false;
       }
-      if (overSinceMs == NOT_OVER) {
+      if (overSinceMs == NOT_EXCEEDED) {
         overSinceMs = nowMs;
       }
       return nowMs - overSinceMs > limit.softMs;

@@ -73,13 +73,13 @@ public final class TrackingOptions {
   /**
    * Rejects incompatible options.
    *
-   * @param now the client's current mode, or null
+   * @param current the client's current mode, or null
    */
-  public void check(TrackingMode now) {
+  public void check(TrackingMode current) {
     if (!broadcast && !prefixes.isEmpty()) {
       throw new CommandError("ERR PREFIX option requires BCAST mode to be enabled");
     }
-    if (now != null && broadcast != (now.mode == Mode.BCAST)) {
+    if (current != null && broadcast != (current.mode == Mode.BCAST)) {
       throw new CommandError(
           "ERR You can't switch BCAST mode on/off before disabling tracking for this client, and"
               + " then re-enabling it with a different mode.");
@@ -90,13 +90,14 @@ public final class TrackingOptions {
     if (optIn && optOut) {
       throw new CommandError("ERR You can't specify both OPTIN mode and OPTOUT mode");
     }
-    if (now != null && (optIn && now.mode == Mode.OPTOUT || optOut && now.mode == Mode.OPTIN)) {
+    if (current != null
+        && (optIn && current.mode == Mode.OPTOUT || optOut && current.mode == Mode.OPTIN)) {
       throw new CommandError(
           "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and"
               + " then re-enabling it with a different mode.");
     }
     if (broadcast) {
-      checkPrefixes(now == null ? Set.of() : now.prefixes);
+      checkPrefixes(current == null ? Set.of() : current.prefixes);
     }
   }
 

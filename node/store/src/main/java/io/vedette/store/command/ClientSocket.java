@@ -46,7 +46,7 @@ public interface ClientSocket {
     return null;
   }
 
-  /** Reports that the actor that has taken over the connection has handled this much input. */
+  /** Reports that this many input bytes were handled by the actor that took over the connection. */
   default void onInputHandled(int bytes) {}
 
   /** Returns the number of reply bytes not sent yet. */

@@ -25,7 +25,7 @@ public final class Commands {
   private final CommandHandler[] handlers;
 
   /** The {@link #after} hooks of commands that have no handler yet. */
-  private final Map<CommandSpec, Runnable> afterwards = new HashMap<>();
+  private final Map<CommandSpec, Runnable> pendingAfterHooks = new HashMap<>();
 
   /** The lazily registered groups that have not been needed yet. */
   private final List<Group> groups = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Commands {
     if (handlers[spec.id()] != null) {
       throw new IllegalArgumentException("registered twice: " + name);
     }
-    Runnable more = afterwards.remove(spec);
+    Runnable more = pendingAfterHooks.remove(spec);
     handlers[spec.id()] = more == null ? handler : both(handler, more);
     return this;
   }
@@ -103,7 +103,7 @@ public final class Commands {
     CommandSpec spec = table.find(name);
     CommandHandler first = handlers[spec.id()];
     if (first == null) {
-      afterwards.put(spec, more);
+      pendingAfterHooks.put(spec, more);
     } else {
       handlers[spec.id()] = both(first, more);
     }
@@ -118,8 +118,8 @@ public final class Commands {
   }
 
   /** Sets whether scripts may call {@code noscript} commands. DEBUG enables this for tests. */
-  public void allInScripts(boolean now) {
-    allInScripts = now;
+  public void allInScripts(boolean allInScripts) {
+    this.allInScripts = allInScripts;
   }
 
   public boolean allInScripts() {

@@ -65,8 +65,8 @@ public final class Execution {
   }
 
   /** Sets the publisher of keyspace notifications. */
-  public void events(KeyspaceEvents now) {
-    events = now;
+  public void events(KeyspaceEvents events) {
+    this.events = events;
   }
 
   /** Prepares this context for a command of a batch, discarding the previous command's state. */
@@ -118,9 +118,9 @@ public final class Execution {
   }
 
   /** Whether an argument equals the given uppercase ASCII keyword, ignoring case. */
-  public boolean is(int argument, String upperCaseWord) {
+  public boolean is(int argument, String upperCaseKeyword) {
     int length = length(argument);
-    if (length != upperCaseWord.length()) {
+    if (length != upperCaseKeyword.length()) {
       return false;
     }
     byte[] bytes = batch.bytes();
@@ -130,7 +130,7 @@ public final class Execution {
       if (b >= 'a' && b <= 'z') {
         b -= 'a' - 'A';
       }
-      if (b != upperCaseWord.charAt(i)) {
+      if (b != upperCaseKeyword.charAt(i)) {
         return false;
       }
     }

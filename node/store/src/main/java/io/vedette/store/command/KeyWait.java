@@ -12,7 +12,8 @@ import java.util.List;
  * @param firstKey the argument index of the first key
  * @param keys the number of consecutive arguments that are keys
  * @param timeoutMs the timeout, after which the reply is a null array; 0 for none
- * @param alsoWhenGone whether to execute the command also when a key is deleted or changes its type
+ * @param unblockOnNoKey whether to execute the command also when a key is deleted or changes its
+ *     type
  * @param isPolled whether to execute it periodically too, because time alone can make it succeed
  * @param words the command to execute instead of the original, with the keys in the same positions;
  *     null for the original
@@ -22,7 +23,7 @@ public record KeyWait(
     int firstKey,
     int keys,
     long timeoutMs,
-    boolean alsoWhenGone,
+    boolean unblockOnNoKey,
     boolean isPolled,
     List<byte[]> words) {
 

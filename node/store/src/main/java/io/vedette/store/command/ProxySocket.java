@@ -52,11 +52,11 @@ public final class ProxySocket {
    * Lets the next command block without blocking the connection. Its result will carry this ID,
    * which must not be negative.
    */
-  public void nextMayWait(long id) {
+  public void markNextBlockable(long id) {
     waitId = id;
   }
 
-  /** Returns and clears the ID set by {@link #nextMayWait}; negative if there is none. */
+  /** Returns and clears the ID set by {@link #markNextBlockable}; negative if there is none. */
   public long takeWaitId() {
     long id = waitId;
     waitId = NO_WAIT;
@@ -126,8 +126,8 @@ public final class ProxySocket {
     return numberedCommands;
   }
 
-  public void numberedCommands(NumberedCommands now) {
-    numberedCommands = now;
+  public void numberedCommands(NumberedCommands numberedCommands) {
+    this.numberedCommands = numberedCommands;
   }
 
   /** Whether commands are refused until the next handshake. */
@@ -140,7 +140,10 @@ public final class ProxySocket {
     broken |= refusal.retry() == ErrorCode.Retry.IN_ORDER;
   }
 
-  /** Refuses the commands behind a busy script, which the proxy may already have rejected. */
+  /**
+   * Refuses the commands that are pipelined behind a busy script, because the proxy may already
+   * have rejected them.
+   */
   public void onBusy() {
     broken = true;
   }

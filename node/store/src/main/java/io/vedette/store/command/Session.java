@@ -22,7 +22,7 @@ public final class Session extends ClientState {
   private int db;
 
   /** The connection's own account while it acts for another user; otherwise null. */
-  private Account oneself;
+  private Account ownAccount;
 
   private long lastWriteOffset;
   private boolean closeAfterReply;
@@ -54,21 +54,21 @@ public final class Session extends ClientState {
   }
 
   /** Runs the next command with the permissions of a proxy's client. */
-  public void actFor(Account user) {
-    oneself = account();
+  public void impersonate(Account user) {
+    ownAccount = account();
     account(user);
   }
 
-  /** Returns the user set by {@link #actFor}; null if there is none. */
-  public Account actsFor() {
-    return oneself == null ? null : account();
+  /** Returns the user set by {@link #impersonate}; null if there is none. */
+  public Account impersonatedUser() {
+    return ownAccount == null ? null : account();
   }
 
-  /** Restores the connection's own user after {@link #actFor}. */
+  /** Restores the connection's own user after {@link #impersonate}. */
   public void clearActingUser() {
-    if (oneself != null) {
-      account(oneself);
-      oneself = null;
+    if (ownAccount != null) {
+      account(ownAccount);
+      ownAccount = null;
     }
   }
 
@@ -120,8 +120,8 @@ public final class Session extends ClientState {
     return kind;
   }
 
-  public void kind(ClientKind now) {
-    kind = now;
+  public void kind(ClientKind kind) {
+    this.kind = kind;
   }
 
   /** Returns the state of a proxy's connection; null for any other client. */
@@ -144,7 +144,7 @@ public final class Session extends ClientState {
   }
 
   /** Sets the client that called this session's script. */
-  public void actsFor(Session client) {
+  public void impersonatedUser(Session client) {
     caller = client;
   }
 
@@ -164,8 +164,8 @@ public final class Session extends ClientState {
   }
 
   /** Begins or, with null, ends a transaction. */
-  public void transaction(Transaction now) {
-    transaction = now;
+  public void transaction(Transaction transaction) {
+    this.transaction = transaction;
   }
 
   /** The keys that WATCH named. */
@@ -182,17 +182,16 @@ public final class Session extends ClientState {
     return tracker;
   }
 
-  public void tracker(Tracker now) {
-    tracker = now;
+  public void tracker(Tracker tracker) {
+    this.tracker = tracker;
   }
 
-  /** Whether the client is in MONITOR mode. */
   public boolean isMonitor() {
     return monitor;
   }
 
-  public void setMonitor(boolean now) {
-    monitor = now;
+  public void setMonitor(boolean monitor) {
+    this.monitor = monitor;
   }
 
   /** Whether commands update LRU and LFU data; false after CLIENT NO-TOUCH ON. */
@@ -200,8 +199,8 @@ public final class Session extends ClientState {
     return touchesKeys;
   }
 
-  public void touchesKeys(boolean now) {
-    touchesKeys = now;
+  public void touchesKeys(boolean touchesKeys) {
+    this.touchesKeys = touchesKeys;
   }
 
   /** Whether the client sent READONLY, so that a replica serves reads instead of redirecting. */
@@ -209,8 +208,8 @@ public final class Session extends ClientState {
     return readsReplicas;
   }
 
-  public void readsReplicas(boolean now) {
-    readsReplicas = now;
+  public void readsReplicas(boolean readsReplicas) {
+    this.readsReplicas = readsReplicas;
   }
 
   /** Whether something was pushed to the client that has not been flushed yet. */
@@ -218,8 +217,8 @@ public final class Session extends ClientState {
     return unflushedPushes;
   }
 
-  public void unflushedPushes(boolean now) {
-    unflushedPushes = now;
+  public void unflushedPushes(boolean unflushedPushes) {
+    this.unflushedPushes = unflushedPushes;
   }
 
   /** Whether the client waits for an event, so that its further commands wait as well. */
@@ -227,9 +226,9 @@ public final class Session extends ClientState {
     return blocked;
   }
 
-  public void blocked(boolean now) {
-    blocked = now;
-    if (!now) {
+  public void blocked(boolean blocked) {
+    this.blocked = blocked;
+    if (!blocked) {
       unblocker = null;
     }
   }
@@ -239,8 +238,8 @@ public final class Session extends ClientState {
     return postponed;
   }
 
-  public void postponed(boolean now) {
-    postponed = now;
+  public void postponed(boolean postponed) {
+    this.postponed = postponed;
   }
 
   /** Returns null if the client is not blocked or cannot be unblocked early. */
@@ -258,8 +257,8 @@ public final class Session extends ClientState {
     return inputBytes;
   }
 
-  public void inputBytes(long now) {
-    inputBytes = now;
+  public void inputBytes(long inputBytes) {
+    this.inputBytes = inputBytes;
   }
 
   /** Returns the memory used by unexecuted input and unsent output. */

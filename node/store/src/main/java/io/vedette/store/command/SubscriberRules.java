@@ -52,7 +52,7 @@ public final class SubscriberRules {
    * Whether the command replies with subscribe or unsubscribe confirmations, which are sent
    * regardless of CLIENT REPLY.
    */
-  public static boolean answersByConfirmation(CommandSpec spec) {
+  public static boolean repliesWithSubscriptionAck(CommandSpec spec) {
     return spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.NOSCRIPT);
   }
 }

@@ -28,7 +28,7 @@ public final class Transaction {
   private long queuedBytes;
   private boolean aborted;
 
-  /** The user that its scripts run as; null for the connection's own user. */
+  /** The user that the queued scripts run as; null for the connection's own user. */
   private Account user;
 
   /**
@@ -90,7 +90,6 @@ public final class Transaction {
     return encoded.size() + (long) REFERENCE_BYTES * specs.size();
   }
 
-  /** Whether a queued command writes. */
   public boolean writes() {
     return specs.stream().anyMatch(CommandSpec::isWrite);
   }
@@ -105,7 +104,6 @@ public final class Transaction {
     return specs.stream().anyMatch(CommandSpec::mayReplicate);
   }
 
-  /** Whether a queued command calls a script. */
   public boolean runsScript() {
     return specs.stream().anyMatch(CommandSpec::runsScript);
   }
@@ -115,13 +113,11 @@ public final class Transaction {
     return specs.stream().anyMatch(CommandSpec::hasUndeclaredKeys);
   }
 
-  /** Whether a queued command has the flag. */
   public boolean anyHas(CommandFlag flag) {
     return specs.stream().anyMatch(spec -> spec.has(flag));
   }
 
-  /** Whether every queued command has the flag. */
-  public boolean allHave(CommandFlag flag) {
+  public boolean allCommandsHave(CommandFlag flag) {
     return specs.stream().allMatch(spec -> spec.has(flag));
   }
 

@@ -23,7 +23,7 @@ public final class KeyspaceEvents implements KeyListener {
     boolean intercepts(EventClass ofClass, String event, int database, byte[] key);
   }
 
-  private static final Publisher NOBODY =
+  private static final Publisher NO_OP =
       new Publisher() {
         @Override
         public boolean hasListeners() {
@@ -48,17 +48,17 @@ public final class KeyspaceEvents implements KeyListener {
 
   /** Returns an instance that publishes nothing. */
   public static KeyspaceEvents disabled() {
-    return new KeyspaceEvents(NOBODY);
+    return new KeyspaceEvents(NO_OP);
   }
 
-  public void publisher(Publisher now) {
-    publisher = now;
+  public void publisher(Publisher publisher) {
+    this.publisher = publisher;
   }
 
   /** Sets which events are published. */
-  public void select(EventSelection now) {
-    selection = now;
-    enabledClasses = now.enabledClasses();
+  public void select(EventSelection selection) {
+    this.selection = selection;
+    enabledClasses = selection.enabledClasses();
   }
 
   /** Sets the filter, or none for null, and returns the previous one. */

@@ -83,7 +83,7 @@ public final class KeyCommands {
     if (!x.db().isVisibleSizeExact()
         && x.session().proxy() != null
         && x.mayBlock()
-        && !x.keyspace().migration().countBriefly()) {
+        && !x.keyspace().migration().countIncrementally()) {
       throw new CommandError(ProxyCommands.COUNTING);
     }
     x.keyspace().accessListener().onReadAll();

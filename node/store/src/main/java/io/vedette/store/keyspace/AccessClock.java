@@ -38,8 +38,8 @@ public final class AccessClock {
   }
 
   /** Selects LFU if true, and LRU otherwise. */
-  public void usesLfu(boolean now) {
-    usesLfu = now;
+  public void usesLfu(boolean usesLfu) {
+    this.usesLfu = usesLfu;
   }
 
   public boolean usesLfu() {

@@ -29,7 +29,7 @@ public final class ActiveExpiry {
   private int database;
 
   /** The number of keys with a TTL in the segments that this run has visited. */
-  private long looked;
+  private long visitedKeys;
 
   /** The keys and fields that this run has deleted. */
   private long deleted;
@@ -58,11 +58,11 @@ public final class ActiveExpiry {
     }
     long before = keyspace.stats().expiredKeys();
     long deadline = nanoTime.getAsLong() + budgetNs;
-    looked = 0;
+    visitedKeys = 0;
     boolean timedOut = false;
     for (int i = 0; i < keyspace.databases() && !timedOut; i++) {
       Database current = keyspace.existing(database);
-      long lookedBefore = looked;
+      long visitedKeysBefore = visitedKeys;
       deleted = 0;
       if (current != null && current.table().hasExpiring()) {
         boolean startedMidway = cursors[database] != 0;
@@ -71,11 +71,12 @@ public final class ActiveExpiry {
           timedOut = !visit(current, nanoTime, deadline);
         }
       }
-      behind.set(database, timedOut && deleted * KEYS_PER_STALE_KEY > looked - lookedBefore);
+      behind.set(
+          database, timedOut && deleted * KEYS_PER_STALE_KEY > visitedKeys - visitedKeysBefore);
       database = (database + 1) % keyspace.databases();
     }
     long expired = keyspace.stats().expiredKeys() - before;
-    keyspace.stats().recordExpiryCycle(looked, expired, timedOut);
+    keyspace.stats().recordExpiryCycle(visitedKeys, expired, timedOut);
     return expired;
   }
 
@@ -86,7 +87,7 @@ public final class ActiveExpiry {
     long prefix = cursors[database];
     for (; ; ) {
       Segment segment = table.segmentOf(prefix);
-      looked += segment.expiring;
+      visitedKeys += segment.expiring;
       boolean due = segment.earliestExpiryMs <= keyspace.nowMs();
       if (due) {
         while (expireDue(current, segment)) {

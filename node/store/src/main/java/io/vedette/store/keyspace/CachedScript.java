@@ -43,7 +43,7 @@ public final class CachedScript {
     return compiled;
   }
 
-  public void compiled(Object now) {
-    compiled = now;
+  public void compiled(Object compiled) {
+    this.compiled = compiled;
   }
 }

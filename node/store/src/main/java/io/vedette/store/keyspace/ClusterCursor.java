@@ -20,9 +20,8 @@ public final class ClusterCursor {
   private ClusterCursor() {}
 
   /**
-   * Returns the migration counter stored in cursors; 0 if no slot has ever moved. The counter wraps
-   * at a prime, so that the regular groups in which handovers happen rarely bring it back to the
-   * same value.
+   * Returns the migration counter stored in cursors; 0 if no slot has ever moved. Handovers tend to
+   * come in batches of equal size, so the counter wraps at a prime to make a repeated value rare.
    */
   public static int migrationCounter(Topology topology) {
     int others = KeyCursor.COUNTER_LIMIT - 1;

@@ -344,13 +344,14 @@ public final class Database {
   }
 
   private void put(long hash, Segment segment, int slot, Object entry, int clock) {
-    AccessClock now = keyspace.accessClock();
+    AccessClock current = keyspace.accessClock();
     if (slot < 0) {
-      Entry.setAccessClock(entry, clock == ACCESSED ? now.fresh() : clock);
+      Entry.setAccessClock(entry, clock == ACCESSED ? current.fresh() : clock);
       table.add(hash, entry);
       keyspace.onKeyCreated(index, entry);
     } else {
-      Entry.setAccessClock(entry, clock == ACCESSED ? now.used(segment.accessClock(slot)) : clock);
+      Entry.setAccessClock(
+          entry, clock == ACCESSED ? current.used(segment.accessClock(slot)) : clock);
       table.replace(segment, slot, entry);
     }
   }

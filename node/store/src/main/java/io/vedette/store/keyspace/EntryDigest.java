@@ -56,7 +56,6 @@ public final class EntryDigest {
     xor(other.state, 0, BYTES);
   }
 
-  /** Resets the digest to its initial state. */
   public void reset() {
     Arrays.fill(state, (byte) 0);
   }

@@ -104,7 +104,7 @@ final class EntryTable {
   /** See {@link Database#touchEntry}. */
   int prefetchEntry(long hash) {
     Segment segment = segmentOf(hash);
-    int slot = segment.alike(hash, -1);
+    int slot = segment.nextTagMatch(hash, -1);
     return slot >= 0 ? segment.prefetch(slot) : 0;
   }
 
@@ -148,8 +148,8 @@ final class EntryTable {
   }
 
   /** Sets the counter of migrating keys; null if no slots are migrating. */
-  void moving(SlotCount now) {
-    moving = now;
+  void moving(SlotCount moving) {
+    this.moving = moving;
   }
 
   /** Returns the counter of migrating keys; null if no slots are migrating. */

@@ -30,7 +30,8 @@ public final class Eviction {
   private static final long SPARED = Long.MAX_VALUE;
 
   /**
-   * How many samples must contain only locked or imported keys before eviction starts to give up.
+   * The number of samples with only locked or imported keys after which eviction stops sampling for
+   * a better candidate.
    */
   private static final int SPARING_SAMPLES = 32;
 
@@ -54,18 +55,18 @@ public final class Eviction {
     this.listener = listener;
   }
 
-  /** {@code maxmemory-policy}. */
-  public void policy(EvictionPolicy now) {
-    policy = now;
+  /** Sets {@code maxmemory-policy}. */
+  public void policy(EvictionPolicy policy) {
+    this.policy = policy;
     pool.clear();
-    keyspace.accessClock().usesLfu(now.usesLfu());
+    keyspace.accessClock().usesLfu(policy.usesLfu());
   }
 
   public EvictionPolicy policy() {
     return policy;
   }
 
-  /** {@code maxmemory-samples}. */
+  /** Sets {@code maxmemory-samples}. */
   public void samples(int count) {
     sampleSize = count;
   }
@@ -73,7 +74,7 @@ public final class Eviction {
   /**
    * Deletes keys until the memory in use is at most the limit.
    *
-   * @param used bytes in use, asked after each key
+   * @param used supplies the bytes in use; called after each key
    * @param nanoTime a monotonic clock
    */
   public Outcome run(LongSupplier used, long limitBytes, LongSupplier nanoTime, long budgetNs) {
@@ -199,7 +200,9 @@ public final class Eviction {
   private boolean evict(int index, long hash, long rank) {
     Database database = keyspace.existing(index);
     Segment segment = database.table().segmentOf(hash);
-    for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
+    for (int slot = segment.nextTagMatch(hash, -1);
+        slot >= 0;
+        slot = segment.nextTagMatch(hash, slot)) {
       Object entry = segment.entryInBuffer(slot);
       long present = rank(entry);
       if (keyspace.isLocked(entry)) {

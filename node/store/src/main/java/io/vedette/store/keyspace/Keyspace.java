@@ -184,8 +184,8 @@ public final class Keyspace {
   }
 
   /** Sets whether lookups update a key's LRU or LFU data. The default is true. */
-  public void recordsAccess(boolean now) {
-    recordsAccess = now;
+  public void recordsAccess(boolean recordsAccess) {
+    this.recordsAccess = recordsAccess;
   }
 
   /** Whether expired keys are deleted in the background, without being accessed. */
@@ -193,8 +193,8 @@ public final class Keyspace {
     return activeExpiryEnabled;
   }
 
-  public void activeExpiryEnabled(boolean now) {
-    activeExpiryEnabled = now;
+  public void activeExpiryEnabled(boolean activeExpiryEnabled) {
+    this.activeExpiryEnabled = activeExpiryEnabled;
   }
 
   boolean recordsAccess() {
@@ -206,8 +206,8 @@ public final class Keyspace {
     return maxStringBytes;
   }
 
-  public void maxStringBytes(long now) {
-    maxStringBytes = now;
+  public void maxStringBytes(long maxStringBytes) {
+    this.maxStringBytes = maxStringBytes;
   }
 
   public LazyFree lazyFree() {
@@ -259,8 +259,8 @@ public final class Keyspace {
   }
 
   /** Sets the guard that sees every access to a key; null for none. */
-  public void guard(KeyGuard now) {
-    guard = now;
+  public void guard(KeyGuard guard) {
+    this.guard = guard;
   }
 
   void beforeAccess(Database database, byte[] key, int offset, int length, boolean isWrite) {
@@ -327,8 +327,8 @@ public final class Keyspace {
    * Sets the condition under which expired keys are only hidden although the policy is to delete
    * them.
    */
-  public void hidesExpired(BooleanSupplier now) {
-    hidesExpired = now;
+  public void hidesExpired(BooleanSupplier hidesExpired) {
+    this.hidesExpired = hidesExpired;
   }
 
   /** Sets the policy and returns the one that was set before, ignoring temporary overrides. */
@@ -361,7 +361,6 @@ public final class Keyspace {
     installChangeListeners();
   }
 
-  /** Removes a change listener. */
   public void removeChangeListener(ChangeListener listener) {
     changeListeners.remove(listener);
     installChangeListeners();
@@ -502,7 +501,6 @@ public final class Keyspace {
     return Optional.of(snapshot);
   }
 
-  /** Whether a snapshot is open. */
   public boolean hasSnapshot() {
     return snapshot != null;
   }

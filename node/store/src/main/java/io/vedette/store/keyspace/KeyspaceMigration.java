@@ -4,8 +4,10 @@ import java.util.function.LongSupplier;
 
 /** Counts the keys of migrating slots, and hides them while another shard owns them. */
 public final class KeyspaceMigration {
-  /** The number of segments that {@link #countBriefly} counts: about a millisecond of work. */
-  private static final int BRIEF_SEGMENTS = 16;
+  /**
+   * The number of segments that {@link #countIncrementally} counts: about a millisecond of work.
+   */
+  private static final int SEGMENTS_PER_COUNT_STEP = 16;
 
   private final Keyspace keyspace;
   private final Database[] databases;
@@ -27,11 +29,13 @@ public final class KeyspaceMigration {
   }
 
   /** Sets the keys that are migrating between shards; null for none, which has no overhead. */
-  public void set(MigratingKeys now) {
+  public void set(MigratingKeys newMoving) {
     boolean areCounted =
-        now == null ? moving == null : moving != null && moving.slots().equals(now.slots());
-    moving = now;
-    hidden = now != null && now.areHidden() ? now : null;
+        newMoving == null
+            ? moving == null
+            : moving != null && moving.slots().equals(newMoving.slots());
+    moving = newMoving;
+    hidden = newMoving != null && newMoving.areHidden() ? newMoving : null;
     if (!areCounted) {
       recount();
     }
@@ -66,9 +70,9 @@ public final class KeyspaceMigration {
   }
 
   /** Counts a few thousand keys. Returns false while the count of a migration is incomplete. */
-  public boolean countBriefly() {
+  public boolean countIncrementally() {
     int[] segments = {0};
-    return continueCount(() -> segments[0]++, BRIEF_SEGMENTS + 1)
+    return continueCount(() -> segments[0]++, SEGMENTS_PER_COUNT_STEP + 1)
         || moving.fate() == MigratingKeys.Fate.STALE;
   }
 

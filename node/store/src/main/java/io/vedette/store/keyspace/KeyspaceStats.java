@@ -31,12 +31,12 @@ public final class KeyspaceStats {
   /**
    * Records an active expiry cycle.
    *
-   * @param looked the number of visited keys with an expiry
+   * @param visitedKeys the number of visited keys with an expiry
    * @param expired how many of them had expired
    * @param timedOut whether the cycle used up its time budget
    */
-  void recordExpiryCycle(long looked, long expired, boolean timedOut) {
-    double share = looked == 0 ? 0 : (double) expired / looked;
+  void recordExpiryCycle(long visitedKeys, long expired, boolean timedOut) {
+    double share = visitedKeys == 0 ? 0 : (double) expired / visitedKeys;
     staleShare += NEWEST_WEIGHT * (share - staleShare);
     expiryTimeouts += timedOut ? 1 : 0;
   }

@@ -16,7 +16,7 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
     ARRIVING,
     /** Another shard owns the keys, and the local leftovers are being deleted. */
     LEFT,
-    /** Like {@link #LEFT}, but without a migration: old data might contain such keys. */
+    /** Like {@link #LEFT}, but no migration is running: the keys may be left over in old data. */
     STALE,
     /** The keys lie in another shard's slots without a migration. They are only counted. */
     MISPLACED

@@ -68,7 +68,6 @@ public final class PackedEntry {
     return entry;
   }
 
-  /** An entry with an integer value. */
   static byte[] ofInteger(byte[] key, int keyOffset, int keyLength, long value, long expiresAtMs) {
     byte[] entry = allocate(IS_INTEGER, key, keyOffset, keyLength, Long.BYTES, expiresAtMs);
     Bytes.putLong(entry, entry.length - Long.BYTES, value);

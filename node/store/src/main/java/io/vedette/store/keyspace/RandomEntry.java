@@ -27,9 +27,9 @@ final class RandomEntry {
       if (keyspace.migration().hides(entry)) {
         continue;
       }
-      Object living = living(database, entry);
-      if (living != null) {
-        return living;
+      Object unexpiredEntry = unexpiredEntry(database, entry);
+      if (unexpiredEntry != null) {
+        return unexpiredEntry;
       }
       hidden = entry;
     }
@@ -68,7 +68,7 @@ final class RandomEntry {
     return segment.ranked((int) before);
   }
 
-  private static Object living(Database database, Object entry) {
+  private static Object unexpiredEntry(Database database, Object entry) {
     byte[] key = Entry.keyBytes(entry);
     return database.peek(key, Entry.keyOffset(entry), Entry.keyLength(entry));
   }

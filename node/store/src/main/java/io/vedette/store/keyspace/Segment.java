@@ -108,7 +108,7 @@ final class Segment extends EntrySlots {
 
   /** Updates the slot of the entry with this hash after the entry has moved within its slab. */
   void onMoved(long hash, EntrySlab slab, long from, long to) {
-    for (int slot = alike(hash, -1); slot >= 0; slot = alike(hash, slot)) {
+    for (int slot = nextTagMatch(hash, -1); slot >= 0; slot = nextTagMatch(hash, slot)) {
       long address = address(slot);
       if (isInSlab(address) && slabs.slab(address) == slab && SlabAllocator.cell(address) == from) {
         setAddress(slot, SlabAllocator.address(to, SlabAllocator.length(address)));
@@ -119,7 +119,7 @@ final class Segment extends EntrySlots {
   }
 
   /** Returns the next slot whose tag matches the hash, or -1. Pass -1 to find the first. */
-  int alike(long hash, int previous) {
+  int nextTagMatch(long hash, int previous) {
     char tag = tag(hash);
     int slot = previous < 0 ? (int) hash & MASK : previous + 1 & MASK;
     while (isUsed(slot)) {
@@ -256,7 +256,7 @@ final class Segment extends EntrySlots {
     Arrays.fill(spare, 0);
     Segment low = new Segment(spare, slabs, depth + 1, prefix, snapshotSeen);
     Segment high = new Segment(slabs, depth + 1, prefix | next, snapshotSeen);
-    // A loop of its own lets the cache misses for the entries overlap.
+    // Compute the hashes in a separate loop, so that the cache misses for the entries overlap.
     boolean rehashes = low.tagShift != tagShift;
     for (int i = 0; i < SLOTS; i++) {
       if (isUsed(i)) {

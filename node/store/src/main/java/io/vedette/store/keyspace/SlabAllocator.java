@@ -9,12 +9,18 @@ package io.vedette.store.keyspace;
  * the entry's slot keeps it. Commands get copies, so they cannot hold an outdated address.
  */
 final class SlabAllocator {
-  /** The longest entry in a slab: 1 kB with a key. Longer ones cost more to copy than to trace. */
+  /**
+   * The longest entry in a slab: a 1 kB value plus its key. Copying a longer one costs more than
+   * letting the garbage collector trace it.
+   */
   static final int MAX_ENTRY_BYTES = 1280;
 
   static final int LENGTH_BITS = 11;
 
-  /** Each doubling of the size has 16 classes, so a cell wastes 3 bytes or a sixteenth at most. */
+  /**
+   * Each doubling of the size has 16 size classes, so a cell wastes at most 3 bytes or a sixteenth
+   * of its size.
+   */
   private static final int CLASS_BITS = 4;
 
   private static final int MIN_STEP_BITS = 2;

@@ -79,7 +79,6 @@ public final class SlotKeys {
     return counts[of];
   }
 
-  /** Returns the collected keys. */
   public List<byte[]> keys() {
     return keys;
   }

@@ -57,7 +57,7 @@ public final class SlotSweep {
     return done;
   }
 
-  /** How many keys it has deleted. */
+  /** Returns the number of keys deleted so far. */
   public long deleted() {
     return deleted;
   }

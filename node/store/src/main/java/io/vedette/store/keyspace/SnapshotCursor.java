@@ -79,7 +79,8 @@ public final class SnapshotCursor {
       }
       Segment next = table.after(segment);
       if (next == null && consumer.hasWaiting()) {
-        // The table must report changes of its last values until they are written.
+        // Keep the table frozen: it must report changes to the queued values until they are
+        // written.
         break;
       } else if (next == null) {
         flushedBytes -= table.isReleased() ? table.memoryBytes() : 0;

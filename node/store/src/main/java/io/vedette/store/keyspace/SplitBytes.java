@@ -21,7 +21,10 @@ public final class SplitBytes {
 
   private static final int OBJECT_BYTES = 32;
 
-  /** Stands in for padding until it is written. It is counted like any other piece. */
+  /**
+   * The shared piece for zero padding that has not been written yet. It counts toward memory usage
+   * like any other piece.
+   */
   private static final byte[] ZEROS = new byte[PIECE_BYTES];
 
   /** The pieces, which are zero after the content. The array may have unused slots at its end. */

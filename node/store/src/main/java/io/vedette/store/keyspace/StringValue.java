@@ -123,20 +123,20 @@ public final class StringValue implements Value {
   /**
    * Replaces the content.
    *
-   * @param now the new backing array, which must be zero after the content. It is not copied unless
-   *     the content is large.
+   * @param updated the new backing array, which must be zero after the content. It is not copied
+   *     unless the content is large.
    * @param bytesOfContent the length of the content
    */
-  public void replace(byte[] now, int bytesOfContent) {
+  public void replace(byte[] updated, int bytesOfContent) {
     boolean isLarge = SplitBytes.isLarge(bytesOfContent);
-    store(isLarge ? SplitBytes.copyOf(now, 0, bytesOfContent) : now, bytesOfContent);
+    store(isLarge ? SplitBytes.copyOf(updated, 0, bytesOfContent) : updated, bytesOfContent);
   }
 
-  private void store(Object now, int bytesOfContent) {
+  private void store(Object newContent, int bytesOfContent) {
     if (content instanceof PagedBytes pages) {
       pages.release();
     }
-    content = now;
+    content = newContent;
     length = bytesOfContent;
   }
 

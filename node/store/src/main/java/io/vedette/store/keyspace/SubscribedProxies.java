@@ -41,7 +41,9 @@ public final class SubscribedProxies {
     }
   }
 
-  /** Returns the IDs for a fence that is newer than the epoch, or an empty list. */
+  /**
+   * Returns the event loop IDs if their fence is newer than this epoch; otherwise an empty list.
+   */
   public List<String> after(long epoch) {
     return fenceEpoch > epoch ? loopIds : List.of();
   }

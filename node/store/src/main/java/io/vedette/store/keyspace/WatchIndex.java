@@ -26,7 +26,7 @@ public final class WatchIndex {
   private long memoryBytes;
 
   /** True if there are no watchers and no listener, so that a write needs only one check. */
-  private boolean deaf = true;
+  private boolean hasNoObservers = true;
 
   WatchIndex(Database database) {
     this.database = database;
@@ -34,13 +34,13 @@ public final class WatchIndex {
 
   /** Whether there are no watchers and no listener. */
   boolean hasNoListeners() {
-    return deaf;
+    return hasNoObservers;
   }
 
   /** Sets the listener for changes to any key; null for none. */
-  void listener(ChangeListener now) {
-    listener = now;
-    deaf = now == null && watchers.isEmpty();
+  void listener(ChangeListener listener) {
+    this.listener = listener;
+    hasNoObservers = listener == null && watchers.isEmpty();
   }
 
   /**
@@ -50,7 +50,7 @@ public final class WatchIndex {
    * @return whether the watch is new
    */
   public boolean watch(WatchListener watcher, byte[] key) {
-    deaf = false;
+    hasNoObservers = false;
     boolean isNew =
         watchers
                 .computeIfAbsent(new HashedBytes(key), k -> new IdentityHashMap<>(1))
@@ -75,7 +75,7 @@ public final class WatchIndex {
     memoryBytes -= WATCH_BYTES + key.length;
     if (ofKey.isEmpty()) {
       watchers.remove(wrapped);
-      deaf = listener == null && watchers.isEmpty();
+      hasNoObservers = listener == null && watchers.isEmpty();
     }
   }
 
@@ -128,14 +128,14 @@ public final class WatchIndex {
    * and is now absent, does not count as changed.
    *
    * @param emptied the previous table
-   * @param now the new table, or null
+   * @param current the new table, or null
    */
-  void touchAll(EntryTable emptied, EntryTable now) {
+  void touchAll(EntryTable emptied, EntryTable current) {
     for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :
         watchers.entrySet()) {
       HashedBytes key = watched.getKey();
       Object before = emptied.get(key.bytes, key.offset, key.length);
-      Object after = now == null ? null : now.get(key.bytes, key.offset, key.length);
+      Object after = current == null ? null : current.get(key.bytes, key.offset, key.length);
       if (before == null && after == null) {
         continue;
       }

@@ -7,7 +7,7 @@ public final class DoubleText {
   /** Whole numbers up to this magnitude are formatted as integers. */
   private static final double MAX_WHOLE = 0x1p62;
 
-  private static final int MAX_ZEROS_BEHIND = 7;
+  private static final int MAX_TRAILING_ZEROS = 7;
   private static final int MAX_ZEROS_BEFORE = 7;
   private static final int PLAIN_EXPONENTS = 4;
 
@@ -33,17 +33,17 @@ public final class DoubleText {
     }
     String text = Double.toString(number);
     boolean isShort = text.length() - text.indexOf('.') <= MAX_ZEROS_BEFORE;
-    return isShort && text.indexOf('E') < 0 ? text : arranged(number, text);
+    return isShort && text.indexOf('E') < 0 ? text : toRedisNotation(number, text);
   }
 
   /** Lays out Java's digits in Redis's notation. The two differ in when they use an exponent. */
-  private static String arranged(double number, String text) {
+  private static String toRedisNotation(double number, String text) {
     BigDecimal shortest = new BigDecimal(text).abs().stripTrailingZeros();
     String digits = shortest.unscaledValue().toString();
     int power = -shortest.scale();
     int exponent = power + digits.length() - 1;
     String sign = number < 0 ? "-" : "";
-    boolean whole = power >= 0 && exponent < digits.length() + MAX_ZEROS_BEHIND;
+    boolean whole = power >= 0 && exponent < digits.length() + MAX_TRAILING_ZEROS;
     boolean fraction =
         power < 0 && (power > -MAX_ZEROS_BEFORE || Math.abs(exponent) < PLAIN_EXPONENTS);
     if (whole || fraction) {

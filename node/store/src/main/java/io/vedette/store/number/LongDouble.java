@@ -95,7 +95,9 @@ public final class LongDouble implements Comparable<LongDouble> {
     return inRange("-".equals(match.group(1)) ? value.negate() : value);
   }
 
-  /** An exponent, clamped to where its exact size no longer matters. */
+  /**
+   * Parses an exponent and clamps it to a magnitude beyond which its exact value no longer matters.
+   */
   private static int exponent(String text) {
     BigInteger limit = BigInteger.valueOf(1_000_000);
     return new BigInteger(text).min(limit).max(limit.negate()).intValue();

@@ -25,7 +25,9 @@ public final class BatchRecord {
   private final ReplyBuffer body = new ReplyBuffer();
   private final ByteBuffer digits = ByteBuffer.allocate(MAX_VARINT_BYTES);
 
-  /** Moves a socket's kept replies to the table, and writes the equivalent stream command. */
+  /**
+   * Moves a socket's buffered replies to the table, and writes the equivalent replication command.
+   */
   public void drain(NumberedCommands commands, ReplyTable table, ReplyBuffer command) {
     long id = commands.sequenceId();
     long last = commands.acknowledged();

@@ -8,7 +8,7 @@ package io.vedette.store.reply;
  * again until a later write is applied, so its reply is replicated only together with that write.
  */
 public final class NumberedCommands {
-  /** The number of a command that has none. */
+  /** The value for a command that is not numbered. */
   public static final long NONE = 0;
 
   /** Last argument of {@code VEDETTE RESUME}: do not wait for committing transactions. */
@@ -85,7 +85,7 @@ public final class NumberedCommands {
     return current != NONE;
   }
 
-  /** Returns the number of the running command; {@link #NONE} also once it is deferred. */
+  /** Returns the number of the running command; {@link #NONE} if it has none or was deferred. */
   public long current() {
     return current;
   }

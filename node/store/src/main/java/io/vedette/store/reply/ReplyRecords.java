@@ -104,7 +104,6 @@ public final class ReplyRecords {
     }
   }
 
-  /** Applies a record. */
   public static void apply(ByteBuffer in, ReplyTable table) {
     byte type = in.get();
     long id = in.getLong();

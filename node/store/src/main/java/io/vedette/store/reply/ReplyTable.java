@@ -34,8 +34,8 @@ public final class ReplyTable {
   }
 
   /** Sets whether a copy may run release 0.4, which cannot read a {@link BatchRecord}. */
-  public void setUpgrading(boolean now) {
-    isUpgrading = now;
+  public void setUpgrading(boolean isUpgrading) {
+    this.isUpgrading = isUpgrading;
   }
 
   boolean isUpgrading() {

@@ -27,13 +27,13 @@ public final class ScriptReplication {
   /** Returns the command that caches a script or exempts it from eviction. */
   public static byte[] of(CachedScript script) {
     byte[] head = script.isKept() ? KEPT : EVALUATED;
-    byte[] news = Arrays.copyOf(head, head.length + script.source().length);
-    System.arraycopy(script.source(), 0, news, head.length, script.source().length);
-    return command(news);
+    byte[] scriptUpdate = Arrays.copyOf(head, head.length + script.source().length);
+    System.arraycopy(script.source(), 0, scriptUpdate, head.length, script.source().length);
+    return command(scriptUpdate);
   }
 
-  private static byte[] command(byte[] news) {
-    return CommandText.ofBytes(word("REPLCONF"), word("capa"), news);
+  private static byte[] command(byte[] scriptUpdate) {
+    return CommandText.ofBytes(word("REPLCONF"), word("capa"), scriptUpdate);
   }
 
   private static byte[] word(String text) {
@@ -60,13 +60,14 @@ public final class ScriptReplication {
     if (batch.argumentCount(command) != 3) {
       return Optional.empty();
     }
-    byte[] news = batch.copy(command, 2, Integer.MAX_VALUE);
-    boolean kept = startsWith(KEPT, news, 0, news.length);
-    if (!kept && !startsWith(EVALUATED, news, 0, news.length)) {
+    byte[] scriptUpdate = batch.copy(command, 2, Integer.MAX_VALUE);
+    boolean kept = startsWith(KEPT, scriptUpdate, 0, scriptUpdate.length);
+    if (!kept && !startsWith(EVALUATED, scriptUpdate, 0, scriptUpdate.length)) {
       return Optional.empty();
     }
     int from = kept ? KEPT.length : EVALUATED.length;
-    return Optional.of(new CachedScript(Arrays.copyOfRange(news, from, news.length), kept));
+    return Optional.of(
+        new CachedScript(Arrays.copyOfRange(scriptUpdate, from, scriptUpdate.length), kept));
   }
 
   /** Adds a script to a cache, or exempts it from eviction; returns whether the cache changed. */

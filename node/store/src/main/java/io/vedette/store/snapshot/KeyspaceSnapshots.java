@@ -46,8 +46,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   }
 
   /** Prevents new snapshots while the supplier reports that the data is inconsistent. */
-  public void holdWhile(BooleanSupplier halfWay) {
-    held = halfWay;
+  public void holdWhile(BooleanSupplier isInconsistent) {
+    held = isInconsistent;
   }
 
   /** Sets the source of the shard's description in snapshot files. */
@@ -91,7 +91,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   }
 
   /**
-   * Begins a snapshot whose drafts another thread completes.
+   * Begins a snapshot that is written as {@code RdbDraft} buffers, which another thread completes.
    *
    * @param aofBase whether it is to be the base of an append-only file
    * @return empty while another snapshot is being taken

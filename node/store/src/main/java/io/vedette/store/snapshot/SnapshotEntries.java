@@ -50,7 +50,7 @@ final class SnapshotEntries implements SnapshotConsumer {
     /** The size when it was queued. */
     long bytes;
 
-    /** What writes have replaced in a large value since then. */
+    /** The bytes that writes have replaced in a large value since it was queued. */
     long replacedBytes;
 
     boolean isRemoved;
@@ -131,7 +131,10 @@ final class SnapshotEntries implements SnapshotConsumer {
     retainedBytes += large.retainedBytes();
   }
 
-  /** Estimates what one write replaces: an average element, or what a shared string copies. */
+  /**
+   * Estimates the bytes that one write replaces: an average element of a collection, or the part of
+   * a string that is copied on write.
+   */
   private static long overwrittenBytes(Waiting large, long valueBytes) {
     if (large.live instanceof StringValue) {
       return large.isOffHeap ? large.bytes : SplitBytes.PIECE_BYTES;

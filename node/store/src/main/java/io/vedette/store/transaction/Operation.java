@@ -24,7 +24,8 @@ public record Operation(boolean isEffect, int database, byte[] commands) {
 
   public static List<Operation> decode(byte[] bytes) {
     List<Operation> operations = new ArrayList<>();
-    for (RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(bytes); words.hasWord(); ) {
+    for (RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(bytes);
+        words.hasNextElement(); ) {
       operations.add(read(words));
     }
     return operations;

@@ -101,7 +101,6 @@ public final class TransactionRecords {
     }
   }
 
-  /** Applies a record. */
   public static void apply(byte[] record, LockTable locks, CommitRecords commits) {
     RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(record);
     String type = words.text();
@@ -111,7 +110,7 @@ public final class TransactionRecords {
       case UNLOCK -> locks.remove(id);
       case COMMIT -> {
         Map<String, byte[]> operations = new LinkedHashMap<>();
-        while (words.hasWord()) {
+        while (words.hasNextElement()) {
           operations.put(words.text(), words.word());
         }
         commits.put(new CommitRecord.Current(id, operations));
@@ -119,7 +118,7 @@ public final class TransactionRecords {
       case LEGACY_COMMIT -> {
         words.number();
         List<KeyValue> values = new ArrayList<>();
-        while (words.hasWord()) {
+        while (words.hasNextElement()) {
           values.add(KeyValue.read(Operation.DATABASE_OF_LOCK, words));
         }
         commits.put(new CommitRecord.Legacy(id, values));
@@ -136,7 +135,7 @@ public final class TransactionRecords {
     String coordinator = words.text();
     int database = words.integer();
     Set<String> keys = new LinkedHashSet<>();
-    while (words.hasWord()) {
+    while (words.hasNextElement()) {
       keys.add(words.text());
     }
     return new Lock(id, coordinator, database, new LockScope(keys, true), true);

@@ -21,7 +21,7 @@ class ProxySocketTest {
   }
 
   @Test
-  void aMasterThatIsAppointedAnewIsGreetedFirst() {
+  void aReappointedMasterRequiresANewHandshake() {
     assertThat(proxy.needsHandshake(spec("get"))).isFalse();
     proxy.onReappointed();
     assertThat(proxy.needsHandshake(spec("get"))).isTrue();
@@ -30,7 +30,7 @@ class ProxySocketTest {
   }
 
   @Test
-  void aMasterThatWasDemotedHasForgottenTheConnection() {
+  void aDemotedMasterRequiresANewHandshake() {
     proxy.onDemoted();
     assertThat(proxy.needsHandshake(spec("get"))).isTrue();
     assertThat(proxy.wasDemoted()).isTrue();

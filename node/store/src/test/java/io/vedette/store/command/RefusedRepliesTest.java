@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RefusedRepliesTest {
   @Test
-  void eachReplyBecomesAnErrorWhateverItConsistsOf() {
+  void replacesEachReplyOfAnyTypeWithAnError() {
     assertThat(refused("+OK\r\n*2\r\n$1\r\na\r\n%1\r\n:1\r\n:2\r\n_\r\n"))
         .isEqualTo("-NO\r\n".repeat(3));
   }
@@ -19,7 +19,7 @@ class RefusedRepliesTest {
   }
 
   @Test
-  void aProxyLearnsWhoseReplyItIs() {
+  void keepsTheWaitPushThatIdentifiesAReplyToTheProxy() {
     assertThat(refused(">3\r\n$4\r\nwait\r\n:17\r\n*1\r\n$1\r\na\r\n"))
         .isEqualTo(">3\r\n$4\r\nwait\r\n:17\r\n-NO\r\n");
   }

@@ -37,7 +37,7 @@ class ExpireCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"EXPIRE, 0", "EXPIRE, -1", "PEXPIRE, -9223372036854775808", "EXPIREAT, 1"})
-  void timesThatAreOverDelete(String command, String time) {
+  void anExpiryInThePastDeletesTheKey(String command, String time) {
     redis.run("SET k v");
     assertThat(redis.run(command + " k " + time)).isEqualTo(":1");
     assertThat(redis.effects()).isEqualTo("DEL k");
@@ -57,7 +57,7 @@ class ExpireCommandsTest {
   }
 
   @Test
-  void conditionsDecide() {
+  void honoursNxXxGtAndLt() {
     redis.run("SET k v");
     assertThat(redis.run("EXPIRE k 100 XX")).isEqualTo(":0");
     assertThat(redis.run("EXPIRE k 100 GT")).isEqualTo(":0");
@@ -85,7 +85,7 @@ class ExpireCommandsTest {
         "PEXPIRE k 9223372036854775807|invalid expire time in 'pexpire' command",
         "EXPIREAT k 9223372036854776|invalid expire time in 'expireat' command"
       })
-  void refusesWhatMakesNoSense(String command, String error) {
+  void rejectsInvalidArguments(String command, String error) {
     redis.run("SET k v");
     assertThat(redis.run(command)).isEqualTo("-ERR " + error);
   }

@@ -18,7 +18,7 @@ class KeyCommandsTest {
           });
 
   @Test
-  void existenceTypeAndDeletion() {
+  void existsTypeAndDelReplyAsRedisDoes() {
     redis.run("MSET a 1 b 2");
     assertThat(redis.run("EXISTS a a b c")).isEqualTo(":3");
     assertThat(redis.run("TOUCH a c")).isEqualTo(":1");
@@ -35,7 +35,7 @@ class KeyCommandsTest {
   }
 
   @Test
-  void renaming() {
+  void renameKeepsTheTtlAndRenamenxDoesNotOverwrite() {
     redis.run("SET a 1 EX 100");
     redis.run("SET b 2");
     assertThat(redis.run("RENAMENX a b")).isEqualTo(":0");
@@ -116,7 +116,7 @@ class KeyCommandsTest {
   }
 
   @Test
-  void encodingsAndIdleTime() {
+  void objectReportsEncodingAndIdleTime() {
     redis.run("SET n 12");
     redis.run("SET s " + "x".repeat(44));
     redis.run("SET l " + "x".repeat(45));

@@ -31,7 +31,7 @@ class AccessClockTest {
   }
 
   @Test
-  void everyWayToWriteCountsAsOneUse() {
+  void everyKindOfWriteCountsAsOneAccess() {
     set(database, "k", "longer");
     assertThat(frequency()).isEqualTo(6);
     set(database, "l", "v");
@@ -52,7 +52,7 @@ class AccessClockTest {
   }
 
   @Test
-  void losesOneForEachMinuteWithoutUse() {
+  void theFrequencyDecaysByOnePerIdleDecayPeriod() {
     Object entry = peek(database, "k");
     clock.setFrequency(entry, 100);
     database.changedSilently(entry);

@@ -13,7 +13,7 @@ class ActiveExpiryTest {
   private final AtomicLong nanoTime = new AtomicLong();
 
   @Test
-  void deletesExactlyWhatIsDue() {
+  void deletesExactlyTheExpiredKeys() {
     for (int i = 0; i < 10_000; i++) {
       set(keyspace.database(i % 3), "k" + i, "v", i % 4 == 0 ? -1 : START_MS + i);
     }
@@ -27,7 +27,7 @@ class ActiveExpiryTest {
   }
 
   @Test
-  void stopsWhenItsTimeIsUsedUpAndGoesOnLater() {
+  void stopsAtItsTimeLimitAndResumesLater() {
     for (int i = 0; i < 20_000; i++) {
       set(keyspace.database(0), "k" + i, "v", START_MS + 1);
     }
@@ -51,7 +51,7 @@ class ActiveExpiryTest {
   }
 
   @Test
-  void isBehindOnlyWhileAGoodShareOfTheKeysHasExpired() {
+  void isBehindOnlyWhileALargeShareOfTheKeysHasExpired() {
     for (int i = 0; i < 50_000; i++) {
       set(keyspace.database(0), "k" + i, "v", START_MS + (i % 200 == 0 ? 1 : 1_000));
     }

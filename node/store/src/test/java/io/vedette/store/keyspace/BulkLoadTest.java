@@ -21,7 +21,7 @@ class BulkLoadTest {
    * segment holds.
    */
   @Test
-  void putsWhatPutStringPuts() {
+  void storesTheSameDataAsPutString() {
     Random random = new Random(42);
     Keyspace one = keyspace();
     Keyspace other = keyspace();
@@ -49,7 +49,7 @@ class BulkLoadTest {
 
   /** The expected size is only a hint. A wrong one just costs splits or memory. */
   @Test
-  void aWrongExpectationChangesNothing() {
+  void loadsAllKeysDespiteAWrongSizeHint() {
     for (long expected : new long[] {0, 1, 10, 5_000, 1_000_000}) {
       Keyspace keyspace = keyspace();
       keyspace.database(0).presize(expected);

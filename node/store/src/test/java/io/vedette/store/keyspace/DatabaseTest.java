@@ -57,7 +57,7 @@ class DatabaseTest {
   }
 
   @Test
-  void keepsOrDropsTheExpiryAsTold() {
+  void anOverwriteDropsTheExpiryUnlessKeepExpiryIsGiven() {
     set(database, "k", "v", START_MS + 5);
     set(database, "k", "other", Database.KEEP_EXPIRY);
     assertThat(Entry.expiresAtMs(peek(database, "k"))).isEqualTo(START_MS + 5);
@@ -68,7 +68,7 @@ class DatabaseTest {
   }
 
   @Test
-  void deletesWhatHasExpiredWhenMet() {
+  void deletesAnExpiredKeyOnAccess() {
     set(database, "k", "v", START_MS + 5);
     keyspace.advanceTo(START_MS + 4);
     assertThat(get(database, "k")).isEqualTo("v");
@@ -80,7 +80,7 @@ class DatabaseTest {
   }
 
   @Test
-  void hidesOrKeepsWhatHasExpiredOnReplica() {
+  void hidesOrKeepsExpiredKeysOnAReplica() {
     set(database, "k", "v", START_MS + 5);
     keyspace.advanceTo(START_MS + 5);
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
@@ -114,7 +114,7 @@ class DatabaseTest {
   }
 
   @Test
-  void countsWithoutUsingIt() {
+  void countsHitsAndMissesButNotPeeks() {
     set(database, "k", "v");
     get(database, "k");
     get(database, "absent");
@@ -124,7 +124,7 @@ class DatabaseTest {
   }
 
   @Test
-  void notesTheAccess() {
+  void aReadResetsTheIdleTime() {
     set(database, "k", "v");
     keyspace.advanceTo(START_MS + 12_000);
     assertThat(keyspace.accessClock().idleSeconds(peek(database, "k"))).isEqualTo(12);
@@ -194,7 +194,7 @@ class DatabaseTest {
   }
 
   @Test
-  void whatIsLeftOfManyKeysIsAboutEquallyLikely() {
+  void randomKeysStayUniformAfterMassDeletion() {
     for (int i = 0; i < 100_000; i++) {
       set(database, "" + i, "v");
     }

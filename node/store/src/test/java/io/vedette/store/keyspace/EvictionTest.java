@@ -31,7 +31,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NOEVICTION")
-  void deletesWhatThePolicyAllowsUntilThereIsRoom(EvictionPolicy policy) {
+  void evictsEligibleKeysUntilMemoryIsBelowTheLimit(EvictionPolicy policy) {
     eviction.policy(policy);
     for (int i = 0; i < 20_000; i++) {
       set(keyspace.database(i % 3), "k" + i, "v", i % 2 == 0 ? -1 : START_MS + 1 + i);
@@ -51,7 +51,7 @@ class EvictionTest {
   }
 
   @Test
-  void deletesNothingWithoutNeedOrWithoutPolicy() {
+  void evictsNothingBelowTheLimitOrWithoutAPolicy() {
     set(database, "k", "v");
     assertThat(run(0)).isEqualTo(Outcome.FULL);
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
@@ -60,7 +60,7 @@ class EvictionTest {
   }
 
   @Test
-  void theLongestIdleGoFirst() {
+  void lruEvictsTheLeastRecentlyUsedKeysFirst() {
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
     assertThat(shareOfOldestTenth()).isGreaterThan(0.7);
     // One key is read every second, so it must survive.
@@ -91,7 +91,7 @@ class EvictionTest {
   }
 
   @Test
-  void theLeastUsedGoFirst() {
+  void lfuEvictsTheLeastFrequentlyUsedKeysFirst() {
     eviction.policy(EvictionPolicy.ALLKEYS_LFU);
     for (int i = 0; i < 1000; i++) {
       set(database, "k" + i, "v");
@@ -154,7 +154,7 @@ class EvictionTest {
   }
 
   @Test
-  void stopsWhenItsTimeIsUsedUp() {
+  void stopsAtItsTimeLimit() {
     eviction.policy(EvictionPolicy.ALLKEYS_RANDOM);
     for (int i = 0; i < 1000; i++) {
       set(database, "k" + i, "v");
@@ -167,7 +167,7 @@ class EvictionTest {
 
   /** Random writes, deletions and evictions keep the counters exact and spare protected keys. */
   @Test
-  void agreesWithItsAccountsUnderChurn() {
+  void memoryAccountingStaysExactUnderChurn() {
     Random random = new Random(3);
     eviction.policy(EvictionPolicy.VOLATILE_LRU);
     set(database, "permanent", "v");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class HashedBytesTest {
   @Test
-  void isARangeOfBytesWhereverItLies() {
+  void comparesByContentRegardlessOfTheArrayOffset() {
     HashedBytes key = new HashedBytes(bytes("key"));
     HashedBytes same = new HashedBytes(bytes("a key."), 2, 3);
     assertThat(same).isEqualTo(key).hasSameHashCodeAs(key).isEqualByComparingTo(key);
@@ -17,7 +17,7 @@ class HashedBytesTest {
   }
 
   @Test
-  void nobodyCanChooseKeysThatCollide() {
+  void resistsCraftedHashCollisions() {
     Set<Integer> hashes = new HashSet<>();
     for (int i = 0; i < 1024; i++) {
       String bits = Integer.toBinaryString(1024 + i);

@@ -32,7 +32,7 @@ class KeyCursorTest {
   }
 
   @Property
-  void aCounterChangesNothingElse(
+  void theMigrationCounterDoesNotChangeTheCursorPosition(
       @ForAll long hash,
       @ForAll @IntRange(max = 24) int depth,
       @ForAll @IntRange(max = 511) int home,

@@ -24,7 +24,7 @@ class KeyHashTest {
   }
 
   @Test
-  void nobodyCanChooseKeysOf16BytesThatCollide() {
+  void resistsCraftedCollisionsOf16ByteKeys() {
     Set<Long> hashes = new HashSet<>();
     for (int i = 0; i < 441; i++) {
       ByteBuffer key = ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN);
@@ -36,7 +36,7 @@ class KeyHashTest {
 
   @ParameterizedTest
   @ValueSource(ints = {24, 32, 40, 100})
-  void norLongerOnes(int length) {
+  void resistsCraftedCollisionsOfLongerKeys(int length) {
     Set<Long> hashes = new HashSet<>();
     for (int i = 0; i < 441; i++) {
       ByteBuffer first = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);

@@ -16,7 +16,7 @@ class KeyspaceDigestTest {
   }
 
   @Test
-  void equalsRedis() {
+  void matchesTheDigestOfRedis() {
     assertThat(digest()).isEqualTo("0".repeat(40));
     set(keyspace.database(0), "foo", "bar");
     assertThat(digest()).isEqualTo("d2ab4820c1be0580ea28efbfe8bfa1dc05bb802a");

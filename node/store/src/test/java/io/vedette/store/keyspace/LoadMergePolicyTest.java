@@ -35,21 +35,21 @@ class LoadMergePolicyTest {
   }
 
   @Test
-  void whatWasLoadedTakesThePlaceOfAll() {
+  void insteadReplacesAllExistingData() {
     assertThat(LoadMergePolicy.INSTEAD.apply(data, loaded)).isTrue();
     assertThat(has(data, "a")).isFalse();
     assertThat(has(data, "b")).isTrue();
   }
 
   @Test
-  void besideOtherDataNoKeyMayBeInBoth() {
+  void besideRejectsDuplicateKeys() {
     assertThat(LoadMergePolicy.BESIDE.apply(data, loaded)).isFalse();
     assertThat(has(data, "b")).isFalse();
     assertThat(isNew(data, "both")).isFalse();
   }
 
   @Test
-  void overOtherDataWhatWasLoadedWins() {
+  void overReplacesDuplicateKeysAndLibraries() {
     data.libraries().put("library", new byte[] {1});
     loaded.libraries().put("library", new byte[] {2});
     assertThat(LoadMergePolicy.BESIDE.apply(data, loaded)).isFalse();

@@ -39,7 +39,7 @@ class MigratingKeysTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5})
-  void countsWhileKeysComeAndGo(int seed) {
+  void countsMigratingKeysDuringInsertsAndDeletes(int seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {
       set(database, "k" + i, "v");
@@ -90,7 +90,7 @@ class MigratingKeysTest {
   }
 
   @Test
-  void hiddenKeysDoNotEndByThisClockAndAreNoRandomKeys() {
+  void hiddenKeysAreSkippedByActiveExpiryAndRandomKey() {
     String in = "in";
     for (int i = 0; !isIn(in); i++) {
       in = "in" + i;

@@ -30,7 +30,7 @@ class ReplicaExpiryTest {
   }
 
   @Test
-  void deletesWhatClientsWroteAndLeavesTheMastersKeys() {
+  void expiresLocallyWrittenKeysButNotThoseOfTheMaster() {
     set(keyspace.database(0), "master's", "v", START_MS + 1);
     write("a", START_MS + 2);
     write("b", START_MS + 4);
@@ -43,7 +43,7 @@ class ReplicaExpiryTest {
   }
 
   @Test
-  void theLatestWriteCounts() {
+  void theLatestWriteDeterminesTheExpiry() {
     for (int i = 0; i < 100; i++) {
       write("a", START_MS + 2 + i);
     }

@@ -29,7 +29,7 @@ class SlotMemoryEstimatorTest {
   }
 
   @Test
-  void tellsHowMemoryIsSpreadOverSlots() {
+  void estimatesMemoryPerSlot() {
     for (int i = 0; i < KEYS; i++) {
       Keys.set(database, "k" + i, "v");
     }
@@ -45,7 +45,7 @@ class SlotMemoryEstimatorTest {
   }
 
   @Test
-  void whatWasWalkedFirstIsAFairSample() {
+  void aPartialScanIsARepresentativeSample() {
     for (int i = 0; i < KEYS; i++) {
       Keys.set(database, "{" + (i % 5 == 0 ? "a" : "b") + "}" + i, "v");
     }

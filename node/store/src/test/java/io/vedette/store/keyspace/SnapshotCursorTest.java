@@ -41,7 +41,7 @@ class SnapshotCursorTest {
   }
 
   @Test
-  void onlyOneAtATime() {
+  void allowsOnlyOneSnapshotAtATime() {
     SnapshotCursor first = begin();
     assertThat(keyspace.beginSnapshot(this::take)).isEmpty();
     first.close();
@@ -94,7 +94,7 @@ class SnapshotCursorTest {
   }
 
   @Test
-  void aSplitHandsOverNothing() {
+  void aSegmentSplitEmitsNoExtraEntries() {
     for (int i = 0; i < Segment.MAX_ENTRIES; i++) {
       set(keyspace.database(0), "k" + i, "v");
     }
@@ -109,7 +109,7 @@ class SnapshotCursorTest {
   }
 
   @Test
-  void aMergeKnowsWhatEachHalfHandedOver() {
+  void aSegmentMergeNeitherRepeatsNorSkipsEntries() {
     for (int i = 0; i <= Segment.MAX_ENTRIES; i++) {
       set(keyspace.database(0), "k" + i, "v");
     }
@@ -127,7 +127,7 @@ class SnapshotCursorTest {
   }
 
   @Test
-  void closingEarlyStopsTheHandingOver() {
+  void aClosedCursorEmitsNoMoreEntries() {
     set(keyspace.database(0), "k", "v");
     begin().close();
     set(keyspace.database(0), "k", "w");

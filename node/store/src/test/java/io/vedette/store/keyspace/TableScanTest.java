@@ -48,7 +48,7 @@ class TableScanTest {
   }
 
   @Test
-  void anyCursorIsAnswered() {
+  void acceptsAnyCursorValue() {
     Database database = Keys.keyspace().database(0);
     set(database, "k", "v");
     for (long cursor : new long[] {1, 511, 12_345_678_901L, Long.MAX_VALUE, -1}) {
@@ -58,7 +58,7 @@ class TableScanTest {
   }
 
   @Property(tries = 60)
-  void visitsWhatStaysWhileTheTableGrowsAndShrinks(@ForAll long seed) {
+  void visitsAllStableKeysWhileTheTableGrowsAndShrinks(@ForAll long seed) {
     Random random = new Random(seed);
     Database database = Keys.keyspace().database(0);
     int stable = random.nextInt(600);

@@ -43,7 +43,7 @@ class WatchIndexTest {
   }
 
   @Test
-  void flushAndSwapChangeOnlyWhatIsThere() {
+  void flushAndSwapNotifyOnlyWatchersOfExistingKeys() {
     set(database, "k", "1");
     database.watchedKeys().watch(watcher, bytes("k"));
     database.watchedKeys().watch(watcher, bytes("absent"));
@@ -57,7 +57,7 @@ class WatchIndexTest {
   }
 
   @Test
-  void runningOutIsChangeUnlessItCameBeforeTheWatch() {
+  void expiryCountsAsAChangeUnlessItPrecededTheWatch() {
     set(database, "k", "1", START_MS + 1);
     database.watchedKeys().watch(watcher, bytes("k"));
     assertThat(database.watchedKeys().hasExpiredSinceWatch(watcher, bytes("k"))).isFalse();
@@ -73,7 +73,7 @@ class WatchIndexTest {
   }
 
   @Test
-  void whatHadRunOutBeforeTheWatchMayGoWithTheWholeDatabase() {
+  void flushAndSwapIgnoreKeysThatExpiredBeforeTheWatch() {
     keyspace.advanceTo(START_MS + 1);
     set(database, "flushed", "1", START_MS);
     database.watchedKeys().watch(watcher, bytes("flushed"));

@@ -32,7 +32,7 @@ class DoubleTextTest {
   }
 
   @Test
-  void whatIsWrittenIsReadBack() {
+  void formattedDoublesRoundTrip() {
     long seed = Seeds.one();
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {

@@ -67,7 +67,7 @@ class SnapshotEntriesTest {
   }
 
   @Test
-  void isTheDataOfItsBeginningWhileLargeValuesAreWrittenInParts() throws Exception {
+  void isPointInTimeWhileLargeValuesAreWrittenInParts() throws Exception {
     for (int i = 0; i < 10_000; i++) {
       write();
     }
@@ -93,7 +93,7 @@ class SnapshotEntriesTest {
   }
 
   @Test
-  void endsALargeValueWhenTooMuchWaitsForIt() throws Exception {
+  void finishesALargeValueWhenTheEntriesQueuedBehindItReachTheLimit() throws Exception {
     for (int i = 0; i < 5_000; i++) {
       redis.run("HSET large f" + i + " value" + i);
     }
@@ -147,7 +147,7 @@ class SnapshotEntriesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"DEL page%d", "HSET page%d data short", "SET page%d v", "FLUSHALL"})
-  void countsTheLargeValuesThatOnlyItStillNeeds(String write) throws Exception {
+  void countsLargeValuesRetainedOnlyByTheSnapshot(String write) throws Exception {
     for (int i = 0; i < 20; i++) {
       redis.run("HSET page" + i + " data " + "v".repeat(100_000));
     }

@@ -58,7 +58,7 @@ class SnapshotLoaderTest {
         STREAM + "4064 4064 01 0170 01 0169 0101 01 00 |" + PRODUCERS,
         STREAM + "05 4064 00 00 00 |" + PRODUCERS
       })
-  void namesWhatItDrops(String items, String warning) throws RdbException {
+  void warnsAboutEachDroppedItem(String items, String warning) throws RdbException {
     assertThat(load(items)).containsExactly(warning);
   }
 

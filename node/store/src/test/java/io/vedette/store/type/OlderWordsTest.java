@@ -19,7 +19,7 @@ class OlderWordsTest {
     "BITOP ONE a none, DEL a",
     "ZUNIONSTORE d 2 z z AGGREGATE COUNT, DEL d ZADD d 2.0 m"
   })
-  void resultsTakeThePlaceOfNewerOperations(String command, String effects) {
+  void newerCommandsAreReplicatedAsTheirResults(String command, String effects) {
     redis.run("SET a 1");
     redis.run("ZADD z 7 m");
     redis.run(command);
@@ -27,7 +27,7 @@ class OlderWordsTest {
   }
 
   @Test
-  void aPayloadOfRedis8GoesOnAsVersion10() {
+  void aRedis8PayloadIsReplicatedAsRdbVersion10() {
     byte[] payload = HexFormat.of().parseHex("0004746578740e000ea8fe129986b140");
     redis.runArguments("RESTORE", "k", "0", new String(payload, StandardCharsets.ISO_8859_1));
     assertThat(redis.effects()).startsWith("RESTORE k 0 \0\4text\n\0");

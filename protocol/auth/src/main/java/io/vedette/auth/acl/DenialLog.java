@@ -51,8 +51,8 @@ public final class DenialLog {
   private long nextId;
 
   /** Sets {@code acllog-max-len}. */
-  public synchronized void maxEntries(long now) {
-    maxEntries = now;
+  public synchronized void maxEntries(long maxEntries) {
+    this.maxEntries = maxEntries;
     shrink();
   }
 

@@ -70,7 +70,7 @@ public record User(
                 each.allowsAllKeys(KeyAccess.READ) && each.denial(spec, batch, command) == null);
   }
 
-  /** Whether it may stay subscribed to a channel or pattern. */
+  /** Whether the user may stay subscribed to a channel or pattern. */
   public boolean allowsChannel(String channel, boolean isPattern) {
     return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
   }

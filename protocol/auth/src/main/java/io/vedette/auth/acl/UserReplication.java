@@ -16,17 +16,17 @@ public final class UserReplication {
   static final String DELETED = "deleted";
 
   private final Users users;
-  private final BiConsumer<String, String> outlet;
+  private final BiConsumer<String, String> changePublisher;
   private Map<String, String> known;
 
   /**
    * @param users the configured users
-   * @param outlet receives the name and the rules, or {@link #DELETED}, of each locally changed
-   *     user
+   * @param changePublisher receives the name and the rules, or {@link #DELETED}, of each locally
+   *     changed user
    */
-  public UserReplication(Users users, BiConsumer<String, String> outlet) {
+  public UserReplication(Users users, BiConsumer<String, String> changePublisher) {
     this.users = users;
-    this.outlet = outlet;
+    this.changePublisher = changePublisher;
     this.known = present();
   }
 
@@ -38,15 +38,15 @@ public final class UserReplication {
 
   /** Publishes the users that were changed locally. */
   public void publishChanges() {
-    Map<String, String> now = present();
+    Map<String, String> current = present();
     TreeSet<String> names = new TreeSet<>(known.keySet());
-    names.addAll(now.keySet());
+    names.addAll(current.keySet());
     for (String name : names) {
-      if (!Objects.equals(now.get(name), known.get(name))) {
-        outlet.accept(name, now.getOrDefault(name, DELETED));
+      if (!Objects.equals(current.get(name), known.get(name))) {
+        changePublisher.accept(name, current.getOrDefault(name, DELETED));
       }
     }
-    known = now;
+    known = current;
   }
 
   /**

@@ -69,8 +69,8 @@ public final class Users {
   }
 
   /** Whether new users may use all channels: {@code acl-pubsub-default}. */
-  public void allChannelsByDefault(boolean now) {
-    allChannelsByDefault = now;
+  public void allChannelsByDefault(boolean allChannelsByDefault) {
+    this.allChannelsByDefault = allChannelsByDefault;
   }
 
   /** The account of this name; null if there is none. */

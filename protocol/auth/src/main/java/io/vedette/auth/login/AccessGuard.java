@@ -50,13 +50,11 @@ public final class AccessGuard {
     return denial;
   }
 
-  /** Adds a denial to the ACL log. */
   public void logDenial(ClientState client, AclDenial denial, DenialLog.Context context) {
     String user = client.account().user().name();
     logDenial(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
   }
 
-  /** Adds a failed authentication attempt to the ACL log. */
   void logAuthFailure(ClientState client, String command, String user) {
     logDenial(client, new DenialLog.Event("auth", client.context(), command, user));
   }

@@ -8,7 +8,7 @@ import java.util.List;
 /** Implements {@code ACL LOG}. */
 final class AclLog {
   private static final int DEFAULT_COUNT = 10;
-  private static final double MS_A_SECOND = 1000.0;
+  private static final double MS_PER_SECOND = 1000.0;
 
   private AclLog() {}
 
@@ -37,7 +37,7 @@ final class AclLog {
     text(reply, "object", event.object());
     text(reply, "username", event.user());
     reply.bulk("age-seconds");
-    reply.doubleText(Double.toString(Math.max(0, nowMs - entry.updatedAtMs()) / MS_A_SECOND));
+    reply.doubleText(Double.toString(Math.max(0, nowMs - entry.updatedAtMs()) / MS_PER_SECOND));
     text(reply, "client-info", entry.client());
     reply.bulk("entry-id");
     reply.integer(entry.id());

@@ -70,7 +70,7 @@ public final class AclReplies {
 
   private static final int DEFAULT_BITS = 256;
   private static final int MAX_BITS = 4096;
-  private static final int BITS_A_DIGIT = 4;
+  private static final int BITS_PER_DIGIT = 4;
   private static final int FIRST_RULE = 3;
 
   private final SecureRandom random = new SecureRandom();
@@ -210,7 +210,7 @@ public final class AclReplies {
           "ERR ACL GENPASS argument must be the number of bits for the output password, a positive"
               + " number up to 4096");
     }
-    int digits = ((int) bits + BITS_A_DIGIT - 1) / BITS_A_DIGIT;
+    int digits = ((int) bits + BITS_PER_DIGIT - 1) / BITS_PER_DIGIT;
     byte[] bytes = new byte[(digits + 1) / 2];
     random.nextBytes(bytes);
     x.reply().bulk(HexFormat.of().formatHex(bytes).substring(0, digits));

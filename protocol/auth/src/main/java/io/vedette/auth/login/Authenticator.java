@@ -32,8 +32,8 @@ public final class Authenticator {
   }
 
   /**
-   * Checks logins as {@code default} against another user's passwords, unless that user needs none.
-   * This does not force clients to log in.
+   * Checks logins of the user {@code default} against another user's passwords, unless that user
+   * needs none. This does not force clients to log in.
    *
    * @param account the account that a client gets for a correct password
    */

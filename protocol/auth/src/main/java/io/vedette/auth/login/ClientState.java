@@ -59,7 +59,7 @@ public abstract class ClientState {
   /** Returns the statistics for {@code CLIENT LIST}. */
   protected abstract ClientStats stats();
 
-  /** Whether its next command belongs to a transaction. */
+  /** Whether the client's next command belongs to a transaction. */
   protected abstract boolean isInTransaction();
 
   /** Whether the client has a subscription for which the user lacks permission. */
@@ -97,11 +97,14 @@ public abstract class ClientState {
     return authenticated;
   }
 
-  public final void authenticated(boolean now) {
-    authenticated = now;
+  public final void authenticated(boolean authenticated) {
+    this.authenticated = authenticated;
   }
 
-  /** Whether a login is needed. It is not if {@code default} no longer requires a password. */
+  /**
+   * Whether the client must log in. False if the user {@code default} no longer requires a
+   * password.
+   */
   public final boolean mustLogIn() {
     return !authenticated
         && (account == null || !account.user().enabled() || !account.user().needsNoPassword());
@@ -114,12 +117,12 @@ public abstract class ClientState {
 
   /** The user's name as {@code CLIENT LIST} shows it; from any thread. */
   final String userName() {
-    Account now = account;
-    return now == null ? "(superuser)" : now.user().name();
+    Account current = account;
+    return current == null ? "(superuser)" : current.user().name();
   }
 
-  public final void account(Account now) {
-    account = now;
+  public final void account(Account account) {
+    this.account = account;
   }
 
   /** RESP version of the replies, 2 or 3. */
@@ -163,8 +166,8 @@ public abstract class ClientState {
     return evictable;
   }
 
-  public final void evictable(boolean now) {
-    evictable = now;
+  public final void evictable(boolean evictable) {
+    this.evictable = evictable;
   }
 
   /** Returns the policy set by CLIENT CONFIRM; null if the default applies. */
@@ -176,13 +179,13 @@ public abstract class ClientState {
     confirmedBy = chosen;
   }
 
-  /** Whether it asked for {@link MaintenanceNotices}. */
+  /** Whether the client has subscribed to {@link MaintenanceNotices}. */
   public final boolean wantsMaintenanceNotices() {
     return wantsMaintenanceNotices;
   }
 
-  public final void wantsMaintenanceNotices(boolean now) {
-    wantsMaintenanceNotices = now;
+  public final void wantsMaintenanceNotices(boolean wantsMaintenanceNotices) {
+    this.wantsMaintenanceNotices = wantsMaintenanceNotices;
   }
 
   final DenialLog.Context context() {
@@ -194,8 +197,9 @@ public abstract class ClientState {
    * of its subscriptions.
    */
   public final boolean isForbidden() {
-    Account now = account;
-    return now != null
-        && (now.isDeleted() || !now.user().isUnlimited() && hasForbiddenSubscription(now.user()));
+    Account current = account;
+    return current != null
+        && (current.isDeleted()
+            || !current.user().isUnlimited() && hasForbiddenSubscription(current.user()));
   }
 }

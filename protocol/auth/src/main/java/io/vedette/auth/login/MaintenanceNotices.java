@@ -30,7 +30,7 @@ public final class MaintenanceNotices<C extends ClientState> {
    * 10 s in between, even to a blocking command that had none. Ending sooner restores the timeout
    * of a blocked command, except in go-redis, which fixes the deadline when the command starts.
    */
-  static final int LONGEST_MS = 9_000;
+  static final int MAX_NOTICE_DURATION_MS = 9_000;
 
   /**
    * Clients that have been idle this long are notified only when they are used again, because
@@ -53,7 +53,8 @@ public final class MaintenanceNotices<C extends ClientState> {
     public static Cause at(String shard, Topology topology) {
       boolean moves =
           topology.moves().stream()
-              .anyMatch(move -> move.concerns(shard) && move.phase() != SlotMove.Phase.PLANNED);
+              .anyMatch(
+                  move -> move.involvesShard(shard) && move.phase() != SlotMove.Phase.PLANNED);
       return moves ? MIGRATING : FAILING_OVER;
     }
   }
@@ -69,7 +70,7 @@ public final class MaintenanceNotices<C extends ClientState> {
     /** Returns the time since the client's last input. */
     long idleMs(C client);
 
-    /** Sends a frame ahead of the replies that are due, unless the client has left. */
+    /** Sends a frame ahead of the pending replies, unless the client has disconnected. */
     void push(C client, byte[] frame);
   }
 
@@ -82,7 +83,7 @@ public final class MaintenanceNotices<C extends ClientState> {
   private String shard;
   private long sinceMs;
   private long lastWaitMs;
-  private long nextLookMs;
+  private long nextCheckMs;
   private long sequence;
   private boolean closed;
 
@@ -97,7 +98,7 @@ public final class MaintenanceNotices<C extends ClientState> {
       cause = why;
       shard = shardName;
       sinceMs = nowMs;
-      nextLookMs = nowMs;
+      nextCheckMs = nowMs;
       sequence++;
     }
   }
@@ -107,14 +108,14 @@ public final class MaintenanceNotices<C extends ClientState> {
     if (cause == null) {
       return false;
     }
-    long leftMs = sinceMs + LONGEST_MS - nowMs;
+    long leftMs = sinceMs + MAX_NOTICE_DURATION_MS - nowMs;
     if (nowMs - lastWaitMs >= LINGER_MS) {
       notifyEnd();
       cause = null;
     } else if (leftMs <= 0) {
       notifyEnd();
-    } else if (nowMs >= nextLookMs) {
-      nextLookMs = nowMs + TICK_MS;
+    } else if (nowMs >= nextCheckMs) {
+      nextCheckMs = nowMs + TICK_MS;
       byte[] frame = frame(cause.name(), sequence, Math.ceilDiv(leftMs, 1000));
       port.forEachClient(client -> notifyStart(client, frame));
     }

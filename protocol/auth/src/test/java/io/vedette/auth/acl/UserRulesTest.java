@@ -36,7 +36,7 @@ class UserRulesTest {
         "+module|load -migrate = off sanitize-payload resetchannels -@all +module|load -migrate",
         "(+get ~x) clearselectors +get = off sanitize-payload resetchannels -@all +get",
       })
-  void aUserIsDescribedByTheRulesThatMakeIt(String rules, String line) throws Exception {
+  void theRulesOfAUserRoundTrip(String rules, String line) throws Exception {
     User user = user(rules);
     assertThat(user.rules()).isEqualTo(line);
     assertThat(user(line).rules()).isEqualTo(line);
@@ -74,7 +74,7 @@ class UserRulesTest {
   }
 
   @Test
-  void aSelectorMustEnd() {
+  void rejectsASelectorWithoutAClosingParenthesis() {
     assertThatThrownBy(() -> user("(+get ~x"))
         .hasMessage("Unmatched parenthesis in acl selector starting at '(+get'.");
   }
@@ -145,7 +145,7 @@ class UserRulesTest {
   }
 
   @Test
-  void ofValkeysRulesForDatabasesOnlyThatWhichAllowsAllIsTaken() {
+  void acceptsValkeysAlldbsButRejectsPerDatabaseRules() {
     assertThat(new Users().replace(List.of("user a on alldbs +@all"))).isEmpty();
     assertThat(new Users().replace(List.of("user a on db=1 +@all"))).hasSize(1);
   }

@@ -15,7 +15,7 @@ class AuthRateLimiterTest {
   }
 
   @Test
-  void givesAHundredASecondBack() {
+  void refillsAHundredAttemptsPerSecond() {
     guesses("10.0.0.1", 500, 0);
     assertThat(limit.allows("10.0.0.1", 9)).isFalse();
     assertThat(limit.allows("10.0.0.1", 10)).isTrue();
@@ -24,13 +24,13 @@ class AuthRateLimiterTest {
   }
 
   @Test
-  void aClockThatJumpsBackGivesNothing() {
+  void aBackwardClockJumpRefillsNoAttempts() {
     guesses("10.0.0.1", 500, 1_000_000);
     assertThat(limit.allows("10.0.0.1", 0)).isFalse();
   }
 
   @Test
-  void remembersOnlySoManyAddresses() {
+  void limitsTheNumberOfTrackedAddresses() {
     guesses("first", 500, 0);
     for (int i = 0; i < AuthRateLimiter.MAX_ADDRESSES; i++) {
       limit.recordFailure("other-" + i, 0);

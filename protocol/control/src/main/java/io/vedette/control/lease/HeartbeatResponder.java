@@ -27,8 +27,8 @@ public final class HeartbeatResponder {
   public static final int MAX_BUSY_MS = 10_000;
 
   /**
-   * The limit while its thread runs. That is a long command or a shortage of CPU time, which a
-   * failover would only repeat on the next master.
+   * A copy whose thread is still running counts as hung only after this long. The cause is a long
+   * command or a shortage of CPU time, which a failover would only repeat on the next master.
    */
   public static final int MAX_RUNNING_MS = 60_000;
 
@@ -41,7 +41,7 @@ public final class HeartbeatResponder {
   /** The last published state together with its revision. */
   private HealthReport published;
 
-  /** That report while the copy is busy; null until it is needed. */
+  /** The last published report, marked as busy; null until it is needed. */
   private HealthReport busy;
 
   private final Predicate<Thread> isRunning;
@@ -67,7 +67,7 @@ public final class HeartbeatResponder {
       // Start from the random incarnation, so that two processes do not use the same revisions.
       long previous = state == null ? report.incarnation() : published.revision();
       state = current;
-      // The revision in between belongs to the busy report.
+      // Skip one revision, which is reserved for the busy variant of the previous report.
       published = current.withRevision(previous + 2);
       busy = null;
     }

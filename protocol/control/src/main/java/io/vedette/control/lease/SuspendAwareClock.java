@@ -33,25 +33,28 @@ public final class SuspendAwareClock {
   public SuspendAwareClock(LongSupplier monotonicMs, LongSupplier wallMs) {
     this.monotonicMs = monotonicMs;
     this.wallMs = wallMs;
-    this.aheadMs = aheadNow();
+    this.aheadMs = measureClockOffset();
   }
 
   /** Returns monotonic milliseconds since an arbitrary origin. */
   public long nowMs() {
-    long now = monotonicMs.getAsLong();
-    if (Math.abs(wallMs.getAsLong() - now - aheadMs) > DRIFT_TOLERANCE_MS) {
+    long currentMs = monotonicMs.getAsLong();
+    if (Math.abs(wallMs.getAsLong() - currentMs - aheadMs) > DRIFT_TOLERANCE_MS) {
       follow();
     }
-    return now + sleptMs;
+    return currentMs + sleptMs;
   }
 
-  /** Like {@link #nowMs}, but skips the wall clock, so it misses a suspend since that call. */
+  /**
+   * Like {@link #nowMs}, but does not read the wall clock, so it misses a suspend since the last
+   * call of that method.
+   */
   public long lastKnownMs() {
     return monotonicMs.getAsLong() + sleptMs;
   }
 
   private synchronized void follow() {
-    long ahead = aheadNow();
+    long ahead = measureClockOffset();
     if (ahead - aheadMs >= MIN_SUSPEND_MS) {
       sleptMs += ahead - aheadMs;
     }
@@ -59,7 +62,7 @@ public final class SuspendAwareClock {
   }
 
   /** Measures the offset between the clocks, and retries if the thread was paused meanwhile. */
-  private long aheadNow() {
+  private long measureClockOffset() {
     long before;
     long wall;
     do {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param pid the operating system process id, for status displays
  * @param known the version of the newest topology that it has received
  * @param leaving whether the node is about to stop and asks the receiver to hand over its masters
- * @param trouble a human-readable reason why the process cannot serve; empty if it can
+ * @param problemReason a human-readable reason why the process cannot serve; empty if it can
  * @param capacityBytes the total capacity for the node's copies, limited by its heap and its
  *     machine; 0 if not reported
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
@@ -39,7 +39,7 @@ public record Announce(
     long pid,
     TopologyVersion known,
     boolean leaving,
-    String trouble,
+    String problemReason,
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
     String zone,
@@ -77,37 +77,38 @@ public record Announce(
         Notices.NONE);
   }
 
-  public Announce withLeaving(boolean now) {
-    return with(now, trouble, capacityBytes, clientAddress, zone, stored, notices);
+  public Announce withLeaving(boolean newLeaving) {
+    return with(newLeaving, problemReason, capacityBytes, clientAddress, zone, stored, notices);
   }
 
-  public Announce withTrouble(String newTrouble) {
-    return with(leaving, newTrouble, capacityBytes, clientAddress, zone, stored, notices);
+  public Announce withProblem(String newProblem) {
+    return with(leaving, newProblem, capacityBytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, bytes, clientAddress, zone, stored, notices);
+    return with(leaving, problemReason, bytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, trouble, capacityBytes, address, zone, stored, notices);
+    return with(leaving, problemReason, capacityBytes, address, zone, stored, notices);
   }
 
   public Announce withZone(String newZone) {
-    return with(leaving, trouble, capacityBytes, clientAddress, newZone, stored, notices);
+    return with(leaving, problemReason, capacityBytes, clientAddress, newZone, stored, notices);
   }
 
   public Announce withStored(TopologyStamp stamp) {
-    return with(leaving, trouble, capacityBytes, clientAddress, zone, Optional.of(stamp), notices);
+    return with(
+        leaving, problemReason, capacityBytes, clientAddress, zone, Optional.of(stamp), notices);
   }
 
   public Announce withNotices(Notices newNotices) {
-    return with(leaving, trouble, capacityBytes, clientAddress, zone, stored, newNotices);
+    return with(leaving, problemReason, capacityBytes, clientAddress, zone, stored, newNotices);
   }
 
   private Announce with(
       boolean nowLeaving,
-      String newTrouble,
+      String newProblem,
       long bytes,
       Optional<AnnouncedAddress> address,
       String newZone,
@@ -124,7 +125,7 @@ public record Announce(
         pid,
         known,
         nowLeaving,
-        newTrouble,
+        newProblem,
         bytes,
         address,
         newZone,

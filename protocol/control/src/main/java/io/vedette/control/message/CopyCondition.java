@@ -53,8 +53,11 @@ public record CopyCondition(
         CopyActivity.BUSY);
   }
 
-  /** Returns whether this master hears the node's replica, and its acknowledgments advance. */
-  public boolean hears(String node) {
+  /**
+   * Returns whether the node's replica has acknowledged this master's stream recently and is making
+   * progress.
+   */
+  public boolean receivesAcksFrom(String node) {
     return followers.contains(node) && !inSync.lagging().contains(node);
   }
 

@@ -42,7 +42,7 @@ public record DownVotes(
    * What the other sentinels need to know to change their group.
    *
    * @param databaseId that of the sender's committed topology
-   * @param asksToJoin whether the sender is not a voter, and is ready to become one
+   * @param requestsToJoin whether the sender is not a voter, and is ready to become one
    * @param settings the database-wide values of the sender's configuration, by directive
    * @param configured the sentinels in the sender's configuration
    * @param accepted the newest topology version that the sender has accepted; none if its release
@@ -51,7 +51,7 @@ public record DownVotes(
    */
   public record Standing(
       long databaseId,
-      boolean asksToJoin,
+      boolean requestsToJoin,
       Map<String, Integer> settings,
       List<Endpoint> configured,
       TopologyVersion accepted,

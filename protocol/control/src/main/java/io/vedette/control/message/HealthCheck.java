@@ -43,7 +43,7 @@ public record HealthCheck(
   }
 
   /** Returns whether the answer to the check with this number includes the {@link CopyWeight}. */
-  public static boolean asksForWeight(long seq) {
+  public static boolean requestsWeight(long seq) {
     return seq % CHECKS_PER_WEIGHT == 1;
   }
 

@@ -72,8 +72,8 @@ public record HealthReport(
       this(announced, moves, weight, NO_REVISION, Optional.empty());
     }
 
-    public More with(CopyCondition now) {
-      return new More(announced, moves, weight, revision, Optional.of(now));
+    public More with(CopyCondition updated) {
+      return new More(announced, moves, weight, revision, Optional.of(updated));
     }
   }
 
@@ -111,8 +111,8 @@ public record HealthReport(
         0, 0, new More(more.announced, more.moves, Optional.empty(), NO_REVISION, more.condition));
   }
 
-  public HealthReport with(More now) {
-    return with(seq, clockMs, now);
+  public HealthReport with(More updated) {
+    return with(seq, clockMs, updated);
   }
 
   /** Returns this report with a different sequence number and timestamp. */

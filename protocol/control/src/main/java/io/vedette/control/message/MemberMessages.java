@@ -20,7 +20,7 @@ final class MemberMessages {
     out.writeLong(m.pid());
     TopologyCodec.write(out, m.known());
     out.writeBoolean(m.leaving());
-    out.writeString(m.trouble());
+    out.writeString(m.problemReason());
     MessageCodec.writeCapability(out);
     MessageCodec.writeCapability(out);
     out.writeLong(m.capacityBytes());
@@ -49,7 +49,7 @@ final class MemberMessages {
                 in.readLong(),
                 TopologyCodec.readVersion(in))
             .withLeaving(in.readBoolean())
-            .withTrouble(in.readString());
+            .withProblem(in.readString());
     MessageCodec.readCapability(in);
     MessageCodec.readCapability(in);
     long capacityBytes = in.readLong();
@@ -73,7 +73,7 @@ final class MemberMessages {
     out.writeLong(m.epoch());
     out.writeLong(m.leaseEchoMs());
     out.writeLong(m.leaseMs());
-    MessageCodec.writeDown(out, m.down());
+    MessageCodec.writeDownVoteList(out, m.down());
   }
 
   static HealthCheck readHealthCheck(Endpoint from, WireReader in) {
@@ -84,7 +84,7 @@ final class MemberMessages {
         in.readLong(),
         in.readLong(),
         in.readInt(),
-        MessageCodec.readDown(in));
+        MessageCodec.readDownVoteList(in));
   }
 
   static void write(WireWriter out, HealthReport m) {

@@ -163,13 +163,13 @@ public final class MessageCodec {
     TopologyCodec.write(out, m.committed());
     writeOptional(out, m.votedFor());
     out.writeLong(m.votedEpoch());
-    writeDown(out, m.down());
+    writeDownVoteList(out, m.down());
     writeCapability(out);
     out.writeString(m.zone());
     out.writeBoolean(m.knowsVoters());
     if (m.standing().isPresent()) {
       out.writeFixedLong(m.standing().get().databaseId());
-      out.writeBoolean(m.standing().get().asksToJoin());
+      out.writeBoolean(m.standing().get().requestsToJoin());
       TopologyCodec.writeSettings(out, m.standing().get().settings());
       out.writeList(m.standing().get().configured(), TopologyCodec::write);
       TopologyCodec.write(out, m.standing().get().accepted());
@@ -197,7 +197,7 @@ public final class MessageCodec {
     }
   }
 
-  static void writeDown(WireWriter out, List<DownVote> down) {
+  static void writeDownVoteList(WireWriter out, List<DownVote> down) {
     out.writeList(
         down,
         (o, opinion) -> {
@@ -208,7 +208,7 @@ public final class MessageCodec {
         });
   }
 
-  static List<DownVote> readDown(WireReader in) {
+  static List<DownVote> readDownVoteList(WireReader in) {
     return in.readList(
         i -> new DownVote(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
   }
@@ -224,7 +224,7 @@ public final class MessageCodec {
     TopologyVersion committed = TopologyCodec.readVersion(in);
     Optional<Endpoint> votedFor = readOptional(in);
     long votedEpoch = in.readLong();
-    List<DownVote> down = readDown(in);
+    List<DownVote> down = readDownVoteList(in);
     readCapability(in);
     requireSupportedRelease(in.hasMore());
     return new DownVotes(

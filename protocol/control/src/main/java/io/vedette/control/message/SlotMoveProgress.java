@@ -10,7 +10,7 @@ import io.vedette.protocol.topology.TopologyVersion;
  * @param expectedKeys the total number of keys to copy, as far as known
  * @param reachedOffset the offset in the other master's stream up to which everything has been
  *     received; -1 if there is none yet
- * @param trouble a human-readable reason why the migration is stalled; empty if it is not
+ * @param problemReason a human-readable reason why the migration is stalled; empty if it is not
  */
 public record SlotMoveProgress(
     TopologyVersion move,
@@ -18,7 +18,7 @@ public record SlotMoveProgress(
     long keys,
     long expectedKeys,
     long reachedOffset,
-    String trouble) {
+    String problemReason) {
   /** The master's stage in the migration. */
   public enum Stage {
     /** Deleting the leftovers of earlier attempts, or copying keys. */
@@ -37,7 +37,7 @@ public record SlotMoveProgress(
     out.writeLong(m.keys);
     out.writeLong(m.expectedKeys);
     out.writeLong(m.reachedOffset);
-    out.writeString(m.trouble);
+    out.writeString(m.problemReason);
   }
 
   static SlotMoveProgress read(WireReader in) {

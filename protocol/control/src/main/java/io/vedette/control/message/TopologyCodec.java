@@ -25,7 +25,7 @@ public final class TopologyCodec {
   /** The marker that starts the extended format, used once any slot migration has begun. */
   private static final long EXTENDED = -1;
 
-  // The flags of a copy. Earlier formats have a boolean for the first one in the same byte.
+  // The flag bits of a copy. Earlier formats store only NEXT_VOTER, as a boolean in the same byte.
   private static final int NEXT_VOTER = 1;
   private static final int OUT_OF_SYNC = 2;
 

@@ -108,7 +108,6 @@ public final class WireReader {
     return rest;
   }
 
-  /** Checks that nothing is left. */
   public void expectEnd() {
     if (position != bytes.length) {
       throw new MalformedMessageException(

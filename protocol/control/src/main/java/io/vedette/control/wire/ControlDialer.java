@@ -55,7 +55,7 @@ final class ControlDialer {
   private Channel channel;
 
   /**
-   * @param connector has the peer's address
+   * @param connector the bootstrap, configured with the peer's address
    */
   ControlDialer(
       Bootstrap connector, ProcessIdentity self, PeerAuthentication peerAuth, Listener listener) {

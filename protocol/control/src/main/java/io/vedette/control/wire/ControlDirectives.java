@@ -38,6 +38,6 @@ public final class ControlDirectives {
 
   /** Returns the zone of a node or standalone server; empty if it has none. */
   public static String zone(ConfigSet config) {
-    return config.get(config.isGiven(ZONE) ? ZONE : STANDALONE_ZONE);
+    return config.get(config.isExplicitlySet(ZONE) ? ZONE : STANDALONE_ZONE);
   }
 }

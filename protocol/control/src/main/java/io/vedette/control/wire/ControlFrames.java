@@ -148,7 +148,7 @@ final class ControlFrames {
    * @param id is repeated in the reply
    * @param text the arguments of the query
    */
-  static byte[] question(long id, String subject, String text) {
+  static byte[] queryFrame(long id, String subject, String text) {
     WireWriter out = start(QUESTION);
     out.writeFixedLong(id);
     out.writeString(subject);

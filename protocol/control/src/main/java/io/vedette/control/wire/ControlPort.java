@@ -305,7 +305,8 @@ final class ControlPort {
       }
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
-      // A process may have several inquiries open at once.
+      // An inquiry does not replace the peer's connection, because a process may have several
+      // inquiries open at once.
       if (!isConfirmed && kind != ControlFrames.INQUIRY) {
         Caller current = callers.get(peer.control());
         if (current != null && current.number > number) {
@@ -316,7 +317,8 @@ final class ControlPort {
         isConfirmed = true;
         replaceFormer();
       }
-      // These two kinds of frame come from a process that does not listen on its control port yet.
+      // INQUIRY and TAKEOVER frames come from a process that does not listen on its control port
+      // yet.
       if (kind != ControlFrames.INQUIRY && kind != ControlFrames.TAKEOVER) {
         lastReceivedMs = PeerConnection.nowMs();
       }

@@ -69,8 +69,8 @@ public final class ControlTransport implements AutoCloseable {
             peerAuth,
             new ControlPort.Listener() {
               @Override
-              public void onGreeting(Endpoint peer, long heardIncarnation) {
-                peers.to(peer).onPeerGreeting(heardIncarnation);
+              public void onGreeting(Endpoint peer, long reportedIncarnation) {
+                peers.to(peer).onPeerGreeting(reportedIncarnation);
                 onConnectionOpen(peer);
               }
 
@@ -346,7 +346,8 @@ public final class ControlTransport implements AutoCloseable {
           onConnectionOpen(to);
           connectionListener.accept(to);
         },
-        // Frames from this address come from a predecessor, not from a peer to connect to.
+        // Frames from our own control address come from the process being replaced, not from a peer
+        // to connect to.
         () -> to.equals(self.control()) ? PeerState.NEVER : port.lastReceivedMs(to));
   }
 

@@ -71,7 +71,7 @@ final class MemberCall implements AutoCloseable {
         nextEvent();
       }
     } catch (EOFException _) {
-      // This is the expected end.
+      // The peer has closed the connection, as expected.
     }
   }
 

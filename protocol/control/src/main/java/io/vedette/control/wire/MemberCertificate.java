@@ -58,7 +58,7 @@ final class MemberCertificate {
   }
 
   /** Returns whether the certificate was created with one of the secrets. */
-  static boolean isOfMember(X509Certificate certificate, MemberSecrets secrets) {
+  static boolean isMemberCertificate(X509Certificate certificate, MemberSecrets secrets) {
     String name = certificate.getSubjectX500Principal().getName();
     boolean found = false;
     for (Secret secret : secrets.all()) {

@@ -203,7 +203,7 @@ public final class MemberTls {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-      if (chain.length != 1 || !MemberCertificate.isOfMember(chain[0], file.secrets())) {
+      if (chain.length != 1 || !MemberCertificate.isMemberCertificate(chain[0], file.secrets())) {
         throw new CertificateException(
             "the certificate was not issued by a member of this database");
       }

@@ -81,14 +81,14 @@ public final class PeerQueries {
   }
 
   /** Handles a query from a joining process. Called on the transport's thread. */
-  void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> guest) {
+  void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> replyConsumer) {
     Supplier<CompletionStage<String>> answer = confidential.get(subject);
     if (answer == null) {
-      reply(0, subject, "", guest);
+      reply(0, subject, "", replyConsumer);
     } else if (isEncrypted) {
-      reply(0, answer.get(), guest);
+      reply(0, answer.get(), replyConsumer);
     } else {
-      guest.accept(
+      replyConsumer.accept(
           ControlFrames.reply(
               0,
               false,
@@ -116,13 +116,13 @@ public final class PeerQueries {
           answer
               .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
               .whenCompleteAsync((_, _) -> open.remove(id), thread);
-          sender.accept(peer, ControlFrames.question(id, subject, text));
+          sender.accept(peer, ControlFrames.queryFrame(id, subject, text));
         });
     return answer;
   }
 
   /** Like {@link #ask}, for a subject that this process answers itself. It needs no network. */
-  public CompletableFuture<String> askSelf(String subject, String text) {
+  public CompletableFuture<String> queryLocally(String subject, String text) {
     return CompletableFuture.completedFuture(text)
         .thenComposeAsync(subjects.get(subject), thread)
         .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -140,7 +140,7 @@ public final class PeerQueries {
     if (!polled.contains(peer)) {
       polled.add(peer);
     }
-    sender.accept(peer, ControlFrames.question(-1 - polled.indexOf(peer), subject, ""));
+    sender.accept(peer, ControlFrames.queryFrame(-1 - polled.indexOf(peer), subject, ""));
   }
 
   /** Handles a peer's query or reply. Called on the transport's thread. */

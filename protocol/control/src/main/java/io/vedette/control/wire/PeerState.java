@@ -210,13 +210,14 @@ final class PeerState {
   /**
    * Records the end of the connection.
    *
-   * @param isByPeer whether the peer closed or refused it; only then is the next attempt delayed
+   * @param closedByPeer whether the peer closed or refused it; only then is the next attempt
+   *     delayed
    */
-  void onClosed(boolean isByPeer, long nowMs) {
+  void onClosed(boolean closedByPeer, long nowMs) {
     pendingPingMs = NEVER;
     isNeeded = false;
-    connectAtMs = isByPeer ? nowMs + backoffMs : nowMs;
-    backoffMs = isByPeer ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : backoffMs;
+    connectAtMs = closedByPeer ? nowMs + backoffMs : nowMs;
+    backoffMs = closedByPeer ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : backoffMs;
     enter(Phase.DISCONNECTED, nowMs);
   }
 

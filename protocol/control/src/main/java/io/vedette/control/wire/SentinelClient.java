@@ -19,7 +19,7 @@ public final class SentinelClient {
     this.directory = directory;
   }
 
-  /** See {@link PeerQueries#ask}; fails when none of them answers. */
+  /** Sends a query like {@link PeerQueries#ask}; fails if no sentinel answers. */
   public CompletableFuture<String> ask(String subject, String text) {
     List<Endpoint> sentinels = directory.voters();
     int first = preferred;

@@ -147,7 +147,10 @@ public final class SettingsReplication {
     return texts;
   }
 
-  /** Returns whether this process has had all entries of a peer since it started. Thread-safe. */
+  /**
+   * Returns whether this process has synchronized its entries with a peer since it started.
+   * Thread-safe.
+   */
   public boolean hasCompared() {
     return hasCompared;
   }

@@ -48,15 +48,15 @@ public final class ShutdownGate {
   private static final long LOG_INTERVAL_MS = 60_000;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  private final Supplier<List<CompletableFuture<String>>> askSentinels;
+  private final Supplier<List<CompletableFuture<String>>> querySentinels;
   private final LongSupplier clockMs;
   private final LongConsumer sleepMs;
 
   ShutdownGate(
-      Supplier<List<CompletableFuture<String>>> askSentinels,
+      Supplier<List<CompletableFuture<String>>> querySentinels,
       LongSupplier clockMs,
       LongConsumer sleepMs) {
-    this.askSentinels = askSentinels;
+    this.querySentinels = querySentinels;
     this.clockMs = clockMs;
     this.sleepMs = sleepMs;
   }
@@ -74,7 +74,7 @@ public final class ShutdownGate {
                     .map(
                         sentinel ->
                             sentinel.equals(self)
-                                ? queries.askSelf(SUBJECT, self.toString())
+                                ? queries.queryLocally(SUBJECT, self.toString())
                                 : queries.ask(sentinel, SUBJECT, self.toString()))
                     .toList(),
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -92,17 +92,19 @@ public final class ShutdownGate {
     long nextLogMs = startMs;
     boolean hasBeenRefused = false;
     for (long nowMs = startMs; nowMs - startMs < timeoutMs; nowMs = clockMs.getAsLong()) {
-      List<CompletableFuture<String>> queries = askSentinels.get();
+      List<CompletableFuture<String>> queries = querySentinels.get();
       List<String> replies = awaitReplies(queries);
       boolean haveAllReplied = !replies.isEmpty() && replies.size() == queries.size();
-      Optional<String> objection = replies.stream().filter(reply -> !reply.isEmpty()).findFirst();
-      if (objection.isPresent()) {
+      Optional<String> rejectionReason =
+          replies.stream().filter(reply -> !reply.isEmpty()).findFirst();
+      if (rejectionReason.isPresent()) {
         hasBeenRefused = true;
         quietSinceMs = nowMs;
         if (nowMs >= nextLogMs) {
           nextLogMs = nowMs + LOG_INTERVAL_MS;
           LOG.warn(
-              "Delaying the shutdown: {}. SIGINT stops this process at once.", objection.get());
+              "Delaying the shutdown: {}. SIGINT stops this process at once.",
+              rejectionReason.get());
         }
       } else if (!hasBeenRefused && haveAllReplied || nowMs - quietSinceMs >= QUIET_MS) {
         return;

@@ -49,7 +49,7 @@ public final class TakeoverClient {
         throw new IOException("the process at " + control + " rejected the takeover request");
       }
       long pid = reply.readFixedLong();
-      // Its port is free once it closes the connection.
+      // The old process's port is free once that process closes the connection.
       call.awaitClose();
       return ProcessHandle.of(pid);
     } catch (ConnectException _) {

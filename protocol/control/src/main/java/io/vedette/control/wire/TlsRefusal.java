@@ -34,7 +34,7 @@ enum TlsRefusal {
     return new byte[] {0x15, 3, 3, 0, 2, 2, (byte) code};
   }
 
-  /** Returns the explanation for the operator, which is true at both ends. */
+  /** Returns the explanation for the operator, worded to suit both ends of the connection. */
   String reason() {
     return reason;
   }

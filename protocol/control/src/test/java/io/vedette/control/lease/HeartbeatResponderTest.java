@@ -51,13 +51,13 @@ class HeartbeatResponderTest {
   }
 
   @Test
-  void aCopyThatHasNotPublishedIsNotAnsweredFor() {
+  void doesNotReplyForACopyThatHasNotPublishedAReport() {
     assertThat(responder.onCheck(check(1), HeartbeatResponder.BUSY_MS)).isEmpty();
     assertThat(heartbeat(2, 1, HeartbeatResponder.BUSY_MS)).isEmpty();
   }
 
   @Test
-  void aBusyCopyIsAnsweredForUntilItPublishesOrHangs() {
+  void repliesForABusyCopyUntilItPublishesOrHangs() {
     long revision = responder.publish(report(1, 0));
     assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS - 1)).isEmpty();
     assertThat(responder.onCheck(check(3), HeartbeatResponder.BUSY_MS))
@@ -71,7 +71,7 @@ class HeartbeatResponderTest {
   }
 
   @Test
-  void aThreadThatDoesNotRunHangsSooner() throws InterruptedException {
+  void aThreadThatIsNotRunningCountsAsHungSooner() throws InterruptedException {
     Thread.ofPlatform().start(() -> responder.publish(report(1, 0))).join();
     assertThat(responder.onCheck(check(2), HeartbeatResponder.MAX_BUSY_MS - 1)).isPresent();
     assertThat(responder.onCheck(check(3), HeartbeatResponder.MAX_BUSY_MS)).isEmpty();

@@ -27,7 +27,7 @@ class LeaseTest {
   }
 
   @Test
-  void itEndsWhenTheMajorityEndsLessTheDriftMargin() {
+  void expiresWithTheMajorityOfGrantsMinusTheDriftMargin() {
     lease.appoint(7);
     lease.onGrant(S1, 7, 100, 1_000, 600);
     lease.onGrant(S2, 7, 400, 1_000, 600);

@@ -10,7 +10,7 @@ class SuspendAwareClockTest {
   private final SuspendAwareClock clock = new SuspendAwareClock(() -> monotonic, () -> wall);
 
   @Test
-  void goesOnWhileTheMachineSleeps() {
+  void includesTheTimeThatTheMachineWasSuspended() {
     pass(10);
     assertThat(clock.nowMs()).isEqualTo(5_010);
     wall += 3_000;
@@ -23,7 +23,7 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void aWallClockThatIsCorrectedBitByBitIsNoSleep() {
+  void gradualWallClockCorrectionsDoNotCountAsASuspend() {
     for (int i = 0; i < 1_000; i++) {
       pass(1_000);
       wall++;

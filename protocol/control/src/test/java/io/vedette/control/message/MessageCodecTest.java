@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class MessageCodecTest {
   @Test
-  void everyMessageComesBackAsItWas() {
+  void everyMessageRoundTrips() {
     for (long seed = 0; seed < 500; seed++) {
       for (ControlMessage message : new Samples(seed).all()) {
         assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
@@ -60,7 +60,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void everyCutIsRefused() {
+  void everyTruncatedMessageIsRejected() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
       // Zones are optional, because the journals of release 0.3 hold topologies without them.
@@ -107,7 +107,7 @@ class MessageCodecTest {
         out.writeBoolean(m.knowsVoters());
         DownVotes.Standing standing = m.standing().orElseThrow();
         out.writeFixedLong(standing.databaseId());
-        out.writeBoolean(standing.asksToJoin());
+        out.writeBoolean(standing.requestsToJoin());
         TopologyCodec.writeSettings(out, standing.settings());
         out.writeList(standing.configured(), TopologyCodec::write);
         TopologyCodec.write(out, standing.accepted());

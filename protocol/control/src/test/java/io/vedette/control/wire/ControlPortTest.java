@@ -223,7 +223,7 @@ class ControlPortTest {
   }
 
   @Test
-  void aStrangersTlsIsRefusedByItsFirstRecord() {
+  void aNonMembersTlsIsRefusedByItsFirstRecord() {
     byte[] hello = new byte[200];
     hello[0] = 0x16;
     hello[1] = 0x03;
@@ -284,7 +284,7 @@ class ControlPortTest {
   }
 
   @Test
-  void oneSecretFollowsAnotherWhileAllRun() throws Exception {
+  void acceptsBothSecretsDuringARotation() throws Exception {
     PeerAuthentication both = admission("db", false, OTHER_SECRET, SECRET);
     new Line(both).greet(members);
     new Line(both).greet(admission("db", false, OTHER_SECRET));
@@ -300,7 +300,7 @@ class ControlPortTest {
   }
 
   @Test
-  void noBytesOfAStrangerHaveAnEffect() throws Exception {
+  void fuzzedFramesOfAnUnauthenticatedPeerHaveNoEffect() throws Exception {
     long seed = Seeds.one();
     Random random = new Random(seed);
     byte[] greeting = ControlFrames.greeting(THERE);

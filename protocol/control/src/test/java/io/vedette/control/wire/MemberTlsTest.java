@@ -78,7 +78,7 @@ class MemberTlsTest {
   }
 
   @Test
-  void oneSecretFollowsAnotherWhileAllRun() throws Exception {
+  void theSecretCanBeRotatedWithoutARestart() throws Exception {
     Path here = file(SECRET);
     Path there = file(SECRET);
     MemberTls one = tls(here);
@@ -95,7 +95,7 @@ class MemberTlsTest {
   }
 
   @Test
-  void theFirstRecordTellsMembersFromOthers() throws Exception {
+  void theFirstTlsRecordDistinguishesMembersFromOtherPeers() throws Exception {
     MemberTls member = tls(file(SECRET));
     assertThat(member.isRemoting(firstRecord(tls(file(SECRET))))).isTrue();
     assertThat(member.isRemoting(firstRecord(tls(file(OTHER_SECRET))))).isFalse();

@@ -82,7 +82,7 @@ class PeerQueriesTest {
   }
 
   @Test
-  void onlySoManyWaitForAPeerThatIsSilent() {
+  void limitsPendingQueriesToAnUnresponsivePeer() {
     isCut = true;
     List<CompletableFuture<String>> waiting =
         IntStream.range(0, PeerQueries.MAX_OPEN).mapToObj(_ -> asking.ask(THERE, "a", "")).toList();

@@ -31,14 +31,14 @@ class PeerStateTest {
   }
 
   @Test
-  void dialsOnlyForSomethingToSay() {
+  void connectsOnlyWhenThereIsAMessageToSend() {
     assertThat(within(5_000)).isEqualTo(Action.NONE);
     state.onSend(nowMs);
     assertThat(within(100)).isEqualTo(Action.CONNECT);
   }
 
   @Test
-  void aConnectionThatIsNotAnsweredIsGivenUpWithinThreeSecondsAgainAndAgain() {
+  void closesEveryUnresponsiveConnectionWithinThreeSeconds() {
     open();
     for (int round = 0; round < 3; round++) {
       state.onSend(nowMs);
@@ -76,7 +76,7 @@ class PeerStateTest {
   }
 
   @Test
-  void aProcessThatWasHeldUpDoesNotBlameItsPeers() {
+  void aLocalPauseDoesNotCountAsPeerSilence() {
     open();
     state.onSend(nowMs);
     assertThat(within(1_100)).isEqualTo(Action.PING);
@@ -113,7 +113,7 @@ class PeerStateTest {
   }
 
   @Test
-  void aPeerThatNobodyTalksToIsNotSilent() {
+  void anIdlePeerDoesNotCountAsSilent() {
     state.onSend(nowMs);
     within(PeerState.SILENT_MS);
     assertThat(state.silentMs(nowMs)).isPositive();

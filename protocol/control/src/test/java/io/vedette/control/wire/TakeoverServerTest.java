@@ -52,7 +52,8 @@ class TakeoverServerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theNewProcessGetsThePortAndTheOldOneHasItBackIfThatEnds(boolean hasSecret) throws Exception {
+  void theNewProcessTakesThePortAndTheOldOneReclaimsItIfTheNewOneDies(boolean hasSecret)
+      throws Exception {
     PeerAuthentication admission = admission(hasSecret);
     try (ControlTransport old = ControlTransport.open(control, BIND, 1, admission)) {
       old.allowTakeover(muxPorts::add);

@@ -82,7 +82,7 @@ class DashboardTest {
   }
 
   @Test
-  void usersSeeAndDoWhatTheirRulesSay() throws AccessRuleException {
+  void aclRulesLimitTheViewsAndActionsOfAUser() throws AccessRuleException {
     Optional<User> watcher = user("on", "nopass", "+slowlog|get");
     assertThat(text(ask("/cluster.json", watcher)))
         .contains("user=ada", "mayHandOver=false", "maySeeCommands=true");

@@ -39,7 +39,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
             ConfigTokenizer.split(bytes).map(words -> words.size() == 1).orElse(false);
         lines.append('\n').append(bytes).append(' ');
         nameMayFollow = !nameOnly;
-        if (nameOnly && takesNothing(arguments, i)) {
+        if (nameOnly && isSaveWithoutValue(arguments, i)) {
           lines.append("\"\"");
           nameMayFollow = true;
         }
@@ -74,7 +74,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
   }
 
   /** Detects a {@code --save} without a value, which disables snapshots. */
-  private static boolean takesNothing(List<String> arguments, int index) {
+  private static boolean isSaveWithoutValue(List<String> arguments, int index) {
     return arguments.get(index).equalsIgnoreCase("--save")
         && (index == arguments.size() - 1 || arguments.get(index + 1).startsWith("--"));
   }

@@ -19,7 +19,7 @@ public final class ConfigRewriter {
   private final ConfigSet config;
 
   /** The values that the existing file sets. */
-  private final ConfigSet told;
+  private final ConfigSet fileValues;
 
   private final List<String> lines = new ArrayList<>();
   private final Set<Directive<?>> written = new HashSet<>();
@@ -27,7 +27,7 @@ public final class ConfigRewriter {
 
   private ConfigRewriter(ConfigSet config) {
     this.config = config;
-    this.told = new ConfigSet(config.directives());
+    this.fileValues = new ConfigSet(config.directives());
   }
 
   /** Returns the updated file content. Both texts have one char per byte. */
@@ -46,7 +46,7 @@ public final class ConfigRewriter {
       List<String> named = new ArrayList<>(words.orElseThrow());
       named.set(0, named.getFirst().toLowerCase(Locale.ROOT));
       try {
-        told.load(List.of(new ConfigLine("", 0, stripped, named, null)));
+        fileValues.load(List.of(new ConfigLine("", 0, stripped, named, null)));
       } catch (ConfigException _) {
         // An invalid line sets no value.
       }
@@ -59,7 +59,8 @@ public final class ConfigRewriter {
     Directive<?> directive = stripped.startsWith("#") ? null : directiveOf(stripped);
     if (directive == null) {
       lines.add(line);
-    } else if (told.isGiven(directive) && told.get(directive).equals(config.get(directive))) {
+    } else if (fileValues.isExplicitlySet(directive)
+        && fileValues.get(directive).equals(config.get(directive))) {
       lines.add(line);
       written.add(directive);
     } else if (written.add(directive)) {

@@ -33,11 +33,12 @@ public final class ConfigSet {
   }
 
   private record Application(List<Directive<?>> directives, Applier applier) {
-    boolean concerns(ConfigSet set, Map<Directive<?>, Object> before, Set<Directive<?>> said) {
+    boolean isAffectedBy(
+        ConfigSet set, Map<Directive<?>, Object> before, Set<Directive<?>> explicitDirectives) {
       return directives.stream()
           .anyMatch(
               d ->
-                  d.isReread() && said.contains(d)
+                  d.isReread() && explicitDirectives.contains(d)
                       || !set.get(d).equals(before.getOrDefault(d, d.defaultValue())));
     }
   }
@@ -64,7 +65,7 @@ public final class ConfigSet {
   }
 
   /** Whether the directive was set explicitly, even if to its default value. */
-  public boolean isGiven(Directive<?> directive) {
+  public boolean isExplicitlySet(Directive<?> directive) {
     return values.containsKey(directive);
   }
 
@@ -78,8 +79,8 @@ public final class ConfigSet {
   }
 
   /** Registers an applier for these directives. If it fails, so does CONFIG SET. */
-  public synchronized void onApply(List<Directive<?>> concerned, Applier applier) {
-    applications.add(new Application(concerned, applier));
+  public synchronized void onApply(List<Directive<?>> watchedDirectives, Applier applier) {
+    applications.add(new Application(watchedDirectives, applier));
   }
 
   /**
@@ -136,7 +137,7 @@ public final class ConfigSet {
   public Map<String, List<String>> idle() {
     Map<String, List<String>> idle = new LinkedHashMap<>();
     for (Directive<?> directive : directives.all()) {
-      if (directive.noOpReason() != null && isGiven(directive)) {
+      if (directive.noOpReason() != null && isExplicitlySet(directive)) {
         idle.computeIfAbsent(directive.noOpReason(), reason -> new ArrayList<>())
             .add(directive.name());
       }
@@ -164,7 +165,7 @@ public final class ConfigSet {
       throw new InvalidValueException("syntax error");
     }
     Map<Directive<?>, List<String>> wanted = new LinkedHashMap<>();
-    Map<Directive<?>, String> saidAs = new HashMap<>();
+    Map<Directive<?>, String> givenNames = new HashMap<>();
     for (int i = 0; i < namesAndValues.size(); i += 2) {
       String name = namesAndValues.get(i);
       Directive<?> directive = directives.find(name.toLowerCase(Locale.ROOT));
@@ -181,27 +182,27 @@ public final class ConfigSet {
       if (wanted.put(directive, words(directive, namesAndValues.get(i + 1))) != null) {
         throw failed(name, "duplicate parameter");
       }
-      saidAs.put(directive, name);
+      givenNames.put(directive, name);
     }
     Map<Directive<?>, Object> next = new HashMap<>(values);
     for (Map.Entry<Directive<?>, List<String>> pair : wanted.entrySet()) {
       try {
         parseInto(next, pair.getKey(), pair.getValue());
       } catch (InvalidValueException e) {
-        throw failed(saidAs.get(pair.getKey()), e.getMessage());
+        throw failed(givenNames.get(pair.getKey()), e.getMessage());
       }
     }
-    apply(next, saidAs);
+    apply(next, givenNames);
     publish(next);
   }
 
-  private void apply(Map<Directive<?>, Object> next, Map<Directive<?>, String> saidAs)
+  private void apply(Map<Directive<?>, Object> next, Map<Directive<?>, String> givenNames)
       throws InvalidValueException {
     Map<Directive<?>, Object> before = values;
     values = Map.copyOf(next);
     List<Application> applied = new ArrayList<>();
     for (Application application : applications) {
-      if (application.concerns(this, before, saidAs.keySet())) {
+      if (application.isAffectedBy(this, before, givenNames.keySet())) {
         try {
           application.applier.apply();
           applied.add(application);
@@ -211,7 +212,10 @@ public final class ConfigSet {
             earlier.applier.apply();
           }
           throw failed(
-              application.directives.stream().map(saidAs::get).filter(Objects::nonNull).findFirst(),
+              application.directives.stream()
+                  .map(givenNames::get)
+                  .filter(Objects::nonNull)
+                  .findFirst(),
               e.getMessage());
         }
       }
@@ -278,7 +282,7 @@ public final class ConfigSet {
   }
 
   private static List<String> words(Directive<?> directive, String value) {
-    return directive.takesSeveral() && !value.isBlank()
+    return directive.allowsMultipleArguments() && !value.isBlank()
         ? List.of(value.strip().split(" +"))
         : List.of(value);
   }
@@ -299,9 +303,9 @@ public final class ConfigSet {
   private record Listener<T>(Directive<T> directive, Consumer<T> consumer) {
     void notifyIfChanged(ConfigSet set, Map<Directive<?>, Object> before) {
       Object old = before.getOrDefault(directive, directive.defaultValue());
-      T now = set.get(directive);
-      if (!now.equals(old)) {
-        consumer.accept(now);
+      T current = set.get(directive);
+      if (!current.equals(old)) {
+        consumer.accept(current);
       }
     }
   }

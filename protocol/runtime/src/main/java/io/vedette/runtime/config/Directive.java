@@ -32,7 +32,7 @@ public final class Directive<T> {
   private final T defaultValue;
   private final Set<Trait> traits;
   private final String noOpReason;
-  private final Function<T, String> objection;
+  private final Function<T, String> rejectionReason;
 
   private Directive(
       String name,
@@ -41,14 +41,14 @@ public final class Directive<T> {
       T defaultValue,
       Set<Trait> traits,
       String noOpReason,
-      Function<T, String> objection) {
+      Function<T, String> rejectionReason) {
     this.name = name;
     this.aliases = aliases;
     this.type = type;
     this.defaultValue = defaultValue;
     this.traits = traits;
     this.noOpReason = noOpReason;
-    this.objection = objection;
+    this.rejectionReason = rejectionReason;
   }
 
   /** A directive with a custom type. */
@@ -152,13 +152,13 @@ public final class Directive<T> {
   private Directive<T> with(Trait trait) {
     Set<Trait> more = EnumSet.of(trait);
     more.addAll(traits);
-    return new Directive<>(name, aliases, type, defaultValue, more, noOpReason, objection);
+    return new Directive<>(name, aliases, type, defaultValue, more, noOpReason, rejectionReason);
   }
 
   /** Returns a copy with aliases, which CONFIG GET also lists. */
   public Directive<T> alias(String... names) {
     return new Directive<>(
-        name, Arrays.asList(names), type, defaultValue, traits, noOpReason, objection);
+        name, Arrays.asList(names), type, defaultValue, traits, noOpReason, rejectionReason);
   }
 
   /** Returns a copy with a validator, which returns an error message, or null to accept. */
@@ -172,7 +172,7 @@ public final class Directive<T> {
    * @param reason why no effect is needed; logged at startup if the directive is set
    */
   public Directive<T> noOp(String reason) {
-    return new Directive<>(name, aliases, type, defaultValue, traits, reason, objection);
+    return new Directive<>(name, aliases, type, defaultValue, traits, reason, rejectionReason);
   }
 
   public String name() {
@@ -214,8 +214,8 @@ public final class Directive<T> {
     return noOpReason;
   }
 
-  boolean takesSeveral() {
-    return type.takesSeveral();
+  boolean allowsMultipleArguments() {
+    return type.allowsMultipleArguments();
   }
 
   /**
@@ -225,7 +225,7 @@ public final class Directive<T> {
    */
   public T parse(List<String> arguments, T current) throws InvalidValueException {
     checkNumber(arguments);
-    return unobjected(type.parse(arguments, current));
+    return requireAccepted(type.parse(arguments, current));
   }
 
   /**
@@ -235,17 +235,18 @@ public final class Directive<T> {
    */
   T parseLine(List<String> arguments, T current) throws InvalidValueException {
     checkNumber(arguments);
-    return unobjected(type.parseLine(arguments, current));
+    return requireAccepted(type.parseLine(arguments, current));
   }
 
   private void checkNumber(List<String> arguments) throws InvalidValueException {
-    if (arguments.isEmpty() && !type.takesNone() || arguments.size() > 1 && !type.takesSeveral()) {
+    if (arguments.isEmpty() && !type.allowsNoArguments()
+        || arguments.size() > 1 && !type.allowsMultipleArguments()) {
       throw new InvalidValueException("wrong number of arguments");
     }
   }
 
-  private T unobjected(T value) throws InvalidValueException {
-    String reason = objection.apply(value);
+  private T requireAccepted(T value) throws InvalidValueException {
+    String reason = rejectionReason.apply(value);
     if (reason != null) {
       throw new InvalidValueException(reason);
     }

@@ -11,7 +11,8 @@ public interface DirectiveType<T> {
   /**
    * Parses a value.
    *
-   * @param arguments exactly one, unless {@link #takesSeveral} or {@link #takesNone}
+   * @param arguments exactly one, unless {@link #allowsMultipleArguments} or {@link
+   *     #allowsNoArguments}
    * @param current the previous value, for cumulative types
    * @throws InvalidValueException if the arguments are invalid
    */
@@ -40,12 +41,12 @@ public interface DirectiveType<T> {
   }
 
   /** Whether a line may carry more than one argument. */
-  default boolean takesSeveral() {
+  default boolean allowsMultipleArguments() {
     return false;
   }
 
   /** Whether a line may have no arguments. */
-  default boolean takesNone() {
+  default boolean allowsNoArguments() {
     return false;
   }
 }

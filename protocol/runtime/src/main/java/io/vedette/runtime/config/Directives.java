@@ -41,7 +41,7 @@ public final class Directives {
    *
    * @param names maps each alias to a directive name
    */
-  public Directives alsoNamed(Map<String, String> names) {
+  public Directives withAliases(Map<String, String> names) {
     Directives more = new Directives(all);
     names.forEach((name, own) -> add(more.unlisted, name, byName.get(own)));
     return more;

@@ -97,12 +97,12 @@ final class TextTypes {
     }
 
     @Override
-    public boolean takesSeveral() {
+    public boolean allowsMultipleArguments() {
       return true;
     }
 
     @Override
-    public boolean takesNone() {
+    public boolean allowsNoArguments() {
       return true;
     }
   }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * it returns, unless the method states otherwise.
  */
 public final class DurableFile {
-  private static final AtomicBoolean IS_TOLD = new AtomicBoolean();
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private DurableFile() {}
 
@@ -74,7 +74,7 @@ public final class DurableFile {
       if (!DirectorySync.isImpossible(directory)) {
         throw e;
       }
-      if (IS_TOLD.compareAndSet(false, true)) {
+      if (HAS_WARNED.compareAndSet(false, true)) {
         LoggerFactory.getLogger("Server")
             .warn(
                 "The file system of {} does not support fsync on directories ({}): after"

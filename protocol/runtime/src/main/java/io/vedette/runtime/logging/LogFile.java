@@ -49,8 +49,8 @@ final class LogFile extends OutputStream {
 
   private boolean isMoved() {
     try {
-      Object now = inode();
-      return now != null && !now.equals(inode);
+      Object current = inode();
+      return current != null && !current.equals(inode);
     } catch (IOException e) {
       return true;
     }

@@ -64,8 +64,8 @@ public final class ServerLog implements SLF4JServiceProvider {
   }
 
   /** Sets the role marker to replica or master. */
-  public static void setReplica(boolean now) {
-    role = now ? 'S' : 'M';
+  public static void setReplica(boolean isOn) {
+    role = isOn ? 'S' : 'M';
   }
 
   /** Sets the role marker to sentinel. */
@@ -73,9 +73,8 @@ public final class ServerLog implements SLF4JServiceProvider {
     role = 'X';
   }
 
-  /** Sets {@code loglevel}. */
-  public static void level(LogLevel now) {
-    level = now;
+  public static void level(LogLevel threshold) {
+    level = threshold;
   }
 
   /**
@@ -182,13 +181,13 @@ public final class ServerLog implements SLF4JServiceProvider {
     protected void handleNormalizedLoggingCall(
         Level at, Marker marker, String pattern, Object[] arguments, Throwable cause) {
       String text = MessageFormatter.basicArrayFormat(pattern, arguments);
-      String told = cause == null ? text : text + ": " + cause;
+      String fullMessage = cause == null ? text : text + ": " + cause;
       LocalDateTime now = LocalDateTime.now();
       String trace = cause != null && at == Level.ERROR ? stackTrace(cause) : "";
-      System.out.println(line(PID, now, at, told) + trace);
+      System.out.println(line(PID, now, at, fullMessage) + trace);
       SystemLog copy = system;
       if (copy != null) {
-        copy.log(now, sign(at), told);
+        copy.log(now, sign(at), fullMessage);
       }
     }
 

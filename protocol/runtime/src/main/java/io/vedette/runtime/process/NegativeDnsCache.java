@@ -11,7 +11,7 @@ public final class NegativeDnsCache {
   private static final String WANTED = "sun.net.inetaddr.negative.ttl";
 
   /** The security property, which takes precedence and defaults to 10 seconds. */
-  private static final String IN_FORCE = "networkaddress.cache.negative.ttl";
+  private static final String SECURITY_PROPERTY = "networkaddress.cache.negative.ttl";
 
   private NegativeDnsCache() {}
 
@@ -19,7 +19,7 @@ public final class NegativeDnsCache {
   public static void applyCommandLine() {
     String seconds = System.getProperty(WANTED);
     if (seconds != null) {
-      Security.setProperty(IN_FORCE, seconds);
+      Security.setProperty(SECURITY_PROPERTY, seconds);
     }
   }
 }

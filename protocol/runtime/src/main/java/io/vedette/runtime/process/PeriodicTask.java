@@ -13,7 +13,7 @@ public final class PeriodicTask implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   /** The minimum interval between logged failures. */
-  private static final long AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
   private final String name;
   private final Runnable work;
@@ -40,7 +40,7 @@ public final class PeriodicTask implements Runnable {
 
   private void logFailure(Throwable failure) {
     long nowNs = System.nanoTime();
-    if (!isLogged || nowNs - loggedNs >= AGAIN_NS) {
+    if (!isLogged || nowNs - loggedNs >= LOG_INTERVAL_NS) {
       isLogged = true;
       loggedNs = nowNs;
       try {

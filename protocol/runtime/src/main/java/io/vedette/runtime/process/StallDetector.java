@@ -9,7 +9,7 @@ package io.vedette.runtime.process;
  * during which the sampling thread itself could not run is not counted.
  */
 final class StallDetector {
-  static final int LOOK_MS = 1_000;
+  static final int CHECK_INTERVAL_MS = 1_000;
 
   /** A stall is reported after this time. */
   static final int LATE_MS = 5_000;
@@ -27,29 +27,29 @@ final class StallDetector {
     STILL
   }
 
-  private long lookedMs;
+  private long lastCheckMs;
   private long lateMs;
-  private long stillMs;
+  private long inactiveMs;
 
   StallDetector(long nowMs) {
-    lookedMs = nowMs;
+    lastCheckMs = nowMs;
   }
 
   /**
    * Records a sample and returns the thread's state.
    *
-   * @param hasTurned whether the thread has run the last probe task
+   * @param hasRunProbe whether the thread has run the last probe task
    * @param isActive whether it has used CPU time since the last sample, or is in a timed wait
    */
-  Verdict check(long nowMs, boolean hasTurned, boolean isActive) {
-    long passedMs = Math.min(nowMs - lookedMs, 2L * LOOK_MS);
-    lookedMs = nowMs;
-    lateMs = hasTurned ? 0 : lateMs + passedMs;
-    stillMs = hasTurned || isActive ? 0 : stillMs + passedMs;
+  Verdict check(long nowMs, boolean hasRunProbe, boolean isActive) {
+    long passedMs = Math.min(nowMs - lastCheckMs, 2L * CHECK_INTERVAL_MS);
+    lastCheckMs = nowMs;
+    lateMs = hasRunProbe ? 0 : lateMs + passedMs;
+    inactiveMs = hasRunProbe || isActive ? 0 : inactiveMs + passedMs;
     if (lateMs < LATE_MS) {
       return Verdict.WELL;
     }
-    return stillMs < LATE_MS ? Verdict.AT_WORK : Verdict.STILL;
+    return inactiveMs < LATE_MS ? Verdict.AT_WORK : Verdict.STILL;
   }
 
   /** Returns how long the thread has been unresponsive. */
@@ -59,6 +59,6 @@ final class StallDetector {
 
   /** Whether the thread is considered permanently blocked or in an infinite loop. */
   boolean isHung() {
-    return stillMs >= HUNG_MS || lateMs >= ENDLESS_MS;
+    return inactiveMs >= HUNG_MS || lateMs >= ENDLESS_MS;
   }
 }

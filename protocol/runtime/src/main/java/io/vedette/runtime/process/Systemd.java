@@ -36,7 +36,7 @@ public final class Systemd {
     String limitMicros = environment.getOrDefault(WATCHDOG, "");
     if (limitMicros.matches("[1-9]\\d{0,17}")) {
       long everyMs = Math.max(1, Long.parseLong(limitMicros) / 1_000 / WORDS);
-      new ProgressWatch(socket, threads, everyMs).goOn();
+      new ProgressWatch(socket, threads, everyMs).runAndReschedule();
     }
   }
 
@@ -53,26 +53,26 @@ public final class Systemd {
     private final List<? extends Executor> threads;
     private final Executor later;
     private final Runnable turn = new PeriodicTask("systemd notification", this::turn);
-    private CompletableFuture<Void> pulse;
+    private CompletableFuture<Void> livenessProbe;
 
     ProgressWatch(String socket, List<? extends Executor> threads, long everyMs) {
       this.socket = socket;
       this.threads = threads;
       this.later = CompletableFuture.delayedExecutor(everyMs, TimeUnit.MILLISECONDS);
-      this.pulse = Liveness.of(threads);
+      this.livenessProbe = Liveness.of(threads);
     }
 
-    void goOn() {
+    void runAndReschedule() {
       turn.run();
-      later.execute(this::goOn);
+      later.execute(this::runAndReschedule);
     }
 
     private void turn() {
-      boolean isWell = pulse.isDone();
-      if (isWell || Watchdog.ofProcess().isAtWork()) {
+      boolean isHealthy = livenessProbe.isDone();
+      if (isHealthy || Watchdog.ofProcess().areStalledThreadsBusy()) {
         UnixDatagrams.send(socket, "WATCHDOG=1\n");
       }
-      pulse = isWell ? Liveness.of(threads) : pulse;
+      livenessProbe = isHealthy ? Liveness.of(threads) : livenessProbe;
     }
   }
 }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Monitors the threads that serve clients. When a thread stalls, the watchdog logs what it is doing
- * and reports the problem through {@link #trouble}. When {@link StallDetector} finds that the
+ * and reports the problem through {@link #problemReason}. When {@link StallDetector} finds that the
  * thread is hung, the watchdog exits the process, by default only if a supervisor will restart it
  * ({@code exit-when-hung}). Thread-safe.
  */
@@ -56,12 +56,12 @@ public final class Watchdog {
   private static final int EXIT_LOG_TIMEOUT_MS = 2_000;
 
   /** Logs on a separate thread, because logging or taking a stack trace can hang too. */
-  private final ExecutorService teller =
+  private final ExecutorService logExecutor =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("watchdog-log").daemon().factory());
 
-  private volatile String trouble = "";
-  private volatile boolean isStill;
+  private volatile String problemReason = "";
+  private volatile boolean isAnyThreadBlocked;
 
   private Watchdog() {}
 
@@ -93,27 +93,27 @@ public final class Watchdog {
   }
 
   /** Describes the stalled threads for operators; empty if there are none. */
-  public String trouble() {
-    return trouble;
+  public String problemReason() {
+    return problemReason;
   }
 
   /** Whether some threads are stalled, and all of those are busy rather than blocked. */
-  public boolean isAtWork() {
-    return !trouble.isEmpty() && !isStill;
+  public boolean areStalledThreadsBusy() {
+    return !problemReason.isEmpty() && !isAnyThreadBlocked;
   }
 
   private void pollForever(List<Watched> threads, boolean ends) {
     PeriodicTask check = new PeriodicTask("watchdog check", () -> check(threads, ends));
     while (true) {
-      LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.LOOK_MS));
+      LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.CHECK_INTERVAL_MS));
       check.run();
     }
   }
 
   private void check(List<Watched> threads, boolean ends) {
     threads.forEach(Watched::check);
-    isStill = threads.stream().anyMatch(thread -> thread.lastVerdict == Verdict.STILL);
-    trouble =
+    isAnyThreadBlocked = threads.stream().anyMatch(thread -> thread.lastVerdict == Verdict.STILL);
+    problemReason =
         threads.stream()
             .filter(thread -> thread.lastVerdict != Verdict.WELL)
             .map(Watched::text)
@@ -125,17 +125,17 @@ public final class Watchdog {
     }
   }
 
-  private void end(Watched hopeless) {
-    String text = hopeless.text();
-    Future<?> told =
-        teller.submit(
+  private void end(Watched hungThread) {
+    String text = hungThread.text();
+    Future<?> logTask =
+        logExecutor.submit(
             () ->
                 LOG.error(
                     "Watchdog: {}; exiting so that the process can be restarted{}",
                     text,
-                    hopeless.stack()));
+                    hungThread.stack()));
     try {
-      told.get(EXIT_LOG_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      logTask.get(EXIT_LOG_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {
       // Exit even if the message could not be logged.
     }
@@ -158,42 +158,42 @@ public final class Watchdog {
     /** The thread that ran the last probe task; null before the first. */
     private volatile Thread thread;
 
-    private volatile boolean hasTurned = true;
+    private volatile boolean hasRunProbe = true;
 
     Watched(Executor executor) {
       this.executor = executor;
-      askAgain();
+      submitProbe();
     }
 
     void check() {
-      boolean turned = hasTurned;
+      boolean turned = hasRunProbe;
       Verdict before = lastVerdict;
       lastVerdict = watch.check(nowMs(), turned, turned || isActive());
       if (turned) {
-        askAgain();
+        submitProbe();
       }
       if (before == Verdict.WELL && lastVerdict != Verdict.WELL) {
         String text = text();
-        teller.execute(() -> LOG.warn("{}{}", text, stack()));
+        logExecutor.execute(() -> LOG.warn("{}{}", text, stack()));
       } else if (before != Verdict.WELL && lastVerdict == Verdict.WELL) {
-        teller.execute(() -> LOG.warn("Watchdog: {} is responding again", name()));
+        logExecutor.execute(() -> LOG.warn("Watchdog: {} is responding again", name()));
       }
     }
 
-    private void askAgain() {
-      hasTurned = false;
+    private void submitProbe() {
+      hasRunProbe = false;
       cpuNs = UNKNOWN;
       try {
         executor.execute(this::turn);
       } catch (RejectedExecutionException _) {
         // The process is shutting down.
-        hasTurned = true;
+        hasRunProbe = true;
       }
     }
 
     private void turn() {
       thread = Thread.currentThread();
-      hasTurned = true;
+      hasRunProbe = true;
     }
 
     private boolean isActive() {

@@ -24,7 +24,7 @@ final class Daemon {
   private Daemon() {}
 
   /** Whether this process is the daemon rather than its parent. */
-  static boolean isThis() {
+  static boolean isDaemonProcess() {
     return System.getenv(MARK) != null;
   }
 

@@ -44,7 +44,7 @@ public final class Service {
    * @param input the bytes read from standard input
    */
   public void daemonizeIfRequested(byte[] input) throws IOException {
-    if (daemon && !Daemon.isThis()) {
+    if (daemon && !Daemon.isDaemonProcess()) {
       System.exit(Daemon.start(input));
     }
   }

@@ -56,7 +56,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void includesTakePatternsForFoldersToo() throws Exception {
+  void includesAcceptGlobsInDirectoryNames() throws Exception {
     for (String name : List.of("b", "a", ".hidden")) {
       Files.createDirectory(directory.resolve(name));
       write(name + "/port.conf", "port " + name.length());
@@ -109,7 +109,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void rewriteKeepsWhatItMay() throws Exception {
+  void rewriteKeepsCommentsIncludesAndLineOrder() throws Exception {
     Path file =
         write("c.conf", "# mine\nport 1\n\nlisten a\nrequirepass old\nport 2\ninclude x.conf\n");
     config.load(ConfigReader.readText("t", "port 9\nbind a 'b c'\nlimit 2048\nrequirepass \"\""));

@@ -35,15 +35,15 @@ class ConfigSetTest {
           Directives.of(PORT, MAXMEMORY, READ_ONLY, LOGLEVEL, BIND, PASSWORD, APPENDONLY));
 
   @Test
-  void defaultsStandUntilALineSaysOtherwise() throws ConfigException {
+  void defaultsApplyUntilADirectiveOverridesThem() throws ConfigException {
     assertThat(config.get(PORT)).isEqualTo(6379);
-    assertThat(config.isGiven(PORT)).isFalse();
+    assertThat(config.isExplicitlySet(PORT)).isFalse();
     load("port 1\nPort 2\n# port 3\n\n  bind 10.0.0.1 ::1  \nloglevel DEBUG\nslave-read-only no");
     assertThat(config.get(PORT)).isEqualTo(2);
     assertThat(config.get(BIND)).containsExactly("10.0.0.1", "::1");
     assertThat(config.get(LOGLEVEL)).isEqualTo(Level.DEBUG);
     assertThat(config.get(READ_ONLY)).isFalse();
-    assertThat(config.isGiven(PORT)).isTrue();
+    assertThat(config.isExplicitlySet(PORT)).isTrue();
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ class ConfigSetTest {
   }
 
   @Test
-  void allWrongLinesAreTold() {
+  void reportsAllInvalidLines() {
     assertThatThrownBy(() -> load("port x\nloglevel 'debug\nbind a\ninclude none.conf\nwhat 1"))
         .hasMessageContainingAll(
             "at line 1",
@@ -96,7 +96,7 @@ class ConfigSetTest {
   }
 
   @Test
-  void valuesThatCannotBePutIntoForceAreTakenBack() throws InvalidValueException {
+  void rollsBackAllValuesIfOneCannotBeApplied() throws InvalidValueException {
     List<String> applied = new ArrayList<>();
     config.onApply(List.of(LOGLEVEL), () -> applied.add("loglevel " + config.get(LOGLEVEL)));
     config.onApply(
@@ -161,7 +161,7 @@ class ConfigSetTest {
   }
 
   @Test
-  void theProgramMaySetWhatClientsMayNot() {
+  void putCanChangeAnImmutableDirective() {
     config.put(PORT, 7);
     assertThat(config.get(PORT)).isEqualTo(7);
   }
@@ -171,7 +171,7 @@ class ConfigSetTest {
   }
 
   @Test
-  void aNameOfAFileIsPutIntoForceAgainThoughItIsTheSame() throws Exception {
+  void settingAnUnchangedFileNameAppliesItAgain() throws Exception {
     Directive<String> certificate = Directive.text("certificate", "").reread();
     Directive<String> title = Directive.text("title", "");
     ConfigSet files = new ConfigSet(Directives.of(certificate, title));
@@ -188,7 +188,8 @@ class ConfigSetTest {
   void unlistedNamesAreFoundByNoPattern() throws InvalidValueException {
     ConfigSet set =
         new ConfigSet(
-            Directives.of(MAXMEMORY.unlisted(), PASSWORD).alsoNamed(Map.of("pass", "requirepass")));
+            Directives.of(MAXMEMORY.unlisted(), PASSWORD)
+                .withAliases(Map.of("pass", "requirepass")));
     set.change(List.of("maxmemory", "5", "pass", "word"), false);
     assertThat(set.matching(List.of("*"))).isEqualTo(Map.of("requirepass", "word"));
     assertThat(set.matching(List.of("maxmemory"))).isEqualTo(Map.of("maxmemory", "5"));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ConfigTokenizerTest {
   @Test
-  void wordsAreSeparatedByBlanks() {
+  void argumentsAreSeparatedByWhitespace() {
     assertThat(ConfigTokenizer.split(" a\tb  c ")).contains(List.of("a", "b", "c"));
     assertThat(ConfigTokenizer.split("  ")).contains(List.of());
   }
@@ -27,7 +27,7 @@ class ConfigTokenizerTest {
   }
 
   @Test
-  void aQuoteMayOpenInsideAWordButMustCloseAtItsEnd() {
+  void aQuoteMayOpenInsideAnArgumentButMustCloseAtItsEnd() {
     assertThat(ConfigTokenizer.split("a\"b c\"")).contains(List.of("ab c"));
     assertThat(ConfigTokenizer.split("\"a\"b")).isEmpty();
     assertThat(ConfigTokenizer.split("\"a")).isEmpty();
@@ -35,7 +35,7 @@ class ConfigTokenizerTest {
   }
 
   @Property
-  void whatIsQuotedReadsBackAsItself(@ForAll @CharRange(from = 0, to = 255) String word) {
+  void quotedArgumentsRoundTrip(@ForAll @CharRange(from = 0, to = 255) String word) {
     assertThat(ConfigTokenizer.split("name " + ConfigTokenizer.quoteIfNeeded(word)))
         .contains(List.of("name", word));
   }

@@ -28,7 +28,7 @@ class DurableFileTest {
   }
 
   @Test
-  void replacesWhatIsThereAndLeavesNothingElse() throws IOException {
+  void replacesTheFileAndLeavesNoTemporaryFile() throws IOException {
     Path target = directory.resolve("file");
     Path temporary = Files.writeString(directory.resolve("file.tmp"), "left by a longer attempt");
     DurableFile.replace(target, temporary, buffer("first, "), buffer("and longer"));
@@ -60,7 +60,7 @@ class DurableFileTest {
   }
 
   @Test
-  void cutsAndCloses() throws IOException {
+  void truncatesTheFileAndAppendsATrailer() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "kept and torn");
     assertThat(DurableFile.cut(file, 4, bytes("!"))).isEqualTo(5);
     assertThat(file).hasContent("kept!");

@@ -27,7 +27,7 @@ class SharedFileTest {
   }
 
   @Test
-  void permissionsStayAndNewFilesAreTheOwners() throws IOException {
+  void keepsPermissionsAndCreatesNewFilesOwnerOnly() throws IOException {
     Path file = directory.resolve("users.acl");
     write(file, "new");
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(SharedFile.OWNER_ONLY);

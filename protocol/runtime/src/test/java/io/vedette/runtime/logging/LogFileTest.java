@@ -30,7 +30,7 @@ class LogFileTest {
   }
 
   @Test
-  void whereThereIsNoPlaceForANewFileLinesGoToTheOldOne() throws IOException {
+  void keepsWritingToTheOldFileIfANewOneCannotBeCreated() throws IOException {
     Path inside = Files.createDirectory(directory.resolve("log"));
     Path moved = directory.resolve("moved");
     try (PrintStream log =

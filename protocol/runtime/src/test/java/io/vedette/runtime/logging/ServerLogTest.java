@@ -17,7 +17,7 @@ class ServerLogTest {
   }
 
   @Test
-  void tellsWhatTheLevelAllows() {
+  void filtersMessagesByLogLevel() {
     assertThat(LogLevel.NOTICE.isEnabled(Level.INFO)).isTrue();
     assertThat(LogLevel.WARNING.isEnabled(Level.INFO)).isFalse();
     assertThat(LogLevel.NOTICE.isEnabled(Level.DEBUG)).isFalse();

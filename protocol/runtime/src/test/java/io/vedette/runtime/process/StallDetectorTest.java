@@ -51,7 +51,7 @@ class StallDetectorTest {
   }
 
   @Test
-  void neitherPausesNorBusyMachinesCount() {
+  void suspensionsAndBusyMachinesDoNotCountAsAHang() {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(25);
     for (int day = 0; day < 1_000; day++) {
       // Simulates a long suspension, after which either thread may resume first.

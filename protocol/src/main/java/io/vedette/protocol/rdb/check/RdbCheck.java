@@ -10,7 +10,6 @@ import io.vedette.protocol.rdb.Slice;
 public final class RdbCheck implements RdbVisitor {
   /** Receives metadata during the check. */
   public interface Listener {
-    /** Receives an auxiliary field. */
     void aux(String name, String value);
 
     /** Entries of this database follow. */

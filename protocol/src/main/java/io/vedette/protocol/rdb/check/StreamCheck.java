@@ -49,7 +49,7 @@ final class StreamCheck implements StreamVisitor {
   }
 
   @Override
-  public void givenBack(Id id) throws RdbException {
+  public void releasedEntry(Id id) throws RdbException {
     pendingForConsumer(id);
   }
 

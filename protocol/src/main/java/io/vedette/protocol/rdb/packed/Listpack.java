@@ -37,7 +37,7 @@ public final class Listpack {
     return count;
   }
 
-  /** Visits one entry; returns its size without the back link. */
+  /** Visits one entry; returns its size without the trailing length field. */
   private static int entry(PackedBytes in, int at, PackedVisitor visitor) throws RdbException {
     int first = in.byte1(at);
     if (first < 0x80) {

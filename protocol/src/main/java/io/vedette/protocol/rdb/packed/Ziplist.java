@@ -47,7 +47,7 @@ public final class Ziplist {
     return count;
   }
 
-  /** Visits one entry; returns its size without the link. */
+  /** Visits one entry; returns its size without the field for the previous entry's size. */
   private static int entry(PackedBytes in, int at, PackedVisitor visitor) throws RdbException {
     int first = in.byte1(at);
     if (first < 0x40) {

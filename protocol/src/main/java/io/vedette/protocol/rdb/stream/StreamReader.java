@@ -57,7 +57,7 @@ public final class StreamReader implements RdbDecoder {
   private long pendingLeft;
   private long consumersLeft;
   private long consumerPendingLeft;
-  private long givenBackLeft;
+  private long releasedEntriesLeft;
   private long producersLeft;
   private long producedLeft;
 
@@ -93,7 +93,7 @@ public final class StreamReader implements RdbDecoder {
         case PENDING -> pending(in);
         case CONSUMER -> consumer(in);
         case CONSUMER_PENDING -> consumerPending(in);
-        case GIVEN_BACK -> givenBack(in);
+        case GIVEN_BACK -> releasedEntry(in);
         case PRODUCERS -> producers(in);
         case PRODUCER -> producer(in);
         case PRODUCED -> produced(in);
@@ -139,10 +139,10 @@ public final class StreamReader implements RdbDecoder {
     if (length > 0 && last.isZero()) {
       throw new RdbException("Stream has entries but no last ID");
     }
-    boolean told = type != LISTPACKS;
-    Id first = told ? idOfLengths(in) : null;
-    Id maxDeleted = told ? idOfLengths(in) : new Id(0, 0);
-    long added = told ? in.unsigned64() : length;
+    boolean hasStoredMetadata = type != LISTPACKS;
+    Id first = hasStoredMetadata ? idOfLengths(in) : null;
+    Id maxDeleted = hasStoredMetadata ? idOfLengths(in) : new Id(0, 0);
+    long added = hasStoredMetadata ? in.unsigned64() : length;
     groupsLeft = in.length();
     visitor.ids(last, first, maxDeleted, added);
     section = Section.GROUP;
@@ -180,7 +180,7 @@ public final class StreamReader implements RdbDecoder {
 
   private void consumer(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (consumersLeft == 0) {
-      givenBackLeft = type >= LISTPACKS_5 ? in.length() : 0;
+      releasedEntriesLeft = type >= LISTPACKS_5 ? in.length() : 0;
       section = Section.GIVEN_BACK;
       return;
     }
@@ -203,15 +203,15 @@ public final class StreamReader implements RdbDecoder {
     consumerPendingLeft--;
   }
 
-  private void givenBack(RdbInput in) throws RdbException, RdbInput.Underflow {
-    if (givenBackLeft == 0) {
+  private void releasedEntry(RdbInput in) throws RdbException, RdbInput.Underflow {
+    if (releasedEntriesLeft == 0) {
       visitor.endGroup();
       groupsLeft--;
       section = Section.GROUP;
       return;
     }
-    visitor.givenBack(idOfBytes(in));
-    givenBackLeft--;
+    visitor.releasedEntry(idOfBytes(in));
+    releasedEntriesLeft--;
   }
 
   /** Reads the XCFGSET settings (duration and size) and the number of idempotent producers. */

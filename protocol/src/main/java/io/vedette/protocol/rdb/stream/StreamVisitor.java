@@ -49,7 +49,7 @@ public interface StreamVisitor {
   void pendingForConsumer(Id id) throws RdbException;
 
   /** Receives a pending entry that its consumer has released. Called after all consumers. */
-  void givenBack(Id id) throws RdbException;
+  void releasedEntry(Id id) throws RdbException;
 
   void endGroup() throws RdbException;
 

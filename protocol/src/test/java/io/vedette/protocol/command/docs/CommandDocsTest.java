@@ -31,7 +31,7 @@ class CommandDocsTest {
   }
 
   @Test
-  void eachIsOneSentenceAndItsKeysAreThoseOfTheTable() {
+  void summariesAreOneSentenceAndKeySpecsMatchTheTable() {
     for (CommandDoc doc : docs.all()) {
       assertThat(doc.summary()).as(doc.name()).matches("[A-Z][^.]*\\.");
       CommandSpec spec = CommandTable.standard().find(doc.name());
@@ -49,7 +49,7 @@ class CommandDocsTest {
 
   /** The shape is that of redis-server 7.0.15, which CommandDocsIT compares in full. */
   @Test
-  void aReplyHoldsWhatIsKnownAndNothingElse() {
+  void aReplyContainsOnlyTheDocumentedFields() {
     CommandDocs some =
         CommandDocs.parse(
             """

@@ -153,7 +153,7 @@ class EveryTypeTest {
   }
 
   @Test
-  void readsThemInPiecesOfAnySize() throws Exception {
+  void readsEveryTypeAtAnyChunkSize() throws Exception {
     byte[] rdb = rdb(EveryTypeTest::all);
     for (int step = 1; step < 200; step++) {
       assertThat(check(rdb, step).keys()).isEqualTo(22);
@@ -161,7 +161,7 @@ class EveryTypeTest {
   }
 
   @Test
-  void wrongBytesAreRefusedOrPassedOver() throws Exception {
+  void corruptBytesCauseNoUnexpectedException() throws Exception {
     byte[] rdb = rdb(EveryTypeTest::all);
     Random random = new Random(3);
     for (int at = 9; at < rdb.length - 8; at++) {
@@ -179,7 +179,7 @@ class EveryTypeTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void rejectsMalformedValuesWithASpecificError() {
     refused(3, "01 0161 fd", "NAN");
     refused(3, "01 0161 0178", "not a number");
     refused(5, "01 0161 000000000000f87f", "NAN");
@@ -203,7 +203,7 @@ class EveryTypeTest {
   }
 
   @Test
-  void functionsAndModuleDataAreCountedOrPassedOver() throws Exception {
+  void countsFunctionsAndSkipsModuleData() throws Exception {
     byte[] rdb =
         rdb(
             out -> {

@@ -91,7 +91,7 @@ class RdbCheckTest {
   }
 
   @Test
-  void brokenValuesWithARightChecksumEndInAnErrorOrNot() throws Exception {
+  void corruptValuesWithAValidChecksumCauseNoUnexpectedException() throws Exception {
     byte[] rdb = resource(ALL_TYPES);
     Random random = random();
     int refused = 0;

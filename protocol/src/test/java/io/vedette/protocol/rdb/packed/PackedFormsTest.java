@@ -86,7 +86,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void listpackEntriesOfAllWidths() throws Exception {
+  void readsListpackEntriesOfAllWidths() throws Exception {
     byte[] numbers =
         hex(
             "05 01  7f 01  c0 80 02  df ff 02  d0 00 02  f1 00 80 03  f2 00 00 80 04"
@@ -111,7 +111,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void listpackStringsOfAllWidths() throws Exception {
+  void readsListpackStringsOfAllWidths() throws Exception {
     byte[] text = "x".repeat(5000).getBytes(StandardCharsets.ISO_8859_1);
     byte[] middle = java.util.Arrays.copyOf(text, 200);
     byte[] list =
@@ -123,7 +123,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void ziplistAsItsDocumentationShowsIt() throws Exception {
+  void readsTheDocumentedZiplistExample() throws Exception {
     byte[] list = hex("0f 00 00 00  0c 00 00 00  02 00  00 f3  02 f6  ff");
     assertThat(read(Ziplist::read, list)).containsExactly("+2", "+5");
     survivesAnything(Ziplist::read, list);
@@ -133,7 +133,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void ziplistEntriesOfAllWidths() throws Exception {
+  void readsZiplistEntriesOfAllWidths() throws Exception {
     byte[] entries =
         hex(
             "00 03 61 62 63  05 c0 00 80  04 d0 00 00 00 80  06 e0 00 00 00 00 00 00 00 80"
@@ -158,7 +158,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void intset() throws Exception {
+  void readsValidIntsetsAndRejectsMalformedOnes() throws Exception {
     byte[] set = hex("02 00 00 00  03 00 00 00  ff ff  00 00  07 00");
     assertThat(read(Intset::read, set)).containsExactly("-1", "+0", "+7");
     survivesAnything(Intset::read, set);
@@ -170,7 +170,7 @@ class PackedFormsTest {
   }
 
   @Test
-  void zipmapAsItsDocumentationShowsIt() throws Exception {
+  void readsTheDocumentedZipmapExample() throws Exception {
     byte[] map =
         concat(
             hex("02"),

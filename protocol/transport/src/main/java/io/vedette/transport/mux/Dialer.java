@@ -50,7 +50,7 @@ public final class Dialer {
   public Runnable dial(Call call, OutboundHandler caller) {
     Attempt attempt = new Attempt(call, caller);
     attempt.begin();
-    return attempt::hangUp;
+    return attempt::closeConnection;
   }
 
   private final class Attempt extends ChannelInitializer<Channel> {
@@ -139,7 +139,7 @@ public final class Dialer {
       }
     }
 
-    void hangUp() {
+    void closeConnection() {
       // A channel whose creation failed has no event loop and cannot be closed.
       if (channel.isRegistered()) {
         channel.close();
@@ -163,7 +163,7 @@ public final class Dialer {
     }
 
     @Override
-    void onBare() {
+    void onLastStreamClosed() {
       muxes.remove(way, this);
       close();
     }

@@ -65,7 +65,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   abstract void onOpen(int id, int muxPort) throws ProtocolException;
 
   /** Called when the last stream has closed. */
-  abstract void onBare();
+  abstract void onLastStreamClosed();
 
   // ---- input
 
@@ -144,12 +144,12 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     waiting.remove(muxStream);
     send(MuxFrame.END, muxStream.number(), 0);
     if (muxStreams.isEmpty()) {
-      onBare();
+      onLastStreamClosed();
     }
   }
 
   /** Returns whether a stream may send now. If not, it is resumed when the socket is writable. */
-  final boolean isTurnOf(MuxStream muxStream) {
+  final boolean tryAcquireSendTurn(MuxStream muxStream) {
     if (!socket.isWritable() && !waiting.contains(muxStream)) {
       waiting.add(muxStream);
     }

@@ -22,7 +22,7 @@ final class MuxNegotiation extends ChannelInboundHandlerAdapter {
   private final Consumer<Optional<MuxOffer>> answered;
   private final Consumer<String> failed;
   private final StringBuilder line = new StringBuilder();
-  private int linesToCome;
+  private int remainingLines;
 
   /**
    * @param login an authentication command to send first; empty for none
@@ -32,7 +32,7 @@ final class MuxNegotiation extends ChannelInboundHandlerAdapter {
     this.login = login;
     this.answered = answered;
     this.failed = failed;
-    this.linesToCome = login.length == 0 ? 1 : 2;
+    this.remainingLines = login.length == 0 ? 1 : 2;
   }
 
   @Override
@@ -43,19 +43,19 @@ final class MuxNegotiation extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
-    while (bytes.isReadable() && linesToCome > 0 && line.length() < MAX_LINE_BYTES) {
+    while (bytes.isReadable() && remainingLines > 0 && line.length() < MAX_LINE_BYTES) {
       char next = (char) bytes.readUnsignedByte();
       if (next != '\n') {
         line.append(next);
-      } else if (--linesToCome > 0) {
+      } else if (--remainingLines > 0) {
         line.setLength(0);
       }
     }
-    boolean isOutOfStep = bytes.isReadable();
+    boolean hasUnexpectedBytes = bytes.isReadable();
     bytes.release();
-    if (isOutOfStep) {
+    if (hasUnexpectedBytes) {
       context.close();
-    } else if (linesToCome == 0) {
+    } else if (remainingLines == 0) {
       context.pipeline().remove(this);
       answered.accept(MuxOffer.in(line.toString().strip()));
     }

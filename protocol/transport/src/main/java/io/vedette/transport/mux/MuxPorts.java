@@ -90,7 +90,7 @@ public final class MuxPorts {
     }
 
     @Override
-    void onBare() {
+    void onLastStreamClosed() {
       // A new stream may be in flight, so only the connecting side closes the socket.
     }
   }

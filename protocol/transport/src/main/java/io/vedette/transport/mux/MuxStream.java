@@ -39,7 +39,7 @@ final class MuxStream extends AbstractChannel {
 
   private boolean readScheduled;
   private int maySendBytes = WINDOW_BYTES;
-  private int mayComeBytes = WINDOW_BYTES;
+  private int receiveWindowBytes = WINDOW_BYTES;
 
   /** Bytes that were read but not yet credited to the peer. */
   private int readBytes;
@@ -63,11 +63,11 @@ final class MuxStream extends AbstractChannel {
 
   /** Charges an incoming DATA frame against the flow control window. */
   void expect(int bytes) throws ProtocolException {
-    if (bytes > mayComeBytes || isEnded) {
+    if (bytes > receiveWindowBytes || isEnded) {
       throw new ProtocolException(
           "the peer sent data beyond the flow control window or after the end of the stream");
     }
-    mayComeBytes -= bytes;
+    receiveWindowBytes -= bytes;
   }
 
   /** Takes ownership of received bytes. */
@@ -91,7 +91,7 @@ final class MuxStream extends AbstractChannel {
     readBytes += bytes.readableBytes();
     if (readBytes >= CREDIT_BYTES) {
       mux.send(MuxFrame.CREDIT, number, readBytes);
-      mayComeBytes += readBytes;
+      receiveWindowBytes += readBytes;
       readBytes = 0;
     }
     pipeline().fireChannelRead(bytes).fireChannelReadComplete();
@@ -147,7 +147,7 @@ final class MuxStream extends AbstractChannel {
     while (unsent.current() instanceof ByteBuf bytes) {
       if (isEnded || !bytes.isReadable()) {
         unsent.remove();
-      } else if (maySendBytes > 0 && mux.isTurnOf(this)) {
+      } else if (maySendBytes > 0 && mux.tryAcquireSendTurn(this)) {
         int n = mux.sendData(number, bytes, Math.min(maySendBytes, bytes.readableBytes()));
         maySendBytes -= n;
         unsent.removeBytes(n);

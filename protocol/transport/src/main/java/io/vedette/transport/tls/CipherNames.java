@@ -100,17 +100,17 @@ final class CipherNames {
       if (word.equals("@STRENGTH")) {
         chosen.sort(Comparator.comparingInt(Cipher::keyBits).reversed());
       } else if (word.startsWith("!")) {
-        banned.addAll(meant(word.substring(1)));
+        banned.addAll(matchingCiphers(word.substring(1)));
         chosen.removeAll(banned);
       } else if (word.startsWith("-")) {
-        chosen.removeAll(meant(word.substring(1)));
+        chosen.removeAll(matchingCiphers(word.substring(1)));
       } else if (word.startsWith("+")) {
-        List<Cipher> last = meant(word.substring(1));
+        List<Cipher> last = matchingCiphers(word.substring(1));
         last.retainAll(chosen);
         chosen.removeAll(last);
         chosen.addAll(last);
       } else {
-        List<Cipher> more = meant(word);
+        List<Cipher> more = matchingCiphers(word);
         more.removeAll(chosen);
         more.removeAll(banned);
         chosen.addAll(more);
@@ -119,7 +119,7 @@ final class CipherNames {
     return chosen.stream().map(Cipher::java).toList();
   }
 
-  private static List<Cipher> meant(String word) {
+  private static List<Cipher> matchingCiphers(String word) {
     List<String> conditions = List.of(word.split("\\+"));
     return new ArrayList<>(
         ALL.stream().filter(cipher -> conditions.stream().allMatch(cipher::is)).toList());

@@ -73,7 +73,7 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
   }
 
   /** Returns whether these protocols and ciphers allow a handshake with this server key. */
-  boolean suit(PrivateKey key) {
+  boolean isCompatibleWith(PrivateKey key) {
     boolean rsa = key.getAlgorithm().startsWith("RSA");
     return protocols.contains(NEWER)
         || older.isEmpty()

@@ -70,9 +70,9 @@ public record ClientIdentity(
     KeyStore store = null;
     if (authorities.isPresent()) {
       store = store();
-      List<X509Certificate> believed = PemFile.certificates(authorities.get());
-      for (int i = 0; i < believed.size(); i++) {
-        store.setCertificateEntry("authority-" + i, believed.get(i));
+      List<X509Certificate> trustedCas = PemFile.certificates(authorities.get());
+      for (int i = 0; i < trustedCas.size(); i++) {
+        store.setCertificateEntry("authority-" + i, trustedCas.get(i));
       }
     }
     TrustManagerFactory trust =

@@ -21,8 +21,9 @@ record FileFingerprints(Map<Path, Stamp> files) {
 
     static Stamp of(Path file) {
       try {
-        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-        return new Stamp(now.lastModifiedTime(), now.size(), String.valueOf(now.fileKey()));
+        BasicFileAttributes current = Files.readAttributes(file, BasicFileAttributes.class);
+        return new Stamp(
+            current.lastModifiedTime(), current.size(), String.valueOf(current.fileKey()));
       } catch (IOException e) {
         return NONE;
       }
@@ -38,8 +39,8 @@ record FileFingerprints(Map<Path, Stamp> files) {
 
   /** Returns the current fingerprints of the same files. */
   FileFingerprints renewed() {
-    Map<Path, Stamp> now = new TreeMap<>();
-    files.keySet().forEach(file -> now.put(file, Stamp.of(file)));
-    return new FileFingerprints(now);
+    Map<Path, Stamp> updated = new TreeMap<>();
+    files.keySet().forEach(file -> updated.put(file, Stamp.of(file)));
+    return new FileFingerprints(updated);
   }
 }

@@ -34,7 +34,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
         }
       };
 
-  private final Supplier<H> makes;
+  private final Supplier<H> handlerFactory;
   private final Predicate<H> isDone;
   private final Queue<Object> received = new ArrayDeque<>();
   private ChannelHandlerContext context;
@@ -43,11 +43,11 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
   private H encryption;
 
   /**
-   * @param makes creates the connection's TLS handler
+   * @param handlerFactory creates the connection's TLS handler
    * @param isDone tests whether the handshake is complete
    */
-  HandshakeThrottle(Supplier<H> makes, Predicate<H> isDone) {
-    this.makes = makes;
+  HandshakeThrottle(Supplier<H> handlerFactory, Predicate<H> isDone) {
+    this.handlerFactory = handlerFactory;
     this.isDone = isDone;
   }
 
@@ -69,7 +69,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
       while (!waiting.isEmpty() && (loop == null || System.nanoTime() - startedNs < MAX_TURN_NS)) {
         HandshakeThrottle<?> next = waiting.element();
         loop = next.context.executor();
-        next.goOn();
+        next.resumeHandshake();
         waiting.remove();
       }
       if (!waiting.isEmpty()) {
@@ -99,7 +99,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
     }
   }
 
-  private void goOn() {
+  private void resumeHandshake() {
     if (context.isRemoved()) {
       return;
     }
@@ -112,7 +112,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
 
   private void begin() {
     if (encryption == null) {
-      encryption = makes.get();
+      encryption = handlerFactory.get();
       context.pipeline().addAfter(context.name(), null, encryption);
     }
   }

@@ -115,15 +115,15 @@ public final class Tls {
 
   private TlsContexts fresh() {
     TlsContexts known = contexts;
-    FileFingerprints now = known.files().renewed();
-    if (!now.equals(known.files()) && !now.equals(unusable)) {
-      renew(now);
+    FileFingerprints current = known.files().renewed();
+    if (!current.equals(known.files()) && !current.equals(unusable)) {
+      renew(current);
     }
     return contexts;
   }
 
-  private synchronized void renew(FileFingerprints now) {
-    if (now.equals(contexts.files()) || now.equals(unusable)) {
+  private synchronized void renew(FileFingerprints newUnusable) {
+    if (newUnusable.equals(contexts.files()) || newUnusable.equals(unusable)) {
       return; // Another event loop has already handled the change.
     }
     try {
@@ -131,7 +131,7 @@ public final class Tls {
       LOG.info("Reloaded the changed TLS certificates");
     } catch (IOException e) {
       // The files may be partly written, so retry when they change again.
-      unusable = now;
+      unusable = newUnusable;
       LOG.warn(
           "The TLS certificate files changed but cannot be loaded; keeping the previous"
               + " certificates: {}",

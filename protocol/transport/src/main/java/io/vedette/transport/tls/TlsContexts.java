@@ -38,7 +38,7 @@ record TlsContexts(
     CertificateExpiry expiry,
     FileFingerprints files) {
   /** The session timeout that approximates {@code tls-session-caching no}. */
-  private static final int SHORTEST_SECONDS = 1;
+  private static final int MIN_SESSION_TIMEOUT_SECONDS = 1;
 
   /**
    * Reads the files.
@@ -106,7 +106,7 @@ record TlsContexts(
       PrivateKey key = key(TlsDirectives.KEY_FILE, TlsDirectives.KEY_PASS, chain[0]);
       checkParameters();
       Ciphers ciphers = ciphers();
-      if (!ciphers.suit(key)) {
+      if (!ciphers.isCompatibleWith(key)) {
         throw new IOException(
             "tls-ciphers: no listed cipher is compatible with the key type of tls-cert-file");
       }
@@ -173,7 +173,8 @@ record TlsContexts(
       return builder
           .trustManager(authorities)
           .sessionCacheSize(config.get(TlsDirectives.CACHE_SIZE))
-          .sessionTimeout(caches ? config.get(TlsDirectives.CACHE_SECONDS) : SHORTEST_SECONDS);
+          .sessionTimeout(
+              caches ? config.get(TlsDirectives.CACHE_SECONDS) : MIN_SESSION_TIMEOUT_SECONDS);
     }
 
     private Path file(Directive<String> directive) throws IOException {

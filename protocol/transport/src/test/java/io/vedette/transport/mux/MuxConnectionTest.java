@@ -125,7 +125,7 @@ class MuxConnectionTest {
   }
 
   @Test
-  void whatWasSentBeforeTheEndIsReadBeforeTheEnd() throws Exception {
+  void dataSentBeforeACloseIsDeliveredBeforeTheClose() throws Exception {
     start(Transport.best());
     Pair leaving = connect(listen());
     Pair staying = connect(listen());
@@ -173,7 +173,7 @@ class MuxConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"+NO\r\n", "-ERR unknown subcommand 'TRUNK'. Try VEDETTE HELP.\r\n"})
-  void afterAnyOtherAnswerTheSocketIsTheConnection(String answer) throws Exception {
+  void fallsBackToAPlainConnectionIfMultiplexingIsRefused(String answer) throws Exception {
     start(Transport.best());
     forcedAnswer = answer;
     Pair plain = connect(listen());

@@ -38,7 +38,7 @@ class CipherNamesTest {
   }
 
   @Test
-  void javaKnowsAllThatNeedNoOldExchange() throws Exception {
+  void theJdkSupportsAllEcdheCiphers() throws Exception {
     assertThat(SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites())
         .containsAll(CipherNames.choose("ECDHE"));
   }

@@ -24,7 +24,8 @@ class CiphersTest {
         "tlsv1.2,AES128-GCM-SHA256,TLS_RSA_WITH_AES_128_GCM_SHA256",
         "TLSv1.2,DEFAULT,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
       })
-  void whatIsNamedIsOffered(String protocols, String ciphers, String offered) throws Exception {
+  void offersTheConfiguredCiphers(String protocols, String ciphers, String offered)
+      throws Exception {
     SslContextBuilder builder = SslContextBuilder.forClient();
     Ciphers.of(protocols, ciphers, "").offer(builder);
     assertThat(builder.build().cipherSuites()).contains(offered);
@@ -41,7 +42,7 @@ class CiphersTest {
   }
 
   @Test
-  void suitesOfTheNewerProtocolCanBeNarrowed() throws Exception {
+  void tls13CipherSuitesCanBeRestricted() throws Exception {
     SslContextBuilder builder = SslContextBuilder.forClient();
     Ciphers.of("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256").offer(builder);
     assertThat(builder.build().cipherSuites())
@@ -55,7 +56,7 @@ class CiphersTest {
     assertThatThrownBy(() -> Ciphers.of("", "", "TLS_X")).hasMessageContaining("TLS_X");
     assertThatThrownBy(() -> Ciphers.of("SSLv3", "", "")).hasMessageContaining("SSLv3");
     Ciphers ofCurves = Ciphers.of("TLSv1.2", "ECDHE-ECDSA-AES128-SHA", "");
-    assertThat(ofCurves.suit(key("EC"))).isTrue();
-    assertThat(ofCurves.suit(key("RSA"))).isFalse();
+    assertThat(ofCurves.isCompatibleWith(key("EC"))).isTrue();
+    assertThat(ofCurves.isCompatibleWith(key("RSA"))).isFalse();
   }
 }

@@ -17,7 +17,7 @@ class HandshakeThrottleTest {
   private int made;
 
   @Test
-  void bytesPassInOrderAndItLeavesWhenTheHandshakeIsDone() {
+  void passesBytesInOrderAndRemovesItselfAfterTheHandshake() {
     EmbeddedChannel channel = new EmbeddedChannel(pace());
     channel.writeInbound("hello", "key");
     assertThat(received(channel)).containsExactly("hello", "key");
@@ -28,7 +28,7 @@ class HandshakeThrottleTest {
   }
 
   @Test
-  void whatCameBeforeTheEndIsNotLost() {
+  void deliversBufferedInputBeforeTheChannelCloses() {
     EmbeddedChannel channel = new EmbeddedChannel(pace());
     channel.pipeline().fireChannelRead("hello");
     channel.pipeline().fireChannelInactive();

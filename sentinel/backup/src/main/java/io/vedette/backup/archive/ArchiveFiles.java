@@ -209,8 +209,8 @@ final class ArchiveFiles {
   }
 
   /**
-   * Returns the number of files. The manifest goes first, so that a partly deleted base is not
-   * used.
+   * Deletes a base snapshot and returns its number of files. The manifest is deleted first, so that
+   * a partly deleted base is not used.
    */
   int deleteBase(String path) throws IOException {
     List<String> names = directory(path).list();

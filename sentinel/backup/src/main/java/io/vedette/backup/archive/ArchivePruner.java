@@ -42,7 +42,7 @@ public final class ArchivePruner {
   public static boolean deleteAll(BackupStorage destination) throws IOException {
     ArchiveFiles files = new ArchiveFiles(destination);
     int deleted = 0;
-    // The cuts go first, so that an interruption leaves no time that looks restorable.
+    // Delete the cut logs first, so that an interruption leaves no time that looks restorable.
     for (String log : files.logs()) {
       destination.delete(log);
       deleted++;
@@ -72,7 +72,7 @@ public final class ArchivePruner {
       }
     }
     deleteExpired(destination, files, keepFromMs);
-    // A full destination has room for the mark only now.
+    // Write the marker again, because a full destination has room for it only after the deletions.
     files.markPrunedBefore(keepFromMs);
   }
 
@@ -93,7 +93,7 @@ public final class ArchivePruner {
             logEndsMs.put(log, cut.untilMs());
           }
         });
-    // Cuts go first and branches last, so that an interruption leaves no cut that looks valid
+    // Delete cuts first and branches last, so that an interruption leaves no cut that looks valid
     // although it has discarded writes.
     for (Map.Entry<String, Long> log : logEndsMs.entrySet()) {
       if (retention.isExpired(log.getValue())) {

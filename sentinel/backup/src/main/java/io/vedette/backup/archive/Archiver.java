@@ -148,11 +148,11 @@ public final class Archiver {
       } catch (IOException | RuntimeException e) {
         health.onFailure(CUTTING, e);
         cuts.reportedMasters().forEach((shard, master) -> followKnown(state, shard, master));
-        Thread.sleep(Math.max(CUT_RETRY_MS, cuts.restMs()));
+        Thread.sleep(Math.max(CUT_RETRY_MS, cuts.cooldownMs()));
         continue;
       }
       long takenNs = System.nanoTime();
-      Thread.sleep(Math.max(CUT_INTERVAL_MS, cuts.restMs()));
+      Thread.sleep(Math.max(CUT_INTERVAL_MS, cuts.cooldownMs()));
       while (System.nanoTime() - takenNs < IDLE_CUT_INTERVAL_NS
           && status().lastCutMs() != 0
           && state.followers.values().stream().allMatch(ShardFollower::isIdle)) {
@@ -172,7 +172,10 @@ public final class Archiver {
         });
   }
 
-  /** Atomic, because the recorder removes the followers of shards that it believes to be gone. */
+  /**
+   * Starts or updates a shard's follower atomically, because the {@code CutRecorder} removes the
+   * followers of shards that it considers removed.
+   */
   private static void follow(ArchiveState state, ShardPosition shard, Address master, Cut cut) {
     StreamPosition position = new StreamPosition(shard.replicationId(), shard.offset());
     state.followers.compute(

@@ -19,7 +19,10 @@ final class BaseKeeper {
   private static final long CHECK_INTERVAL_MS = 60_000;
   private static final long MIN_RETRY_MS = 500;
 
-  /** Each attempt costs a master a snapshot, and a full destination fails every one. */
+  /**
+   * The longest retry delay. Each attempt costs a master a snapshot, and all attempts fail while
+   * the destination is full.
+   */
   private static final long MAX_RETRY_MS = 60_000;
 
   private final ArchiveState state;

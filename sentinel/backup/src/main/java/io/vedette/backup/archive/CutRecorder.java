@@ -46,7 +46,8 @@ final class CutRecorder {
   private final List<ArchivedCut> log = new ArrayList<>();
 
   /**
-   * Whether the stored log has all cuts. Its last one may end earlier, at {@code storedUntilMs}.
+   * Whether the stored log has all cuts. Its last cut ends at {@code storedUntilMs}, which may be
+   * earlier than in memory.
    */
   private boolean isLogStored = true;
 
@@ -63,7 +64,7 @@ final class CutRecorder {
   void add(Cut cut) {
     pending.add(cut);
     if (pending.size() > Math.max(MIN_PENDING_CUTS, MAX_PENDING_POSITIONS / cut.shards().size())) {
-      thinOut();
+      dropClosestCut();
     }
   }
 
@@ -71,7 +72,7 @@ final class CutRecorder {
    * Drops the cut whose neighbors are closest in time. The oldest stays, because a lagging stream
    * reaches it first.
    */
-  private void thinOut() {
+  private void dropClosestCut() {
     List<Cut> cuts = pendingCuts();
     IntStream.range(1, cuts.size() - 1)
         .boxed()
@@ -187,8 +188,8 @@ final class CutRecorder {
   }
 
   /**
-   * Whether only heartbeats lie between the last recorded cut and this one. A newer base ends that
-   * cut, because the older base will be deleted.
+   * Whether only heartbeats lie between the last recorded cut and this one. A newer base snapshot
+   * counts as a change, because the older base will be deleted.
    */
   private boolean isUnchanged(Cut cut) {
     if (log.isEmpty() || log.getLast().shards().size() != cut.shards().size()) {
@@ -248,8 +249,8 @@ final class CutRecorder {
       return;
     }
     ArchivedCut last = log.getLast();
-    // Each upload is a new version in a versioned bucket, so the idle time is stored ever less
-    // often.
+    // Each upload creates a version in a versioned bucket, so the upload interval grows while the
+    // database is idle.
     long delayMs = Math.min(storedUntilMs - last.timeMs(), Archiver.MAX_UPLOAD_INTERVAL.toMillis());
     if (!isLogStored || last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
       byte[] bytes = CutLog.encode(log);

@@ -11,10 +11,16 @@ import java.util.concurrent.FutureTask;
 
 /** Overlaps the latency of many small requests to a destination, with bounded memory. */
 final class ParallelRequests {
-  /** A restore holds up to this many segments. */
+  /**
+   * The maximum number of parallel requests in a restore, which holds up to this many segments in
+   * memory.
+   */
   static final int MAX_FOR_RESTORE = 32;
 
-  /** A sentinel has little memory, and must stay responsive. */
+  /**
+   * The maximum number of parallel requests in a sentinel, which has little memory and must stay
+   * responsive.
+   */
   static final int MAX_IN_BACKGROUND = 4;
 
   interface Request<T, R> {

@@ -68,7 +68,7 @@ final class SegmentBuffer {
     starts.add(storedBytes);
     storedBytes = length;
     if (!isSmall) {
-      // A busy shard reuses its array, and a quiet one returns it.
+      // Reuse the array for a busy shard, and free it for a quiet one.
       bytes = length < bytes.length / 4 ? EMPTY : bytes;
       firstOffset += length;
       length = 0;

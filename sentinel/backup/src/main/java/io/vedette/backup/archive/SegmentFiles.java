@@ -160,7 +160,10 @@ final class SegmentFiles {
     }
   }
 
-  /** Copies the bytes from {@code offset} up to {@code end} or the first hole, and advances it. */
+  /**
+   * Copies the bytes from {@code offset} up to {@code end} or the first hole, and advances {@code
+   * offset}.
+   */
   void copy(
       List<StreamSegment> segments, AtomicLong offset, long end, int maxParallel, OutputStream to)
       throws IOException {

@@ -47,7 +47,7 @@ final class ShardFollower implements Runnable {
    */
   record Progress(String history, long start, long stored, long scanned, long written) {}
 
-  /** The buffers of all shards together. */
+  /** The limit on the total size of all shards' buffers. */
   private static final int MAX_BUFFERED_BYTES = 16 << 20;
 
   private static final int READ_BYTES = 16 << 10;
@@ -65,7 +65,10 @@ final class ShardFollower implements Runnable {
   private volatile ReplicaConnection connection;
   private volatile boolean isStreaming;
 
-  /** Null while there is no stream. Readable while a slow destination blocks the monitor. */
+  /**
+   * Null while there is no stream. Volatile, so that it can be read while a write to a slow
+   * destination holds this object's lock.
+   */
   private volatile Progress progress;
 
   private final Deque<ArchivedFlush> flushes = new ArrayDeque<>();
@@ -206,7 +209,11 @@ final class ShardFollower implements Runnable {
     return true;
   }
 
-  /** The current history is open-ended, so that the answer is the true branch point. */
+  /**
+   * Lists a history and its related histories, with their shared offsets, for the master. The
+   * current history is listed without its end offset, so that the master replies with the true
+   * branch point.
+   */
   private String pathOf(String history) {
     return state.timelines().family(history).entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
@@ -267,11 +274,11 @@ final class ShardFollower implements Runnable {
 
   /** Whether the master is connected and has sent no write since the latest cut. */
   boolean isIdle() {
-    Progress now = progress;
+    Progress current = progress;
     return isStreaming
-        && now != null
-        && now.written <= target.position.offset()
-        && now.scanned >= target.position.offset();
+        && current != null
+        && current.written <= target.position.offset()
+        && current.scanned >= target.position.offset();
   }
 
   /** Removes and returns the flushes up to a position, and those of an unrelated history. */

@@ -30,7 +30,8 @@ final class StoredCuts implements CutSequence {
   private final Set<String> damagedLogs = new TreeSet<>();
 
   /**
-   * Reads the newest logs, so that an archiver has already stored everything that the cuts need.
+   * Reads the newest logs immediately, so that a later listing of the archive includes all files
+   * that their cuts need.
    */
   StoredCuts(ArchiveFiles files) throws IOException {
     this.files = files;

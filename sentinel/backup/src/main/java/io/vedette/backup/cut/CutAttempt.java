@@ -84,7 +84,7 @@ public final class CutAttempt {
     return state;
   }
 
-  public boolean isOver() {
+  public boolean isFinished() {
     return state == State.DONE || state == State.FAILED;
   }
 
@@ -180,7 +180,7 @@ public final class CutAttempt {
                     slotsOf(report),
                     report.get("hides-other-slots").text().equals("1"),
                     report.get("importing").text().equals("1"),
-                    // Masters of earlier releases do not report it.
+                    // Masters of earlier releases do not report this field.
                     report.containsKey("restoring") && report.get("restoring").text().equals("1"),
                     report.get("replication-id").text(),
                     Long.parseLong(report.get("offset").text()))));
@@ -196,7 +196,10 @@ public final class CutAttempt {
     return SlotSet.isPartition(reports.values().stream().map(CutAttempt::slotsOf).toList());
   }
 
-  /** A participant releases its lock in the same stream entry in which it applies the writes. */
+  /**
+   * Returns the transactions that are committed but still hold a lock. A participant releases its
+   * lock in the same stream entry in which it applies the writes.
+   */
   private static Set<String> partialIn(Map<String, Map<String, Reply>> reports) {
     Set<String> committed = ids(reports, "commits");
     committed.retainAll(ids(reports, "locks"));
@@ -216,7 +219,6 @@ public final class CutAttempt {
     transitionTo(State.FAILED);
   }
 
-  /** Returns why the attempt has failed. */
   public String failure() {
     return failure;
   }

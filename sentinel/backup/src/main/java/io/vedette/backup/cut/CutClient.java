@@ -42,14 +42,15 @@ public final class CutClient implements Closeable {
   private static final int MAX_TIMEOUTS = 4;
 
   /**
-   * Repeated cuts delay writes for at most a twentieth of the time, and failing ones for a fifth.
+   * The wait after a cut, as a multiple of its duration. Repeated cuts thus delay writes for at
+   * most a twentieth of the time, and failing ones for a fifth.
    */
-  private static final int REST_FACTOR = 20;
+  private static final int COOLDOWN_FACTOR = 20;
 
-  private static final int FAILED_REST_FACTOR = 5;
+  private static final int FAILURE_COOLDOWN_FACTOR = 5;
 
   /** Well below the distance at which two cuts of an archive form a gap. */
-  private static final long MAX_REST_MS = 5_000;
+  private static final long MAX_COOLDOWN_MS = 5_000;
 
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();
@@ -57,10 +58,13 @@ public final class CutClient implements Closeable {
   private Map<ShardPosition, Address> reported = Map.of();
   private long limitMs = MIN_LIMIT_MS;
   private int timeouts;
-  private long restMs;
+  private long cooldownMs;
   private Set<String> undrained = Set.of();
 
-  /** Whether a master has failed. A cut succeeds without a shard that was removed. */
+  /**
+   * Whether a master failed in the last attempt, so that the masters must be looked up again. The
+   * cut may still have succeeded, if that master's shard was removed.
+   */
   private boolean isStale;
 
   public CutClient(SourceCluster cluster) {
@@ -79,7 +83,7 @@ public final class CutClient implements Closeable {
   /** Makes one attempt, and starts a snapshot of each shard at the cut. */
   public Cut take(Snapshots snapshots) throws IOException {
     reported = Map.of();
-    restMs = 0;
+    cooldownMs = 0;
     if (isStale) {
       close();
     }
@@ -114,8 +118,8 @@ public final class CutClient implements Closeable {
    * Returns how long a caller that takes cuts repeatedly should wait after the last attempt. All
    * masters delay writes until the slowest has answered, so slow cuts must be rare.
    */
-  public long restMs() {
-    return restMs;
+  public long cooldownMs() {
+    return cooldownMs;
   }
 
   /** Returns the master of a shard in the cut that was just taken. */
@@ -130,7 +134,7 @@ public final class CutClient implements Closeable {
 
   private void run(CutAttempt attempt, Snapshots snapshots) throws IOException {
     long startNs = 0;
-    while (!attempt.isOver()) {
+    while (!attempt.isFinished()) {
       if (attempt.state() == CutAttempt.State.BLOCKING) {
         if (snapshots != null) {
           Map<String, Address> participants = new HashMap<>(masters);
@@ -144,8 +148,9 @@ public final class CutClient implements Closeable {
       attempt.onReplies(exchange(attempt.shards(), attempt.command()), System.currentTimeMillis());
     }
     long tookMs = startNs == 0 ? 0 : (System.nanoTime() - startNs) / 1_000_000;
-    int factor = attempt.state() == CutAttempt.State.DONE ? REST_FACTOR : FAILED_REST_FACTOR;
-    restMs = Math.min(factor * Math.min(tookMs, limitMs), MAX_REST_MS);
+    int factor =
+        attempt.state() == CutAttempt.State.DONE ? COOLDOWN_FACTOR : FAILURE_COOLDOWN_FACTOR;
+    cooldownMs = Math.min(factor * Math.min(tookMs, limitMs), MAX_COOLDOWN_MS);
     if (attempt.state() == CutAttempt.State.DONE && tookMs < limitMs / 4) {
       limitMs = Math.max(limitMs / 2, MIN_LIMIT_MS);
     }

@@ -36,7 +36,10 @@ final class BackupDestination {
   private static final Pattern BACKUP_PATH =
       Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z/(" + BACKUP_FILE + ")");
 
-  /** A search of the archive for unfinished uploads visits every one of its files. */
+  /**
+   * The interval between searches of the archive for unfinished uploads. It is long, because a
+   * search visits every file.
+   */
   private static final long ARCHIVE_SEARCH_INTERVAL_MS = 6 * 3_600_000;
 
   private final BackupStorage root;
@@ -114,7 +117,7 @@ final class BackupDestination {
     BackupStorage backup = backup(startMs);
 
     List<String> names = backup.list().stream().filter(BACKUP_FILE.asMatchPredicate()).toList();
-    // The manifest goes first, so that an interruption leaves no backup that looks complete.
+    // Delete the manifest first, so that an interruption leaves no backup that looks complete.
     backup.delete(BackupManifest.NAME);
     for (String name : names) {
       backup.delete(name);

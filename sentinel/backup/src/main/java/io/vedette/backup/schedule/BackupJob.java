@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs the {@link BackupSchedule} and the archiver for one destination. All I/O happens on its own
- * threads, and no failure leaves them. The public methods never block.
+ * threads, and failures do not propagate to the caller. The public methods never block.
  */
 public final class BackupJob {
   /** The database that is backed up. */

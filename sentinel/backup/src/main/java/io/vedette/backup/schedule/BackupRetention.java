@@ -21,7 +21,10 @@ final class BackupRetention {
   /** Another process's upload is abandoned after this long without a write. */
   private static final long MAX_UPLOAD_IDLE_MS = 3_600_000;
 
-  /** With fewer backups, no period between two of them remains restorable. */
+  /**
+   * The number of good backups that early deletion keeps during a grace period. With fewer, no
+   * period between two backups remains restorable.
+   */
   private static final int MIN_BACKUPS_IN_GRACE = 2;
 
   private final BackupStorage storage;
@@ -66,12 +69,15 @@ final class BackupRetention {
     this.warn = warn;
   }
 
-  /** Describes what the end of the grace period deletes; empty if nothing waits. Thread-safe. */
+  /**
+   * Describes what will be deleted when the grace period ends; empty outside a grace period.
+   * Thread-safe.
+   */
   String notice() {
     return notice;
   }
 
-  /** Deletes what the retention that is in force does not cover. */
+  /** Deletes the data that has expired under the retention in force. */
   void prune(BackupSettings settings, long nowMs) throws IOException {
     discardUploads(nowMs);
     Planner planner = planner(settings, nowMs);
@@ -137,7 +143,8 @@ final class BackupRetention {
 
   /**
    * Deletes the oldest backup that the configured retention does not cover. A shortened retention
-   * need not have waited, as long as two good backups remain. Returns false if there is none.
+   * applies even during its grace period, as long as two good backups remain. Returns false if
+   * there is no such backup.
    */
   boolean deleteOldest(BackupSettings settings, long nowMs) throws IOException {
     Planner planner = planner(settings, nowMs);
@@ -227,7 +234,7 @@ final class BackupRetention {
               storedGrace,
               wanted.expiredBackups() > 0 || cutsArchive
                   ? RetentionGrace.UNKNOWN
-                  : RetentionGrace.inForce(wantedMs));
+                  : RetentionGrace.alreadyApplied(wantedMs));
     }
     RetentionGrace before = grace;
     long elapsedMs = monotonicMs.getAsLong() - graceUpdatedMs;

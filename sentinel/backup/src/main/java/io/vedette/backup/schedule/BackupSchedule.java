@@ -39,7 +39,10 @@ final class BackupSchedule {
   /** The interval at which the destination is checked between backups. */
   private static final long CHECK_MS = 60_000;
 
-  /** Deleting frees nothing in a versioned bucket, or on a disk that another program fills. */
+  /**
+   * Limits the deletions that make room during a grace period, because deleting frees nothing in a
+   * versioned bucket, or on a disk that another program fills.
+   */
   static final int MAX_EARLY_DELETIONS = 2;
 
   private final Actions actions;
@@ -87,7 +90,10 @@ final class BackupSchedule {
     return retention.notice();
   }
 
-  /** Returns why the last pass has left no current good backup although it did not fail, or "". */
+  /**
+   * Returns why the newest backup is not good although the last pass succeeded; empty if it is
+   * good.
+   */
   String problem() {
     return lastIntactMs == lastGoodMs
         ? ""
@@ -102,11 +108,11 @@ final class BackupSchedule {
     try {
       claim();
       if (actions.takeArchiveFull()) {
-        makeRoom(settings);
+        freeUpSpace(settings);
       }
       return backUpAndPrune(settings);
     } catch (IOException e) {
-      if (StorageFullException.isCauseOf(e) && makeRoom(settings)) {
+      if (StorageFullException.isCauseOf(e) && freeUpSpace(settings)) {
         return RetentionPlan.retryDelayMs(1);
       }
       throw e;
@@ -115,7 +121,8 @@ final class BackupSchedule {
 
   private long backUpAndPrune(BackupSettings settings) throws IOException, BackupException {
     findLastBackups();
-    // A master writes one snapshot at a time, and a new archive would take one for its base.
+    // Start the archiver only if a backup exists. A master writes one snapshot at a time, and a new
+    // archive would request one as its base.
     if (lastIntactMs != 0 && !needsBackup) {
       actions.startArchiver();
     }
@@ -183,7 +190,7 @@ final class BackupSchedule {
   }
 
   /** Frees space by deleting as little expired data as possible; returns whether it deleted any. */
-  private boolean makeRoom(BackupSettings settings) throws IOException {
+  private boolean freeUpSpace(BackupSettings settings) throws IOException {
     if (!destination.isOwnedBy(actions.sentinelIds())) {
       return false;
     }

@@ -41,7 +41,10 @@ public record BackupSettings(
               time ->
                   time.compareTo(Archiver.MAX_UPLOAD_INTERVAL) > 0 ? "must be at most 1m" : null);
 
-  /** In the order of publication, so that a new retention never applies to the old destination. */
+  /**
+   * The directives in the order in which changes are published, so that a new retention never
+   * applies to the old destination.
+   */
   public static final List<Directive<?>> DIRECTIVES =
       List.of(DESTINATION, INTERVAL, RETENTION, RETENTION_GRACE, ARCHIVE, ARCHIVE_INTERVAL);
 

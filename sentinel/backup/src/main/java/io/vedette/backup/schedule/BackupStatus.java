@@ -37,7 +37,7 @@ public record BackupStatus(
   }
 
   /** Returns the status while no sentinel runs the job. */
-  public static BackupStatus unattended(BackupSettings settings, String error) {
+  public static BackupStatus withoutRunner(BackupSettings settings, String error) {
     return new BackupStatus(
         settings.destination(),
         "",

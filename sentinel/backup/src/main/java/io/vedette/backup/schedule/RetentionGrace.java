@@ -8,25 +8,31 @@ import java.util.regex.Pattern;
 /**
  * Delays every change that makes data expire sooner: a shortened retention, because {@code 7}
  * (seconds) and {@code 6M} (minutes) are easily taken for days and months, and a forward jump of
- * the clock. The opposite changes apply at once. Waits are measured by monotonic clocks, so that a
- * wrong date cannot end them. Pure.
+ * the clock. The opposite changes apply at once. Delays are measured by monotonic clocks, so that a
+ * wrong date cannot end them. Does no I/O.
  *
  * @param appliedMs the retention that is in force
  * @param wantedMs the configured retention
- * @param waitedMs how long the configured retention has waited
+ * @param waitedMs how long the configured retention has been pending
  * @param clockMs the Unix time of the last update; 0 if it is unknown
- * @param jumpMs the part of that time which no monotonic clock has measured, and which still waits
- * @param jumpWaitedMs how long the last jump has waited
+ * @param jumpMs the forward clock jump that is included in {@code clockMs} but does not count yet
+ * @param jumpWaitedMs how long the last jump has been pending
  */
 record RetentionGrace(
     long appliedMs, long wantedMs, long waitedMs, long clockMs, long jumpMs, long jumpWaitedMs) {
   /** Keeps everything, for a destination whose earlier retention is unknown. */
-  static final RetentionGrace UNKNOWN = inForce(Long.MAX_VALUE);
+  static final RetentionGrace UNKNOWN = alreadyApplied(Long.MAX_VALUE);
 
-  /** Each update of the stored time costs a request, and a version in a versioned bucket. */
+  /**
+   * The interval at which the stored time is updated. Each update costs a request, and a version in
+   * a versioned bucket.
+   */
   private static final long MAX_STORED_CLOCK_AGE_MS = 300_000;
 
-  /** Exceeds the age of the stored time, so that a takeover does not count as a jump. */
+  /**
+   * The largest clock drift that is not a jump. It exceeds the age of the stored time, so that a
+   * takeover by another sentinel does not count as a jump.
+   */
   private static final long MAX_DRIFT_MS = 2 * MAX_STORED_CLOCK_AGE_MS;
 
   private static final Pattern FORMAT =
@@ -34,7 +40,7 @@ record RetentionGrace(
           "applied-ms (\\d+)\nwanted-ms (\\d+)\nwaited-ms (\\d+)\n"
               + "(?:clock-ms (\\d+)\njump-ms (\\d+)\njump-waited-ms (\\d+)\n)?");
 
-  static RetentionGrace inForce(long retentionMs) {
+  static RetentionGrace alreadyApplied(long retentionMs) {
     return new RetentionGrace(retentionMs, retentionMs, 0, 0, 0, 0);
   }
 
@@ -63,7 +69,10 @@ record RetentionGrace(
     return wantedMs < appliedMs;
   }
 
-  /** Returns the start of a retention period, without the jump that still waits. */
+  /**
+   * Returns the start of a retention period, ignoring a clock jump whose grace period has not
+   * ended.
+   */
   long windowMs(long retentionMs) {
     return Math.max(0, clockMs - jumpMs) - retentionMs;
   }

@@ -9,7 +9,7 @@ import java.util.Collection;
 public final class RunnerChoice {
   /** A sentinel's part in scheduled backups. */
   public enum State {
-    /** It has no destination, or no contact with a majority. */
+    /** The sentinel has no backup destination, or no contact with a majority. */
     INELIGIBLE,
     STANDBY,
     RUNNING

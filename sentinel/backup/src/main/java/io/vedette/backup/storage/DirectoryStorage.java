@@ -125,7 +125,7 @@ public final class DirectoryStorage implements BackupStorage {
         Files.deleteIfExists(dir);
       }
     } catch (DirectoryNotEmptyException _) {
-      // It has other files.
+      // The directory is not empty, so it stays.
     }
   }
 

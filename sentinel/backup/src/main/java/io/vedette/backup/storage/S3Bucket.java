@@ -82,7 +82,7 @@ final class S3Bucket {
   }
 
   /** Like {@link #send}, with long retries, for a request whose failure would waste much work. */
-  <T> T sendPatiently(String key, Request<T> request) throws IOException {
+  <T> T sendWithLongRetries(String key, Request<T> request) throws IOException {
     return send(key, request, LONG_ATTEMPTS);
   }
 

@@ -51,7 +51,7 @@ final class S3Part implements Closeable {
     return bytes;
   }
 
-  /** Returns how far any attempt has sent the body. Thread-safe. */
+  /** Returns the largest number of body bytes that any attempt has sent. Thread-safe. */
   long sentBytes() {
     return sentBytes.get();
   }

@@ -121,7 +121,7 @@ public final class S3Storage implements BackupStorage {
     try {
       bucket.send(key, s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name).key(key)));
     } catch (NoSuchFileException _) {
-      // Amazon reports success in this case, but not every server does.
+      // Amazon S3 reports success for a missing object, but not every server does.
     }
   }
 

@@ -96,7 +96,7 @@ final class S3Upload extends BackupStorage.Upload {
     if (uploadId == null) {
       uploadId =
           bucket
-              .sendPatiently(
+              .sendWithLongRetries(
                   key,
                   s3 ->
                       s3.createMultipartUpload(
@@ -131,7 +131,7 @@ final class S3Upload extends BackupStorage.Upload {
             new FutureTask<>(
                 () ->
                     ScopedValue.where(S3Transport.PROGRESS, part::onSent)
-                        .call(() -> bucket.sendPatiently(key, request))));
+                        .call(() -> bucket.sendWithLongRetries(key, request))));
     Thread.startVirtualThread(transfer.etag());
     filling = new S3Part();
   }
@@ -183,7 +183,7 @@ final class S3Upload extends BackupStorage.Upload {
   private void complete() throws IOException {
     AtomicInteger attempts = new AtomicInteger();
     try {
-      bucket.sendPatiently(
+      bucket.sendWithLongRetries(
           key,
           s3 -> {
             attempts.incrementAndGet();
@@ -205,7 +205,8 @@ final class S3Upload extends BackupStorage.Upload {
 
   private boolean isStored() throws IOException {
     return bucket
-        .sendPatiently(key, s3 -> s3.listObjectsV2(list -> list.bucket(bucket.name).prefix(key)))
+        .sendWithLongRetries(
+            key, s3 -> s3.listObjectsV2(list -> list.bucket(bucket.name).prefix(key)))
         .contents()
         .stream()
         .anyMatch(

@@ -182,7 +182,7 @@ class ArchiverTest {
                 new Masters(
                     ClientAccess.OPEN, Map.of("a", Address.local(master.getLocalPort()))))) {
       assertThat(cuts.take().shards()).allMatch(ShardPosition::isRestoring);
-      assertThat(cuts.restMs()).isGreaterThanOrEqualTo(700);
+      assertThat(cuts.cooldownMs()).isGreaterThanOrEqualTo(700);
     }
   }
 }

@@ -45,17 +45,17 @@ public final class FailoverWarmup {
   /** Acts as the leader and then as a voter; returns whether the master was replaced. */
   public boolean simulate() {
     ask("monitor", NAME, HOST, "1", "2");
-    hear(FORMER, 0);
-    goOn();
+    receiveHello(FORMER, 0);
+    runRounds();
     sentinelCore.closed(masterLink, nowMs);
     sentinelCore.refused(masterLink, nowMs);
     ask("is-master-down-by-addr", HOST, "1", "0", "*");
     hasMasterRestarted = true;
     sentinelCore.onConnected(masterLink, HOST, nowMs);
-    goOn();
+    runRounds();
     boolean isReplaced = leaders.equals(Map.of(FORMER, "2", 3, "2"));
     ask("is-master-down-by-addr", HOST, "2", "2", PEER_ID);
-    hear(3, 2);
+    receiveHello(3, 2);
     ask("get-master-addr-by-name", NAME);
     return isReplaced;
   }
@@ -65,13 +65,13 @@ public final class FailoverWarmup {
         Stream.concat(Stream.of("sentinel"), Stream.of(words)).toList(), nowMs, new ReplyBuffer());
   }
 
-  private void hear(int master, long epoch) {
+  private void receiveHello(int master, long epoch) {
     Hello hello =
         new Hello(new Endpoint(HOST, 4), PEER_ID, epoch, NAME, new Endpoint(HOST, master), epoch);
     sentinelCore.onHello(hello.toString(), nowMs);
   }
 
-  private void goOn() {
+  private void runRounds() {
     for (int round = 0; round < ROUNDS; round++) {
       nowMs += ROUND_MS;
       sentinelCore.tick(nowMs);

@@ -20,7 +20,7 @@ final class HostNameCache {
     /** The last resolved address; null if there is none. */
     String address;
 
-    boolean isAsked;
+    boolean isLookupPending;
     long dueMs;
     long usedMs;
   }
@@ -68,8 +68,8 @@ final class HostNameCache {
     if (name == null) {
       return host;
     }
-    if (context.settings.resolvesNames() && !name.isAsked && context.nowMs >= name.dueMs) {
-      name.isAsked = true;
+    if (context.settings.resolvesNames() && !name.isLookupPending && context.nowMs >= name.dueMs) {
+      name.isLookupPending = true;
       context.order(new RedisSentinelEffect.LookUp(host));
     }
     return name.address == null ? host : name.address;
@@ -81,7 +81,7 @@ final class HostNameCache {
   void onResolved(String host, String address) {
     Name name = use(host);
     if (name != null) {
-      name.isAsked = false;
+      name.isLookupPending = false;
       name.dueMs = context.nowMs + REFRESH_MS;
       name.address = address == null ? name.address : address;
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class InstanceCommands {
   /** Receives a server's INFO. */
   interface Listener {
-    void onInfo(RedisInstance server, String info, long askedMs);
+    void onInfo(RedisInstance server, String info, long lastRequestMs);
   }
 
   private final SentinelContext context;
@@ -24,13 +24,13 @@ final class InstanceCommands {
   }
 
   void requestInfo(RedisInstance server) {
-    long askedMs = context.nowMs;
-    server.infoAskedMs = askedMs;
+    long lastRequestMs = context.nowMs;
+    server.infoAskedMs = lastRequestMs;
     context.send(
         server.link,
         reply -> {
           if (!reply.isError() && reply.text() != null) {
-            listener.onInfo(server, reply.text(), askedMs);
+            listener.onInfo(server, reply.text(), lastRequestMs);
           }
         },
         name("INFO"));
@@ -108,7 +108,7 @@ final class InstanceCommands {
     boolean isLoading = reply.beginsWith("LOADING");
     if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
       link.markAuthenticated();
-      link.wellMs = context.nowMs;
+      link.lastOkPingReplyMs = context.nowMs;
       link.unansweredMs = -1;
       if (instance instanceof RedisInstance server && !isLoading) {
         server.rebootedMs = -1;

@@ -34,7 +34,7 @@ final class InstanceFields {
       put("failover-state", masterMonitor.failover.step().text);
     }
     put("last-ping-sent", link.unansweredMs < 0 ? 0 : nowMs - link.unansweredMs);
-    put("last-ok-ping-reply", nowMs - link.wellMs);
+    put("last-ok-ping-reply", nowMs - link.lastOkPingReplyMs);
     put("last-ping-reply", nowMs - link.answeredMs);
     if (instance.isDown()) {
       put("s-down-time", nowMs - instance.downSinceMs());

@@ -10,7 +10,7 @@ final class InstanceLink {
   static final int MAX_AWAITED = 100;
 
   final long id;
-  private final long madeMs;
+  private final long createdAtMs;
   final Deque<Consumer<RedisReply>> awaited = new ArrayDeque<>();
   private boolean open;
   private int openings;
@@ -27,7 +27,7 @@ final class InstanceLink {
 
   long pingedMs;
   long answeredMs;
-  long wellMs;
+  long lastOkPingReplyMs;
 
   /** How long the last ping took. */
   long roundTripMs;
@@ -36,9 +36,9 @@ final class InstanceLink {
 
   InstanceLink(long id, long nowMs) {
     this.id = id;
-    madeMs = nowMs;
+    createdAtMs = nowMs;
     answeredMs = nowMs;
-    wellMs = nowMs;
+    lastOkPingReplyMs = nowMs;
   }
 
   void onOpened(String host, long nowMs) {
@@ -110,7 +110,7 @@ final class InstanceLink {
 
   /** Whether the other end has ever answered a ping, or refused a connection. */
   boolean hasRepliedOrRefused() {
-    return refused || answeredMs > madeMs;
+    return refused || answeredMs > createdAtMs;
   }
 
   boolean isOpenFor(long ms, long nowMs) {
@@ -122,14 +122,14 @@ final class InstanceLink {
     if (unansweredMs >= 0) {
       return nowMs - unansweredMs;
     }
-    return open ? 0 : nowMs - wellMs;
+    return open ? 0 : nowMs - lastOkPingReplyMs;
   }
 
   /** Excludes a pause of this sentinel from the instance's measured silence. */
-  void discountPause(long awayMs) {
-    wellMs += awayMs;
+  void discountPause(long localPauseMs) {
+    lastOkPingReplyMs += localPauseMs;
     if (unansweredMs >= 0) {
-      unansweredMs += awayMs;
+      unansweredMs += localPauseMs;
     }
   }
 }

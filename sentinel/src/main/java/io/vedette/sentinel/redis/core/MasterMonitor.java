@@ -24,7 +24,7 @@ final class MasterMonitor {
   private static final int WRONG_ROLE_INFOS = 10;
 
   /** How long discovery pauses after a reset, so that the client can observe the reset state. */
-  private static final long BLANK_MS = 200;
+  private static final long DISCOVERY_PAUSE_MS = 200;
 
   /** The grace period for the first connections after startup, which can be slow under load. */
   private static final long START_MS = 5_000;
@@ -40,7 +40,7 @@ final class MasterMonitor {
   private final ReplicaReconfiguration reconfiguration;
   private final MasterRestartGuard restartGuard;
   private final Map<Long, MasterMonitor> byLink;
-  private long blankUntilMs;
+  private long discoveryPausedUntilMs;
 
   /**
    * @param byLink the map, shared by all monitors, from connection id to the owning monitor
@@ -109,7 +109,7 @@ final class MasterMonitor {
     master.server = connect(master.endpoint(), true);
     master.trustServer();
     master.objectivelyDownSinceMs = -1;
-    blankUntilMs = context.nowMs + BLANK_MS;
+    discoveryPausedUntilMs = context.nowMs + DISCOVERY_PAUSE_MS;
     context.warn(master, "+reset-master", master.describe());
     context.save();
   }
@@ -134,7 +134,7 @@ final class MasterMonitor {
       restartGuard.onMasterConnected();
     }
     // INFO goes first, so that a master is not marked up before its dataset is known.
-    if (instance instanceof RedisInstance server && context.nowMs >= blankUntilMs) {
+    if (instance instanceof RedisInstance server && context.nowMs >= discoveryPausedUntilMs) {
       commands.requestInfo(server);
     }
     commands.ping(instance);
@@ -144,17 +144,17 @@ final class MasterMonitor {
   /** Runs the periodic work that is due. */
   void tick(boolean isTilted) {
     for (Instance instance : instances()) {
-      tend(instance);
+      maintainLink(instance);
     }
     evaluate(isTilted);
   }
 
-  private void tend(Instance instance) {
+  private void maintainLink(Instance instance) {
     InstanceLink link = instance.link;
     long nowMs = context.nowMs;
     // Keep the address cached for a failover.
     context.names.address(instance.endpoint.host());
-    if (!link.isOpen() || nowMs < blankUntilMs) {
+    if (!link.isOpen() || nowMs < discoveryPausedUntilMs) {
       return;
     }
     long downAfterMs = master.settings.downAfterMs;
@@ -198,7 +198,7 @@ final class MasterMonitor {
     restartGuard.advance();
     for (Instance instance : instances()) {
       if (!isTilted || instance.isDown() || hasProvablyFailed(instance)) {
-        judge(instance);
+        updateDownState(instance);
       }
     }
     if (isTilted && !considersMasterDown(true) && failover.step() != RedisFailover.Step.REWIRING) {
@@ -239,7 +239,7 @@ final class MasterMonitor {
     }
   }
 
-  private void judge(Instance instance) {
+  private void updateDownState(Instance instance) {
     boolean isDown = isSilent(instance) || instance == master.server && isUseless(master.server);
     if (isDown && !instance.isDown()) {
       instance.markDown(context.nowMs);
@@ -257,7 +257,7 @@ final class MasterMonitor {
   }
 
   private boolean isSilent(Instance instance) {
-    if (context.nowMs - context.begunMs < START_MS && !instance.link.hasRepliedOrRefused()) {
+    if (context.nowMs - context.startedAtMs < START_MS && !instance.link.hasRepliedOrRefused()) {
       return false;
     }
     return instance.link.silentMs(context.nowMs) > master.settings.downAfterMs
@@ -292,7 +292,7 @@ final class MasterMonitor {
     }
   }
 
-  private void onInfo(RedisInstance server, String text, long askedMs) {
+  private void onInfo(RedisInstance server, String text, long lastRequestMs) {
     ReplicationStatus before = server.info;
     ReplicationStatus info = ReplicationStatus.parse(text);
     boolean isRestarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
@@ -308,7 +308,7 @@ final class MasterMonitor {
     }
     server.hasFollowed |= !info.isMaster();
     server.info = info;
-    server.recordInfo(text, askedMs, context.nowMs);
+    server.recordInfo(text, lastRequestMs, context.nowMs);
     server.wasInSync |= server == master.server || info.linkUp() && master.leads(server);
     if (server == master.server) {
       restartGuard.onMasterInfo(isRestarted);
@@ -327,7 +327,7 @@ final class MasterMonitor {
   void onHello(Hello hello) {
     PeerSentinel peer = master.peers.get(hello.runId());
     if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
-      peer = context.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
+      peer = context.names.isKnown(hello.sentinel()) ? registerPeer(hello, peer) : null;
       if (peer == null) {
         return;
       }
@@ -359,7 +359,7 @@ final class MasterMonitor {
   }
 
   /** Registers a sentinel that is new or has changed its address. */
-  private PeerSentinel meet(Hello hello, PeerSentinel before) {
+  private PeerSentinel registerPeer(Hello hello, PeerSentinel before) {
     if (before == null && master.peers.size() >= MAX_INSTANCES) {
       return null;
     }

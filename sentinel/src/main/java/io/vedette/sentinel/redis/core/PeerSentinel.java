@@ -12,10 +12,10 @@ final class PeerSentinel extends Instance {
 
   boolean reportsMasterDown;
   long reportedMs;
-  long askedMs;
+  long lastRequestMs;
 
   /** The last epoch in which this peer was asked for its vote. */
-  long askedEpoch = -1;
+  long voteRequestEpoch = -1;
 
   /** The last epoch in which it gave or refused its vote. */
   long answeredEpoch = -1;

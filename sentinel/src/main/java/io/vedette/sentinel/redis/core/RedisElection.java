@@ -31,7 +31,7 @@ final class RedisElection {
   private static final long ABSENT_MS = 2_000;
 
   /** The run id placeholder for a request or reply without a vote. */
-  private static final String NOBODY = "*";
+  private static final String NO_VOTE = "*";
 
   private final SentinelContext context;
 
@@ -47,11 +47,13 @@ final class RedisElection {
   void ask(MonitoredMaster master, long epoch) {
     long nowMs = context.nowMs;
     boolean isEager = nowMs - master.server.downSinceMs() < EAGER_FOR_MS;
-    long patientMs = context.ms(SentinelInterval.ASK_PERIOD);
-    long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
+    long askPeriodMs = context.ms(SentinelInterval.ASK_PERIOD);
+    long resendIntervalMs =
+        Math.min(askPeriodMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : askPeriodMs);
     for (PeerSentinel peer : master.peers.values()) {
       boolean hasReported = epoch >= 0 ? peer.answeredEpoch == epoch : peer.reportsMasterDown;
-      if (peer.askedEpoch != epoch || nowMs - peer.askedMs >= (hasReported ? patientMs : againMs)) {
+      if (peer.voteRequestEpoch != epoch
+          || nowMs - peer.lastRequestMs >= (hasReported ? askPeriodMs : resendIntervalMs)) {
         ask(master, peer, epoch);
       }
     }
@@ -61,8 +63,8 @@ final class RedisElection {
     if (!peer.link.isOpen()) {
       return;
     }
-    peer.askedEpoch = epoch;
-    peer.askedMs = context.nowMs;
+    peer.voteRequestEpoch = epoch;
+    peer.lastRequestMs = context.nowMs;
     RedisInstance server = master.server;
     context.send(
         peer.link,
@@ -76,7 +78,7 @@ final class RedisElection {
         master.announced().host(),
         Integer.toString(master.endpoint().port()),
         Long.toString(epoch >= 0 ? epoch : context.epoch),
-        epoch >= 0 ? context.id : NOBODY);
+        epoch >= 0 ? context.id : NO_VOTE);
   }
 
   private void take(PeerSentinel peer, long epoch, RedisReply reply) {
@@ -87,7 +89,7 @@ final class RedisElection {
     peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
     peer.reportedMs = context.nowMs;
     String leader = reply.items().get(1).text();
-    if (leader != null && !leader.equals(NOBODY)) {
+    if (leader != null && !leader.equals(NO_VOTE)) {
       peer.leader = leader;
       peer.leaderEpoch = reply.number(2);
     }

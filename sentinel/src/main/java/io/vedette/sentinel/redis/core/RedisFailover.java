@@ -46,15 +46,16 @@ final class RedisFailover {
   private static final long CHOICE_MS = 1_000;
 
   /** The retry delay after an attempt that found no eligible replica. */
-  private static final long AGAIN_MS = 5_000;
+  private static final long RETRY_DELAY_MS = 5_000;
 
   /**
-   * The retry interval, in election timeouts, while this sentinel still has no candidate. Every
-   * attempt makes the voters wait for one timeout, and a voter may know a replica that qualifies.
+   * The retry interval, in election timeouts, while this sentinel still knows no replica to
+   * promote. Every attempt makes the voters wait for one timeout, and a voter may know a replica
+   * that qualifies.
    */
   private static final int NO_CANDIDATE_TIMEOUTS = 3;
 
-  private static final long ASK_MS = 100;
+  private static final long QUERY_INTERVAL_MS = 100;
   private static final String NOT_ELECTED = "-failover-abort-not-elected";
 
   private final SentinelContext context;
@@ -72,7 +73,7 @@ final class RedisFailover {
   private long needsCandidateUntilMs;
   private RedisInstance chosen;
   private boolean chosenHadData;
-  private boolean isObeyed;
+  private boolean isPromotionAccepted;
 
   RedisFailover(
       SentinelContext context,
@@ -105,15 +106,15 @@ final class RedisFailover {
   }
 
   void onObjectivelyDown() {
-    notBeforeMs = Math.max(notBeforeMs, ownTurnMs(peer -> peer.link.isOpen(), TURN_MS));
+    notBeforeMs = Math.max(notBeforeMs, candidacyStartMs(peer -> peer.link.isOpen(), TURN_MS));
   }
 
   /** Returns when this sentinel may run for election: after all matching peers with lower ids. */
-  private long ownTurnMs(Predicate<PeerSentinel> stands, long minMs) {
+  private long candidacyStartMs(Predicate<PeerSentinel> isCandidate, long minMs) {
     long turnMs = minMs;
     int before = 0;
     for (PeerSentinel peer : master.peers.values()) {
-      if (stands.test(peer) && !peer.isDown() && peer.runId().compareTo(context.id) < 0) {
+      if (isCandidate.test(peer) && !peer.isDown() && peer.runId().compareTo(context.id) < 0) {
         before++;
         turnMs = Math.max(turnMs, TURN_ROUND_TRIPS * peer.link.roundTripMs);
       }
@@ -133,10 +134,10 @@ final class RedisFailover {
     if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
       abort(NOT_ELECTED);
     }
-    standBack();
+    deferCandidacy();
   }
 
-  private void standBack() {
+  private void deferCandidacy() {
     notBeforeMs =
         context.nowMs
             + context.ms(SentinelInterval.ELECTION_TIMEOUT)
@@ -219,14 +220,14 @@ final class RedisFailover {
     } else if (outcome == RedisElection.Outcome.LOST) {
       // A new election would only interrupt the winner.
       abort(NOT_ELECTED);
-      standBack();
+      deferCandidacy();
     } else if (outcome == RedisElection.Outcome.SPLIT && lostElections < MAX_QUICK_REPEATS) {
       lostElections++;
       abort(NOT_ELECTED);
       // The candidates started too close together, so use the maximum delay between them. The first
       // one retries immediately.
       notBeforeMs =
-          ownTurnMs(
+          candidacyStartMs(
               peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
     } else if (context.nowMs - stepMs >= context.ms(SentinelInterval.ELECTION_TIMEOUT)) {
       lostElections++;
@@ -248,24 +249,24 @@ final class RedisFailover {
       abort("-failover-abort-master-is-back");
       return;
     }
-    boolean allHeard =
+    boolean allResponded =
         master.replicas.values().stream()
             .filter(replica -> replica.link.isOpen() && !replica.isDown())
             .allMatch(replica -> replica.hasInfoSince(stepMs));
-    if (!allHeard && context.nowMs - stepMs < CHOICE_MS) {
+    if (!allResponded && context.nowMs - stepMs < CHOICE_MS) {
       return;
     }
     Optional<RedisInstance> best = RedisReplicaSelector.best(master, context, isForced);
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
-      notBeforeMs = context.nowMs + AGAIN_MS;
+      notBeforeMs = context.nowMs + RETRY_DELAY_MS;
       needsCandidateUntilMs =
           context.nowMs + NO_CANDIDATE_TIMEOUTS * context.ms(SentinelInterval.ELECTION_TIMEOUT);
       return;
     }
     chosen = best.get();
     chosenHadData = RedisReplicaSelector.hasData(chosen, master);
-    isObeyed = false;
+    isPromotionAccepted = false;
     context.warn(master, "+selected-slave", master.describe(chosen));
     context.publishEvent("+failover-state-send-slaveof-noone", master.describe(chosen));
     enter(Step.PROMOTION);
@@ -282,9 +283,9 @@ final class RedisFailover {
         reply -> {
           if (reply.isError() && server == chosen && step == Step.PROMOTION) {
             abort("-failover-abort-slave-timeout");
-            notBeforeMs = context.nowMs + AGAIN_MS;
+            notBeforeMs = context.nowMs + RETRY_DELAY_MS;
           } else {
-            isObeyed = true;
+            isPromotionAccepted = true;
             commands.requestInfo(server);
           }
         });
@@ -299,10 +300,11 @@ final class RedisFailover {
       promoted();
     } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");
-    } else if (context.nowMs - chosen.reconfiguredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
+    } else if (context.nowMs - chosen.reconfiguredMs
+        >= QUERY_INTERVAL_MS * (isPromotionAccepted ? 1 : 10)) {
       // The connection may have been lost with the command or its reply.
       chosen.reconfiguredMs = context.nowMs;
-      if (isObeyed) {
+      if (isPromotionAccepted) {
         commands.requestInfo(chosen);
       } else {
         command();

@@ -54,10 +54,10 @@ final class RedisInstance extends Instance {
     return info.runId();
   }
 
-  void recordInfo(String text, long askedMs, long nowMs) {
+  void recordInfo(String text, long lastRequestMs, long nowMs) {
     infoText = text;
     infoMs = nowMs;
-    infoAnsweredFromMs = askedMs;
+    infoAnsweredFromMs = lastRequestMs;
   }
 
   /** Whether the server has answered an INFO request sent at or after this time. */

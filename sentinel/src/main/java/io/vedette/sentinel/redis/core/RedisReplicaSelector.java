@@ -52,7 +52,7 @@ final class RedisReplicaSelector {
   }
 
   private static Optional<RedisInstance> best(List<RedisInstance> candidates, DatasetStatus data) {
-    Comparator<RedisInstance> mostDataFirst =
+    Comparator<RedisInstance> byOffsetDescending =
         Comparator.<RedisInstance, Lineage>comparing(replica -> lineage(replica, data))
             .thenComparing(replica -> !(replica.info.isMaster() && replica.hasFollowed))
             .thenComparingLong(replica -> -replica.info.dataset().offsetIn(data))
@@ -60,7 +60,7 @@ final class RedisReplicaSelector {
             .thenComparingLong(replica -> -replica.info.offset())
             .thenComparing(replica -> replica.runId().isEmpty())
             .thenComparing(RedisInstance::runId);
-    Optional<RedisInstance> first = candidates.stream().min(mostDataFirst);
+    Optional<RedisInstance> first = candidates.stream().min(byOffsetDescending);
     if (first.isEmpty() || !first.get().info.wasStreaming()) {
       return first;
     }
@@ -69,7 +69,7 @@ final class RedisReplicaSelector {
         .filter(replica -> replica.info.wasStreaming() && lineage(replica, data) == lineage)
         .min(
             Comparator.<RedisInstance>comparingInt(replica -> replica.info.priority())
-                .thenComparing(mostDataFirst));
+                .thenComparing(byOffsetDescending));
   }
 
   private static Lineage lineage(RedisInstance replica, DatasetStatus master) {
@@ -105,7 +105,7 @@ final class RedisReplicaSelector {
         && !server.info.isLoading()
         && (server.hasFollowed || master.isBehind(server))
         && nowMs - server.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD)
-        && nowMs - server.link.wellMs <= context.validMs(SentinelInterval.PING_PERIOD)
+        && nowMs - server.link.lastOkPingReplyMs <= context.validMs(SentinelInterval.PING_PERIOD)
         && server.info.linkDownMs()
             <= masterDownMs + MAX_LINK_DOWN_FACTOR * master.settings.downAfterMs;
   }

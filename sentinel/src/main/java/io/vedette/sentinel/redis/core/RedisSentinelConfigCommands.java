@@ -44,21 +44,25 @@ final class RedisSentinelConfigCommands {
   private String set(List<String> words) {
     Map<String, String> wanted = new LinkedHashMap<>();
     for (int i = 0; i < words.size(); i += 2) {
-      String said = words.get(i);
-      String option = said.toLowerCase(Locale.ROOT);
+      String optionName = words.get(i);
+      String option = optionName.toLowerCase(Locale.ROOT);
       if (!settings.has(option)) {
-        return "ERR Invalid argument '" + said + "' to SENTINEL CONFIG SET";
+        return "ERR Invalid argument '" + optionName + "' to SENTINEL CONFIG SET";
       }
       if (wanted.containsKey(option)) {
-        return "ERR Duplicate argument '" + said + "' to SENTINEL CONFIG SET";
+        return "ERR Duplicate argument '" + optionName + "' to SENTINEL CONFIG SET";
       }
       if (i + 1 == words.size()) {
-        return "ERR Missing argument '" + said + "' value";
+        return "ERR Missing argument '" + optionName + "' value";
       }
       try {
         wanted.put(option, LocalSentinelSettings.checked(option, words.get(i + 1)));
       } catch (IllegalArgumentException e) {
-        return "ERR Invalid value '" + words.get(i + 1) + "' to SENTINEL CONFIG SET '" + said + "'";
+        return "ERR Invalid value '"
+            + words.get(i + 1)
+            + "' to SENTINEL CONFIG SET '"
+            + optionName
+            + "'";
       }
     }
     wanted.forEach(settings::set);

@@ -21,13 +21,13 @@ public final class RedisSentinelCore {
   private static final long SAVE_AGAIN_MS = 1_000;
 
   /** Time between inputs beyond this limit counts as a local pause, not as silence of others. */
-  private static final long AWAY_MS = 200;
+  private static final long LOCAL_PAUSE_THRESHOLD_MS = 200;
 
   final SentinelContext context;
   final Map<String, MasterMonitor> masterMonitors = new LinkedHashMap<>();
   private final Map<Long, MasterMonitor> byLink = new HashMap<>();
   private Tilt tilt;
-  private boolean hasBegun;
+  private boolean hasStarted;
   private final RedisSentinelReplies replies;
 
   public RedisSentinelCore(LocalSentinel self, RandomGenerator random, long nowMs) {
@@ -52,14 +52,14 @@ public final class RedisSentinelCore {
   }
 
   private void at(long nowMs) {
-    if (!hasBegun) {
+    if (!hasStarted) {
       // Start timing now, so that a slow startup does not trigger tilt mode.
-      hasBegun = true;
+      hasStarted = true;
       tilt = new Tilt((int) SentinelInterval.TILT_PERIOD.standardMs, nowMs);
-      context.begunMs = nowMs;
+      context.startedAtMs = nowMs;
     }
-    if (nowMs - context.nowMs > AWAY_MS) {
-      forgive(nowMs - context.nowMs - AWAY_MS);
+    if (nowMs - context.nowMs > LOCAL_PAUSE_THRESHOLD_MS) {
+      discountLocalPause(nowMs - context.nowMs - LOCAL_PAUSE_THRESHOLD_MS);
     }
     boolean wasActive = tilt.isActive();
     tilt.onInput(nowMs, ms(SentinelInterval.TILT_TRIGGER), ms(SentinelInterval.TILT_PERIOD));
@@ -69,10 +69,10 @@ public final class RedisSentinelCore {
     }
   }
 
-  private void forgive(long awayMs) {
+  private void discountLocalPause(long localPauseMs) {
     masterMonitors.values().stream()
         .flatMap(masterMonitor -> masterMonitor.instances().stream())
-        .forEach(instance -> instance.link.discountPause(awayMs));
+        .forEach(instance -> instance.link.discountPause(localPauseMs));
   }
 
   /**

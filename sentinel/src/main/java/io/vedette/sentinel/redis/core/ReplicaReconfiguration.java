@@ -11,17 +11,18 @@ final class ReplicaReconfiguration {
   /** The time that a reconfigured server has to report its new master. */
   private static final long RECONFIGURE_GRACE_MS = 3_000;
 
-  private static final long ASK_MS = 200;
+  private static final long QUERY_INTERVAL_MS = 200;
 
   private final SentinelContext context;
   private final MonitoredMaster master;
-  private final InstanceCommands talk;
+  private final InstanceCommands instanceCommands;
   private boolean isReconfiguring;
 
-  ReplicaReconfiguration(SentinelContext context, MonitoredMaster master, InstanceCommands talk) {
+  ReplicaReconfiguration(
+      SentinelContext context, MonitoredMaster master, InstanceCommands instanceCommands) {
     this.context = context;
     this.master = master;
-    this.talk = talk;
+    this.instanceCommands = instanceCommands;
   }
 
   /**
@@ -58,7 +59,7 @@ final class ReplicaReconfiguration {
           master.settings.reconfigScript,
           List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort));
     }
-    talk.broadcastHello();
+    instanceCommands.broadcastHello();
   }
 
   /** Starts pointing the replicas to the master that this sentinel has appointed. */
@@ -75,11 +76,11 @@ final class ReplicaReconfiguration {
   /**
    * Reconfigures the next few replicas.
    *
-   * @param beganMs when the reconfiguration started
+   * @param startedAtMs when the reconfiguration started
    * @return whether all reachable replicas are done, or the timeout has expired
    */
-  boolean isDone(long beganMs) {
-    boolean isLate = context.nowMs - beganMs > master.settings.failoverTimeoutMs;
+  boolean isDone(long startedAtMs) {
+    boolean isLate = context.nowMs - startedAtMs > master.settings.failoverTimeoutMs;
     long busy = master.replicas.values().stream().filter(ReplicaReconfiguration::isBusy).count();
     boolean areAllDone = true;
     for (RedisInstance replica : master.replicas.values()) {
@@ -126,8 +127,8 @@ final class ReplicaReconfiguration {
             > context.ms(SentinelInterval.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
       context.publishEvent("-slave-reconf-sent-timeout", master.describe(replica));
-    } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
-      talk.requestInfo(replica);
+    } else if (context.nowMs - replica.infoAskedMs >= QUERY_INTERVAL_MS) {
+      instanceCommands.requestInfo(replica);
     }
   }
 
@@ -139,7 +140,8 @@ final class ReplicaReconfiguration {
   private void command(RedisInstance replica, String event) {
     replica.reconfiguredMs = context.nowMs;
     replica.wrongMasterSinceMs = -1;
-    talk.sendReplicaOf(replica, master.announced(), reply -> talk.requestInfo(replica));
+    instanceCommands.sendReplicaOf(
+        replica, master.announced(), reply -> instanceCommands.requestInfo(replica));
     context.publishEvent(event, master.describe(replica));
   }
 
@@ -158,9 +160,10 @@ final class ReplicaReconfiguration {
       replica.wrongMasterSinceMs = context.nowMs;
     }
     // A server first seen as a master may be a replica that another sentinel has just promoted.
-    boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed && replica.wasInSync;
+    boolean hasRejoinedAsMaster =
+        replica.info.isMaster() && !replica.hasFollowed && replica.wasInSync;
     if (isMasterSane()
-        && (hasComeBack && isAgreed()
+        && (hasRejoinedAsMaster && isAgreed()
             || context.nowMs - replica.wrongMasterSinceMs
                 >= WRONG_MASTER_HELLOS * context.ms(SentinelInterval.PUBLISH_PERIOD))) {
       command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");

@@ -29,13 +29,13 @@ final class SentinelContext {
   final Set<CrashPoint> crashPoints = EnumSet.noneOf(CrashPoint.class);
   long epoch;
   long nowMs;
-  long begunMs;
+  long startedAtMs;
 
   /** Set if saving failed. Votes then do not count, because a restart could allow a second one. */
   boolean isUnsaved;
 
   private List<RedisSentinelEffect> effects = new ArrayList<>();
-  private final List<RedisSentinelEffect> news = new ArrayList<>();
+  private final List<RedisSentinelEffect> pendingEvents = new ArrayList<>();
   private boolean mustSave;
   private long saveDueMs = Long.MAX_VALUE;
   private RedisSentinelEffect.Crash crash;
@@ -69,8 +69,8 @@ final class SentinelContext {
       saveDueMs = Long.MAX_VALUE;
       taken.add(new RedisSentinelEffect.Save());
     }
-    taken.addAll(news);
-    news.clear();
+    taken.addAll(pendingEvents);
+    pendingEvents.clear();
     if (crash != null) {
       taken.add(crash);
     }
@@ -147,17 +147,17 @@ final class SentinelContext {
 
   /** Publishes a warning event and runs the master's notification script. */
   void warn(MonitoredMaster master, String type, String message) {
-    news.add(new RedisSentinelEffect.Publish(type, message, true));
+    pendingEvents.add(new RedisSentinelEffect.Publish(type, message, true));
     if (!master.settings.notificationScript.isEmpty()) {
       runScript(master.settings.notificationScript, List.of(type, message));
     }
   }
 
   void publishEvent(String type, String message) {
-    news.add(new RedisSentinelEffect.Publish(type, message, false));
+    pendingEvents.add(new RedisSentinelEffect.Publish(type, message, false));
   }
 
   void runScript(String program, List<String> arguments) {
-    news.add(new RedisSentinelEffect.Run(program, arguments));
+    pendingEvents.add(new RedisSentinelEffect.Run(program, arguments));
   }
 }

@@ -19,8 +19,9 @@ public record StateLine(List<String> words, boolean isStandard) {
   }
 
   /** Normalizes an option name from older Redis versions or Valkey. */
-  static String option(String said) {
-    return said.toLowerCase(Locale.ROOT)
+  static String option(String optionName) {
+    return optionName
+        .toLowerCase(Locale.ROOT)
         .replace("-slave", "-replica")
         .replace("primary-", "master-");
   }

@@ -82,7 +82,7 @@ final class StateReader {
     int length =
         LocalSentinelSettings.isGlobalOption(option)
             ? 2
-            : isOfMaster(option)
+            : isMasterOption(option)
                 ? 2 + MasterSettings.arguments(option)
                 : lengths.getOrDefault(option, -1);
     if (length < 0) {
@@ -107,7 +107,7 @@ final class StateReader {
     }
   }
 
-  private static boolean isOfMaster(String option) {
+  private static boolean isMasterOption(String option) {
     return MasterSettings.has(option) && !option.equals("quorum");
   }
 

@@ -45,7 +45,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aKilledMasterIsReplacedAtOnceByTheReplicaThatHasMost() {
+  void aKilledMasterIsReplacedAtOnceByTheMostUpToDateReplica() {
     for (long seed : Seeds.range(SEEDS)) {
       RedisSimulation world = ready(seed, 3);
       world.nodes.get(6001).offset += 100;
@@ -408,7 +408,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aRefusalCountsAlsoAfterTheSentinelsStalled() {
+  void aRefusedConnectionTriggersAFailoverEvenDuringTilt() {
     RedisSimulation world = ready(Seeds.one(0), 3);
     world.stall(2_500);
     world.runFor(500);
@@ -418,7 +418,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aShortStallIsNotHeldAgainstTheServers() {
+  void aShortSentinelStallMarksNoServerDown() {
     RedisSimulation world = ready(Seeds.one(0), 3);
     for (int i = 0; i < 50; i++) {
       world.stall(1_500);
@@ -457,7 +457,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aSimulatedCrashComesAtItsPoint() {
+  void simulateFailureCrashesAtTheRequestedStep() {
     for (CrashPoint point : CrashPoint.values()) {
       RedisSimulation world = ready(Seeds.one(0), 3);
       RedisSimulation.Process leader = world.sentinels.get(26_000);

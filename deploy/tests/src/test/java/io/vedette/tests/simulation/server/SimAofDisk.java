@@ -53,7 +53,7 @@ final class SimAofDisk implements AofDisk {
                 done.syncFailed(),
                 syncUs * 1000,
                 done.fileBytes(),
-                done.inForce()));
+                done.activeManifest()));
   }
 
   /** Submits the task and reports a timeout, because the simulation's only thread cannot block. */

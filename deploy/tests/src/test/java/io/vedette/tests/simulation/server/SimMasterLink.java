@@ -45,10 +45,10 @@ final class SimMasterLink
     this.target = target;
     this.number = target.number();
     this.toMessage = toMessage;
-    String askId =
-        copy.node().takeForcedFullSync(copy.shard()) ? ReplicationHistory.NO_ID : target.askId();
+    String psyncId =
+        copy.node().takeForcedFullSync(copy.shard()) ? ReplicationHistory.NO_ID : target.psyncId();
     MasterHandshake handshake =
-        new MasterHandshake(target.settings(), askId, target.askOffset(), target.takeOver());
+        new MasterHandshake(target.settings(), psyncId, target.psyncOffset(), target.takeOver());
     this.input = new MasterInput(handshake, this::snapshotTarget, CommandBatch::new, this);
     this.socket = copy.node().network().connect(copy.node(), target.master(), this);
     this.heardMs = copy.monotonicMs();

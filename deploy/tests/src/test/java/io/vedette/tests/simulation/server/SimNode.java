@@ -129,7 +129,7 @@ public final class SimNode extends SimStatefulProcess {
     Map<String, List<String>> lists = new HashMap<>();
     try {
       if (request.isPresent()) {
-        Keyspace stored = new DataLoader(request.get(), LoadObserver.NOBODY).load().keyspace();
+        Keyspace stored = new DataLoader(request.get(), LoadObserver.NO_OP).load().keyspace();
         keys.forEach(key -> lists.put(key, SimCopy.list(stored, key)));
       }
     } catch (LoadException e) {

@@ -47,7 +47,7 @@ final class SimProxyConnection implements SimSocket.Handler, ClientOutput {
   }
 
   @Override
-  public boolean hasRoom() {
+  public boolean hasOutputCapacity() {
     return true;
   }
 

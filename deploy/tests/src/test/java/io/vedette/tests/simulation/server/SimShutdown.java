@@ -54,7 +54,7 @@ final class SimShutdown implements GracefulShutdown.Exit {
             .filter(sentinel -> node.network().isReachable(node, sentinel))
             .collect(Collectors.toSet());
     handover
-        .sentinelToAsk(node.topology(), reachable, node.monotonicMs())
+        .nextHandoverSentinel(node.topology(), reachable, node.monotonicMs())
         .ifPresentOrElse(
             sentinel -> {
               node.network().send(node, sentinel, node.announcement().withLeaving(true));

@@ -26,13 +26,13 @@ import java.util.TreeMap;
  * replied delays later keys by at most {@link #WAIT_TIMEOUT_MS}. The class does no I/O.
  */
 final class MultiShardPop {
-  /** How long an available element waits for the shards of earlier keys to reply. */
+  /** How long a pop with an available element waits for replies from the shards of earlier keys. */
   static final long WAIT_TIMEOUT_MS = 200;
 
   /** The initial delay before retrying an unavailable shard; it doubles each time. */
   static final long FIRST_PAUSE_MS = 10;
 
-  static final long LONGEST_PAUSE_MS = 1000;
+  static final long MAX_PAUSE_MS = 1000;
 
   /** Access to the shards, the client and timers. Keys are identified by index, from 0. */
   interface World {
@@ -62,7 +62,7 @@ final class MultiShardPop {
     /** Whether the client's connection is closed. */
     boolean isClientGone();
 
-    /** Marks the client as blocked, which closes it if its input has ended. */
+    /** Marks the client as blocked. The session closes if the client's input has ended. */
     void markBlocked();
 
     /** Completes the command, and replies unless an element or error was already sent. */
@@ -115,13 +115,13 @@ final class MultiShardPop {
     }
 
     /** Whether this search has ended. */
-    boolean isOver() {
-      return !looks.contains(this);
+    boolean isFinished() {
+      return !shardProbes.contains(this);
     }
 
     /** Called when the shard has no element yet and will report when it has one. */
     void onWaiting() {
-      if (looks.contains(this)) {
+      if (shardProbes.contains(this)) {
         awaited = false;
         pauseMs = FIRST_PAUSE_MS;
         decide();
@@ -137,7 +137,7 @@ final class MultiShardPop {
      * @param which the index among this search's keys
      */
     void onOffer(int which) {
-      if (looks.contains(this)) {
+      if (shardProbes.contains(this)) {
         awaited = false;
         offered = keys[Math.min(which, keys.length - 1)];
         pauseMs = FIRST_PAUSE_MS;
@@ -149,13 +149,13 @@ final class MultiShardPop {
 
     /** Called when the shard's master has changed or the keys have moved. */
     void onLost() {
-      if (looks.contains(this)) {
+      if (shardProbes.contains(this)) {
         // Until the client blocks, these keys keep their priority: they may have elements.
         awaited &= !waits;
         offered = -1;
         later(
             () -> {
-              if (looks.remove(this)) {
+              if (shardProbes.remove(this)) {
                 look(keys);
               }
             });
@@ -166,12 +166,12 @@ final class MultiShardPop {
 
   private final World world;
   private final int keys;
-  private final List<Look> looks = new ArrayList<>();
+  private final List<Look> shardProbes = new ArrayList<>();
   private State state = State.LOOKING;
   private Runnable disarm = () -> {};
 
   /** Cancels the timeout for outstanding shard replies; null if none is running. */
-  private Runnable hurry;
+  private Runnable cancelReplyTimeout;
 
   private long pauseMs = FIRST_PAUSE_MS;
 
@@ -191,10 +191,10 @@ final class MultiShardPop {
     if (timeoutMs > 0) {
       disarm = world.after(timeoutMs, () -> end(End.TIMEOUT));
     }
-    lookAtAll();
+    probeAllKeys();
   }
 
-  private void lookAtAll() {
+  private void probeAllKeys() {
     int[] all = new int[keys];
     Arrays.setAll(all, key -> key);
     look(all);
@@ -213,7 +213,7 @@ final class MultiShardPop {
           look.awaited = !world.isSilent(shard);
           begun.add(look);
         });
-    looks.addAll(begun);
+    shardProbes.addAll(begun);
     for (Look look : begun) {
       look.end = world.look(look.shard, look.keys, look);
     }
@@ -222,7 +222,7 @@ final class MultiShardPop {
 
   private void later(Runnable task) {
     world.after(pauseMs, task);
-    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
   }
 
   private void decide() {
@@ -235,7 +235,7 @@ final class MultiShardPop {
     }
     Look best = null;
     int next = keys;
-    for (Look look : looks) {
+    for (Look look : shardProbes) {
       if (look.offered >= 0 && (best == null || look.offered < best.offered)) {
         next = best == null ? keys : best.offered;
         best = look;
@@ -244,11 +244,11 @@ final class MultiShardPop {
       }
     }
     int before = best == null ? keys : best.offered;
-    if (looks.stream().anyMatch(look -> look.awaited && look.keys[0] < before)) {
-      bePatient();
+    if (shardProbes.stream().anyMatch(look -> look.awaited && look.keys[0] < before)) {
+      startReplyTimeout();
       return;
     }
-    hurry();
+    cancelReplyTimeout();
     if (best != null) {
       take(best, next);
     } else if (end != null) {
@@ -259,24 +259,24 @@ final class MultiShardPop {
     }
   }
 
-  private void bePatient() {
-    if (hurry == null) {
-      List<Look> awaited = looks.stream().filter(look -> look.awaited).toList();
-      hurry = world.after(WAIT_TIMEOUT_MS, () -> passOver(awaited));
+  private void startReplyTimeout() {
+    if (cancelReplyTimeout == null) {
+      List<Look> awaited = shardProbes.stream().filter(look -> look.awaited).toList();
+      cancelReplyTimeout = world.after(WAIT_TIMEOUT_MS, () -> skipLateShards(awaited));
     }
   }
 
-  private void hurry() {
-    if (hurry != null) {
-      hurry.run();
-      hurry = null;
+  private void cancelReplyTimeout() {
+    if (cancelReplyTimeout != null) {
+      cancelReplyTimeout.run();
+      cancelReplyTimeout = null;
     }
   }
 
-  private void passOver(List<Look> late) {
-    hurry = null;
+  private void skipLateShards(List<Look> late) {
+    cancelReplyTimeout = null;
     for (Look look : late) {
-      if (look.awaited && looks.contains(look)) {
+      if (look.awaited && shardProbes.contains(look)) {
         look.awaited = false;
         world.markSilent(look.shard);
       }
@@ -292,8 +292,8 @@ final class MultiShardPop {
    */
   private void take(Look from, int next) {
     transitionTo(State.TAKING);
-    looks.remove(from);
-    endLooks();
+    shardProbes.remove(from);
+    cancelProbes();
     if (Arrays.stream(from.keys).allMatch(key -> world.shardOf(key) == from.shard)) {
       int[] asked = Arrays.stream(from.keys).filter(key -> key < next).toArray();
       world.take(from.shard, asked, from.end);
@@ -303,9 +303,9 @@ final class MultiShardPop {
     }
   }
 
-  private void endLooks() {
-    List<Look> ended = List.copyOf(looks);
-    looks.clear();
+  private void cancelProbes() {
+    List<Look> ended = List.copyOf(shardProbes);
+    shardProbes.clear();
     ended.forEach(look -> look.end.run());
   }
 
@@ -315,7 +315,7 @@ final class MultiShardPop {
       finish(end);
     } else {
       transitionTo(State.LOOKING);
-      lookAtAll();
+      probeAllKeys();
     }
   }
 
@@ -345,8 +345,8 @@ final class MultiShardPop {
     if (state != State.DONE) {
       transitionTo(State.DONE);
       disarm.run();
-      hurry();
-      endLooks();
+      cancelReplyTimeout();
+      cancelProbes();
       world.end(how);
     }
   }

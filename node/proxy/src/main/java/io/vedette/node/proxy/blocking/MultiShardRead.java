@@ -24,7 +24,7 @@ final class MultiShardRead {
   /** The initial delay before retrying an unavailable shard; it doubles each time. */
   static final long FIRST_PAUSE_MS = 10;
 
-  static final long LONGEST_PAUSE_MS = 1000;
+  static final long MAX_PAUSE_MS = 1000;
 
   /** Access to the shards, the client and timers. Streams are identified by index, from 0. */
   interface World {
@@ -50,7 +50,7 @@ final class MultiShardRead {
     /** Whether the client's connection is closed. */
     boolean isClientGone();
 
-    /** Marks the client as blocked, which closes it if its input has ended. */
+    /** Marks the client as blocked. The session closes if the client's input has ended. */
     void markBlocked();
 
     /**
@@ -85,7 +85,7 @@ final class MultiShardRead {
 
     private Runnable answerNow = () -> {};
     private boolean isWaiting;
-    private boolean isOver;
+    private boolean isFinished;
 
     private Part(int[] streams) {
       this.streams = streams;
@@ -102,13 +102,13 @@ final class MultiShardRead {
 
     void onEntries(byte[] reply) {
       entries = reply;
-      isOver = true;
+      isFinished = true;
       decide();
     }
 
     void onError(byte[] reply) {
       error = reply;
-      isOver = true;
+      isFinished = true;
       decide();
     }
 
@@ -117,14 +117,14 @@ final class MultiShardRead {
       if (end == null) {
         markLost();
       } else {
-        isOver = true;
+        isFinished = true;
         decide();
       }
     }
 
     /** Called when the shard's master has changed or the keys have moved. */
     void markLost() {
-      isOver = true;
+      isFinished = true;
       if (end == null) {
         parts.remove(this);
         lost++;
@@ -136,7 +136,7 @@ final class MultiShardRead {
                 read(streams);
               }
             });
-        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
       }
       decide();
     }
@@ -150,7 +150,7 @@ final class MultiShardRead {
 
   private long pauseMs = FIRST_PAUSE_MS;
   private Runnable disarm = () -> {};
-  private Runnable hurry;
+  private Runnable cancelReplyTimeout;
   private boolean isMarkedBlocked;
 
   /** Why the read ends; null while it is in progress. */
@@ -193,17 +193,18 @@ final class MultiShardRead {
     if (isDone) {
       return;
     }
-    boolean someGave = parts.stream().anyMatch(part -> part.entries != null || part.error != null);
-    boolean allSaid = parts.stream().allMatch(part -> part.isOver || part.isWaiting);
-    if (end == null && someGave) {
-      if (allSaid) {
+    boolean hasAnyResult =
+        parts.stream().anyMatch(part -> part.entries != null || part.error != null);
+    boolean allShardsResponded = parts.stream().allMatch(part -> part.isFinished || part.isWaiting);
+    if (end == null && hasAnyResult) {
+      if (allShardsResponded) {
         end(End.ANSWERED);
-      } else if (hurry == null) {
-        hurry = world.after(WAIT_TIMEOUT_MS, () -> end(End.ANSWERED));
+      } else if (cancelReplyTimeout == null) {
+        cancelReplyTimeout = world.after(WAIT_TIMEOUT_MS, () -> end(End.ANSWERED));
       }
-    } else if (end != null && parts.stream().allMatch(part -> part.isOver)) {
+    } else if (end != null && parts.stream().allMatch(part -> part.isFinished)) {
       finish();
-    } else if (end == null && allSaid && lost == 0 && !isMarkedBlocked) {
+    } else if (end == null && allShardsResponded && lost == 0 && !isMarkedBlocked) {
       if (world.isClientGone()) {
         end(End.CLIENT_GONE);
       } else {
@@ -219,19 +220,19 @@ final class MultiShardRead {
       return;
     }
     end = why;
-    if (hurry != null) {
-      hurry.run();
+    if (cancelReplyTimeout != null) {
+      cancelReplyTimeout.run();
     }
-    hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
+    cancelReplyTimeout = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
     List.copyOf(parts).stream()
-        .filter(part -> part.isWaiting && !part.isOver)
+        .filter(part -> part.isWaiting && !part.isFinished)
         .forEach(part -> part.answerNow.run());
     decide();
   }
 
   private void onRepliesOverdue() {
     if (world.needsAllReplies()) {
-      hurry = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
+      cancelReplyTimeout = world.after(WAIT_TIMEOUT_MS, this::onRepliesOverdue);
       world.withdrawUnsent();
     } else {
       finish();
@@ -242,7 +243,7 @@ final class MultiShardRead {
     if (!isDone) {
       isDone = true;
       disarm.run();
-      hurry.run();
+      cancelReplyTimeout.run();
       world.end(
           end, parts.stream().filter(part -> part.entries != null || part.error != null).toList());
     }

@@ -26,7 +26,7 @@ final class PopCommand {
   private static final int NUMKEYS = 2;
 
   private final byte[][] words;
-  private final boolean isOfLists;
+  private final boolean isListPop;
   private final boolean moves;
   private final boolean countsKeys;
   private final int firstKey;
@@ -35,14 +35,14 @@ final class PopCommand {
 
   private PopCommand(
       byte[][] words,
-      boolean isOfLists,
+      boolean isListPop,
       boolean moves,
       boolean countsKeys,
       int firstKey,
       int keys,
       long timeoutMs) {
     this.words = words;
-    this.isOfLists = isOfLists;
+    this.isListPop = isListPop;
     this.moves = moves;
     this.countsKeys = countsKeys;
     this.firstKey = firstKey;
@@ -67,7 +67,7 @@ final class PopCommand {
     Execution arguments = new Execution(null, null, new ReplyBuffer(), _ -> {});
     arguments.begin(batch, command, spec, null, nowMs);
     boolean moves = MOVES.contains(spec.name());
-    boolean isOfLists = moves || OF_LISTS.contains(spec.name());
+    boolean isListPop = moves || OF_LISTS.contains(spec.name());
     boolean countsKeys = spec.name().endsWith("mpop");
     int count = batch.argumentCount(command);
     int keys = moves ? 1 : count - 2;
@@ -79,7 +79,7 @@ final class PopCommand {
     if (countsKeys) {
       keys =
           PopRequest.parse(
-                  arguments, NUMKEYS, isOfLists ? "LEFT" : "MIN", isOfLists ? "RIGHT" : "MAX")
+                  arguments, NUMKEYS, isListPop ? "LEFT" : "MIN", isListPop ? "RIGHT" : "MAX")
               .keys();
     }
     long timeoutMs = BlockTimeout.ofSeconds(arguments, countsKeys ? 1 : count - 1);
@@ -88,7 +88,7 @@ final class PopCommand {
       words[i] = batch.copy(command, i, Integer.MAX_VALUE);
     }
     int firstKey = countsKeys ? NUMKEYS + 1 : 1;
-    return new PopCommand(words, isOfLists, moves, countsKeys, firstKey, keys, timeoutMs);
+    return new PopCommand(words, isListPop, moves, countsKeys, firstKey, keys, timeoutMs);
   }
 
   /** Whether the element goes to another key. */
@@ -115,12 +115,12 @@ final class PopCommand {
   }
 
   /** Writes the request for a shard to report when one of these keys has an element. */
-  void writeLook(ReplyBuffer out, long id, int[] which) {
+  void writeProbe(ReplyBuffer out, long id, int[] which) {
     out.array(4 + which.length);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.AWAIT);
     out.bulkLong(id);
-    out.bulk(isOfLists ? "LIST" : "ZSET");
+    out.bulk(isListPop ? "LIST" : "ZSET");
     writeKeys(out, which);
   }
 

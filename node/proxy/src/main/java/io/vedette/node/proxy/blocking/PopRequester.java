@@ -76,10 +76,10 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     asked.put(id, look);
     PendingCommand part = part(Kind.WAIT);
     part.waitId = id;
-    part.gather = (_, bytes, from, to) -> onLook(id, upstream.shard(), bytes, from, to);
+    part.gather = (_, bytes, from, to) -> onProbeReply(id, upstream.shard(), bytes, from, to);
     ReplyBuffer request = core.request();
     request.clear();
-    command.writeLook(request, id, keys);
+    command.writeProbe(request, id, keys);
     upstream.add(part, null, request.bytes(), 0, request.size());
     return () ->
         upstream.addInternal(
@@ -130,14 +130,14 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   // ---- from the shards
 
-  private void onLook(long id, ShardState shard, byte[] bytes, int from, int to) {
+  private void onProbeReply(long id, ShardState shard, byte[] bytes, int from, int to) {
     Look look = asked.remove(id);
     if (bytes[from] == ':' && ReplyBytes.numberOf(bytes, from) > 0) {
       silent.remove(shard);
       look.onOffer((int) ReplyBytes.numberOf(bytes, from) - 1);
     } else if (bytes[from] != '-' || ShardError.of(bytes, from, to).isRetryable(false)) {
       look.onLost();
-    } else if (!look.isOver()) {
+    } else if (!look.isFinished()) {
       answer(bytes, from, to);
     }
   }

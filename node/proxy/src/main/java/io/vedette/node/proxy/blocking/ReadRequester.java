@@ -22,27 +22,30 @@ import java.util.Map;
 /** Sends the shard requests and the client's reply for one {@link MultiShardRead}. */
 final class ReadRequester extends VirtualClient implements MultiShardRead.World {
   private final StreamRead command;
-  private final boolean isOfGroup;
+  private final boolean isGroupRead;
   private final MultiShardRead read = new MultiShardRead(this);
 
   /** The unanswered per-shard reads, by wait ID. */
   private final Map<Long, Part> asked = new HashMap<>();
 
-  /** Where each part has last blocked, by the ID of its wait. A wait follows its slot. */
+  /**
+   * Where each per-shard read last blocked, by wait ID. A blocked read moves when its slot
+   * migrates.
+   */
   private final Map<Long, WaitLocation> locations = new HashMap<>();
 
   /**
-   * @param isOfGroup whether this is XREADGROUP, which marks entries as delivered
+   * @param isGroupRead whether this is XREADGROUP, which marks entries as delivered
    */
   ReadRequester(
       ProxyCore core,
       ProxySession session,
       PendingCommand place,
       StreamRead command,
-      boolean isOfGroup) {
+      boolean isGroupRead) {
     super(core, session, place);
     this.command = command;
-    this.isOfGroup = isOfGroup;
+    this.isGroupRead = isGroupRead;
   }
 
   void begin() {
@@ -60,7 +63,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     UpstreamConnection upstream = upstream(shard);
     long id = core.nextWaitId();
     asked.put(id, of);
-    PendingCommand part = part(isOfGroup ? Kind.BLOCKING : Kind.BLOCKING_READ);
+    PendingCommand part = part(isGroupRead ? Kind.BLOCKING : Kind.BLOCKING_READ);
     part.waitId = id;
     part.blockReplies = 1;
     part.gather = (_, bytes, from, to) -> onReply(id, bytes, from, to);
@@ -79,7 +82,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
       of.onEmpty();
     } else if (bytes[from] != '-') {
       of.onEntries(Arrays.copyOfRange(bytes, from, to));
-    } else if (ShardError.of(bytes, from, to).isRetryable(isOfGroup)) {
+    } else if (ShardError.of(bytes, from, to).isRetryable(isGroupRead)) {
       of.markLost();
     } else {
       of.onError(Arrays.copyOfRange(bytes, from, to));
@@ -88,7 +91,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public boolean needsAllReplies() {
-    return isOfGroup && !isClientGone();
+    return isGroupRead && !isClientGone();
   }
 
   @Override

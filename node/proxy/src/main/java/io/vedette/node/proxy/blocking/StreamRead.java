@@ -23,7 +23,7 @@ import java.util.Map;
  * @param options the options that precede the streams
  */
 record StreamRead(byte[][] words, ReadOptions options) {
-  private static final byte[] FOR_EVER = {'0'};
+  private static final byte[] BLOCK_FOREVER = {'0'};
 
   /** Whether the command is XREAD or XREADGROUP. */
   static boolean is(CommandSpec spec) {
@@ -47,7 +47,7 @@ record StreamRead(byte[][] words, ReadOptions options) {
   }
 
   boolean blocks() {
-    return options.timeoutWord() > 0;
+    return options.timeoutIndex() > 0;
   }
 
   byte[] key(int stream) {
@@ -58,7 +58,7 @@ record StreamRead(byte[][] words, ReadOptions options) {
   void write(ReplyBuffer out, int[] which) {
     out.array(options.firstKey() + 2 * which.length);
     for (int i = 0; i < options.firstKey(); i++) {
-      out.bulk(i == options.timeoutWord() ? FOR_EVER : words[i]);
+      out.bulk(i == options.timeoutIndex() ? BLOCK_FOREVER : words[i]);
     }
     for (int stream : which) {
       out.bulk(key(stream));

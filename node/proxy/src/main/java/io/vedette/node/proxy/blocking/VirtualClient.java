@@ -45,7 +45,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
     return part;
   }
 
-  /** Marks the client as blocked, which closes it if its input has ended. */
+  /** Marks the client as blocked. The session closes if the client's input has ended. */
   public final void markBlocked() {
     isMarkedBlocked = true;
     session.onBlocked(place, this);

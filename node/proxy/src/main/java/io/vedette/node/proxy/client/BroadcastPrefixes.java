@@ -22,8 +22,8 @@ public final class BroadcastPrefixes {
   private volatile HashedBytes[] compared = {};
 
   /** Replaces the prefixes of one client. */
-  synchronized void replace(Set<HashedBytes> before, Set<HashedBytes> now) {
-    now.forEach(prefix -> clientCounts.merge(prefix, 1, Integer::sum));
+  synchronized void replace(Set<HashedBytes> before, Set<HashedBytes> updated) {
+    updated.forEach(prefix -> clientCounts.merge(prefix, 1, Integer::sum));
     before.forEach(prefix -> clientCounts.compute(prefix, (_, n) -> n == 1 ? null : n - 1));
     compared =
         clientCounts.size() > MAX_COMPARED

@@ -14,7 +14,7 @@ public interface ClientOutput {
   }
 
   /** Whether there is room for more replies, so that the client's next command may run. */
-  boolean hasRoom();
+  boolean hasOutputCapacity();
 
   /** Returns the number of output bytes not yet sent. */
   long queuedBytes();

@@ -11,8 +11,8 @@ import io.vedette.store.command.TrackingMode;
  * invalidations to the right client.
  */
 final class ClientTracking extends TrackingMode {
-  private final byte[] untold;
-  private final byte[] told;
+  private final byte[] untrackedReadsPreface;
+  private final byte[] trackedReadsPreface;
   private final long client;
 
   /** The REDIRECT target, possibly on another event loop; null for the client itself. */
@@ -25,8 +25,8 @@ final class ClientTracking extends TrackingMode {
     noLoop = trackingMode.noLoop;
     redirect = trackingMode.redirect;
     prefixes.addAll(trackingMode.prefixes);
-    untold = preface(0);
-    told = preface(1);
+    untrackedReadsPreface = preface(0);
+    trackedReadsPreface = preface(1);
   }
 
   private byte[] preface(int reads) {
@@ -40,7 +40,7 @@ final class ClientTracking extends TrackingMode {
 
   /** Returns the request to send directly before the next command; null for none. */
   byte[] preface() {
-    return wantsReads() ? told : noLoop ? untold : null;
+    return wantsReads() ? trackedReadsPreface : noLoop ? untrackedReadsPreface : null;
   }
 
   /** Returns the request that registers the BCAST prefixes with a shard. */

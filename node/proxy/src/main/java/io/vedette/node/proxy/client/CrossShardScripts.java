@@ -30,7 +30,7 @@ public final class CrossShardScripts {
   private static final byte[] CARRIER = ProxyCommands.VEDETTE.getBytes(StandardCharsets.US_ASCII);
 
   /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
-  private static final int CARRIED = 4;
+  private static final int WRAPPED_COMMAND_INDEX = 4;
 
   private final long[] names = new long[REMEMBERED];
   private final byte[] callsLeft = new byte[REMEMBERED];
@@ -64,14 +64,14 @@ public final class CrossShardScripts {
   /**
    * Records that a coordinator has executed commands with scripts.
    *
-   * @param roamed whether they accessed undeclared keys
+   * @param usedUndeclaredKeys whether they accessed undeclared keys
    */
-  public void recordExecution(CommandBatch batch, boolean roamed) {
+  public void recordExecution(CommandBatch batch, boolean usedUndeclaredKeys) {
     for (int command = 0; command < batch.size(); command++) {
       if (batch.argumentCount(command) > 1) {
         long name = name(batch, command);
         int place = place(name);
-        if (roamed) {
+        if (usedUndeclaredKeys) {
           names[place] = name;
           callsLeft[place] = MAX_LOCAL_CALLS;
         } else if (names[place] == name && --callsLeft[place] == 0) {
@@ -85,11 +85,11 @@ public final class CrossShardScripts {
   private static long name(CommandBatch batch, int command) {
     byte[] bytes = batch.bytes();
     int first = batch.offset(command, 0);
-    boolean isCarried =
-        batch.argumentCount(command) > CARRIED + 1
+    boolean isWrapped =
+        batch.argumentCount(command) > WRAPPED_COMMAND_INDEX + 1
             && Arrays.equals(
                 CARRIER, 0, CARRIER.length, bytes, first, first + batch.length(command, 0));
-    int at = isCarried ? CARRIED + 1 : 1;
+    int at = isWrapped ? WRAPPED_COMMAND_INDEX + 1 : 1;
     int length = batch.length(command, at);
     return (long) HashedBytes.hash(bytes, batch.offset(command, at), length) << 32 | length;
   }

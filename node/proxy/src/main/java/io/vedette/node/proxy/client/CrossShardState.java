@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a client's cross-shard transactions mean for its next commands. */
+/** Tracks the effects of a client's cross-shard transactions on its next commands. */
 public final class CrossShardState {
 
   /** Collects pipelined cross-shard commands, so that they share one request. */
@@ -18,7 +18,10 @@ public final class CrossShardState {
     void submit();
   }
 
-  /** Null unless the client's input has had only commands of this group since it began. */
+  /**
+   * The group being collected; null if there is none, or if the client has since sent another kind
+   * of command.
+   */
   private Group openGroup;
 
   /** The shards that may not have applied a write whose reply the client has. */
@@ -26,10 +29,13 @@ public final class CrossShardState {
 
   private boolean needsAppliedCommits;
 
-  /** Counts each call of a new script that may be unanswered; null if there is none. */
+  /**
+   * One counting action for each call of a new script that may be unanswered; null if there are
+   * none.
+   */
   private List<Runnable> newScripts;
 
-  /** Whether the next command needs a closer look. */
+  /** Whether an open group, an unapplied write or a new script may affect the next command. */
   public boolean isActive() {
     return openGroup != null || unappliedShards != null || newScripts != null;
   }
@@ -98,7 +104,9 @@ public final class CrossShardState {
     unappliedShards.add(shard);
   }
 
-  /** Returns and forgets the shards of {@link #addUnapplied}. There must be one. */
+  /**
+   * Returns and clears the shards recorded by {@link #addUnapplied}. At least one must be recorded.
+   */
   public Set<String> takeUnapplied() {
     Set<String> shards = unappliedShards;
     unappliedShards = null;

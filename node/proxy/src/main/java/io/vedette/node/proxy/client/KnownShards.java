@@ -56,9 +56,9 @@ final class KnownShards {
 
   /** Redirects upstream connections and blocked commands to the new masters and slot owners. */
   void applyTopology(Topology topology, Iterable<ProxySession> sessions) {
-    SlotRouting now = new SlotRouting(topology);
-    BitSet[] heirs = routing.heirs(now);
-    routing = now;
+    SlotRouting current = new SlotRouting(topology);
+    BitSet[] successorShards = routing.successorShards(current);
+    routing = current;
     ShardState[] before = shards;
     Map<String, ShardState> old = new HashMap<>();
     for (ShardState shard : shards) {
@@ -70,7 +70,7 @@ final class KnownShards {
       ShardState known = old.remove(shard.name());
       shards[i] = known != null ? known : new ShardState(host, shard.name(), i);
     }
-    for (BitSet ofShard : heirs) {
+    for (BitSet ofShard : successorShards) {
       if (!ofShard.isEmpty()) {
         handovers++;
       }
@@ -80,13 +80,13 @@ final class KnownShards {
     for (int i = 0; i < shards.length; i++) {
       shards[i].target(targetOf(topology.shards().get(i)));
     }
-    for (int i = 0; i < heirs.length; i++) {
-      if (!heirs[i].isEmpty()) {
-        inheritUnconfirmedWrites(before[i], heirs[i], sessions);
+    for (int i = 0; i < successorShards.length; i++) {
+      if (!successorShards[i].isEmpty()) {
+        inheritUnconfirmedWrites(before[i], successorShards[i], sessions);
       }
     }
-    for (int i = 0; i < heirs.length; i++) {
-      if (!heirs[i].isEmpty()) {
+    for (int i = 0; i < successorShards.length; i++) {
+      if (!successorShards[i].isEmpty()) {
         before[i].onSlotsLeft();
       }
     }
@@ -98,14 +98,15 @@ final class KnownShards {
 
   /** Makes WAIT also cover the shards that received slots from one that a client wrote to. */
   private void inheritUnconfirmedWrites(
-      ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
+      ShardState sourceShard, BitSet successorShards, Iterable<ProxySession> sessions) {
     for (ProxySession session : sessions) {
       UnconfirmedWrites written = session.written();
-      if (written.wroteTo(giver)) {
-        heirs.stream()
+      if (written.wroteTo(sourceShard)) {
+        successorShards.stream()
             .mapToObj(this::get)
             .forEach(
-                heir -> written.inherit(heir, written.hasLost(giver) || written.hasLost(heir)));
+                heir ->
+                    written.inherit(heir, written.hasLost(sourceShard) || written.hasLost(heir)));
       }
     }
   }

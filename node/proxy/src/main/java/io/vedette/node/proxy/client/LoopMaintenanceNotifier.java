@@ -17,27 +17,27 @@ public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<Pr
    * Commands must wait this long before clients are notified. Shorter waits also occur while
    * connecting.
    */
-  private static final int UNNOTICED_MS = 10;
+  private static final int NOTIFICATION_DELAY_MS = 10;
 
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ProxyCore core;
   private final ProxyCore.Shell shell;
   private final MaintenanceNotices<ProxyClientInfo> notices = new MaintenanceNotices<>(this);
-  private long noticedFromMs = NEVER;
+  private long notifyAfterMs = NEVER;
 
   LoopMaintenanceNotifier(ProxyCore core, ProxyCore.Shell shell) {
     this.core = core;
     this.shell = shell;
   }
 
-  void onTopology(Topology before, Topology now) {
-    for (Shard shard : now.shards()) {
+  void onTopology(Topology before, Topology current) {
+    for (Shard shard : current.shards()) {
       if (before
           .shard(shard.name())
           .filter(was -> !was.master().equals(shard.master()) || !was.slots().equals(shard.slots()))
           .isPresent()) {
-        waiting(shard.name(), now);
+        waiting(shard.name(), current);
       }
     }
   }
@@ -45,8 +45,9 @@ public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<Pr
   /** Does periodic work; returns whether it needs another tick. */
   boolean tick() {
     ShardState awaited = core.shards().awaited();
-    noticedFromMs = awaited == null ? NEVER : Math.min(noticedFromMs, core.nowMs() + UNNOTICED_MS);
-    if (core.nowMs() >= noticedFromMs) {
+    notifyAfterMs =
+        awaited == null ? NEVER : Math.min(notifyAfterMs, core.nowMs() + NOTIFICATION_DELAY_MS);
+    if (core.nowMs() >= notifyAfterMs) {
       waiting(awaited.name(), core.routing().topology());
     }
     return notices.tick(core.nowMs());

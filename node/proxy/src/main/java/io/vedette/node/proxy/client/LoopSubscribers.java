@@ -128,13 +128,13 @@ public final class LoopSubscribers {
   private void end(ProxySession session, ChannelKind kind, ChannelName name) {
     if (session.subscriptions.remove(kind, name)) {
       index.remove(kind, name, session);
-      if (!dropUnlessWanted(kind, name)) {
+      if (!unsubscribeIfUnused(kind, name)) {
         reportSubscriberCounts(kind, name);
       }
     }
   }
 
-  private boolean dropUnlessWanted(ChannelKind kind, ChannelName name) {
+  private boolean unsubscribeIfUnused(ChannelKind kind, ChannelName name) {
     boolean drops = index.subscribers(kind, name) == 0 && expected.subscribers(kind, name) == 0;
     if (drops) {
       upstreams().forEach(upstream -> upstream.drop(kind, name));
@@ -143,12 +143,12 @@ public final class LoopSubscribers {
   }
 
   /**
-   * Reports the counts so that a publisher gets the number of subscribed clients, not of event
+   * Reports the subscriber count to the shards, so that PUBLISH counts clients instead of event
    * loops.
    */
   private void reportSubscriberCounts(ChannelKind kind, ChannelName name) {
     int count = Math.max(1, index.subscribers(kind, name));
-    upstreams().forEach(upstream -> upstream.hearers(kind, name, count));
+    upstreams().forEach(upstream -> upstream.subscriberCount(kind, name, count));
   }
 
   /** Removes the subscriptions of a client that has disconnected or sent RESET. */
@@ -168,7 +168,7 @@ public final class LoopSubscribers {
     removePending(who);
     for (ChannelName name : who.names) {
       upstreams().forEach(upstream -> upstream.forget(who.kind, name, who));
-      dropUnlessWanted(who.kind, name);
+      unsubscribeIfUnused(who.kind, name);
     }
   }
 
@@ -251,10 +251,10 @@ public final class LoopSubscribers {
   }
 
   /**
-   * Hands a message to its subscribers.
+   * Delivers a message to its subscribers.
    *
-   * @param name of the channel or the pattern that the shard was asked for
-   * @param bytes the frame, whose first byte is changed for clients that speak RESP2
+   * @param name the channel or pattern that was subscribed to on the shard
+   * @param bytes the frame, whose first byte is changed for RESP2 clients
    */
   void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to) {
     index.forEach(

@@ -79,11 +79,11 @@ public final class LoopTrackers {
     return isAnswered;
   }
 
-  private void setTracking(ProxyClientInfo client, ClientTracking now) {
+  private void setTracking(ProxyClientInfo client, ClientTracking updated) {
     broadcastPrefixes.replace(
         client.tracking == null ? Set.of() : client.tracking.prefixes,
-        now == null ? Set.of() : now.prefixes);
-    client.tracking = now;
+        updated == null ? Set.of() : updated.prefixes);
+    client.tracking = updated;
   }
 
   private final class Registration implements ReplyCollector {
@@ -237,16 +237,17 @@ public final class LoopTrackers {
   /**
    * Sends an invalidation to a RESP3 client.
    *
-   * @param forAnother whether the client is a REDIRECT target, which may also be a RESP2 subscriber
+   * @param isRedirectTarget whether the client is a REDIRECT target, which may also be a RESP2
+   *     subscriber
    */
   private static void sendInvalidation(
-      ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
+      ProxySession client, byte[] keys, int from, int to, boolean isRedirectTarget) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.protocol(client.protocol());
     if (client.protocol() == 3) {
       frame.pushFrame(2);
       frame.bulk("invalidate");
-    } else if (forAnother && client.isSubscriber()) {
+    } else if (isRedirectTarget && client.isSubscriber()) {
       frame.array(3);
       frame.bulk("message");
       frame.bulk(TrackingReplies.INVALIDATION_CHANNEL);

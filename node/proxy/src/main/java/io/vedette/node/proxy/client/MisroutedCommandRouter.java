@@ -27,7 +27,9 @@ final class MisroutedCommandRouter {
     if (misrouted.behind != null) {
       Runnable behind = misrouted.behind;
       String error =
-          misrouted.lacked == null ? CommandErrors.CROSS_SLOT : "ERR " + ProxyCommands.FOREIGN_KEY;
+          misrouted.missingKeys == null
+              ? CommandErrors.CROSS_SLOT
+              : "ERR " + ProxyCommands.FOREIGN_KEY;
       if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
         fail(upstream, misrouted, error);
         behind.run();

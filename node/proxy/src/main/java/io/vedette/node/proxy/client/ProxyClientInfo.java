@@ -63,7 +63,7 @@ public final class ProxyClientInfo extends ClientState {
     this.wait = new ClientWait(loop);
   }
 
-  /** Whether its connection is closed. */
+  /** Whether the client's connection is closed. */
   public boolean isGone() {
     return gone;
   }
@@ -82,7 +82,7 @@ public final class ProxyClientInfo extends ClientState {
     return monitors;
   }
 
-  /** Whether it is blocked on keys, on any number of shards. */
+  /** Whether the client is blocked on keys, on any number of shards. */
   public boolean isBlocked() {
     return wait.isWaiting();
   }

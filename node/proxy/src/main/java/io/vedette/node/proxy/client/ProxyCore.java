@@ -257,7 +257,6 @@ public final class ProxyCore implements UpstreamContext {
     return nowNs;
   }
 
-  /** Returns the reply latency statistics. */
   public ReplyLatencies replyLatencies() {
     return replyLatencies;
   }

@@ -71,7 +71,6 @@ public final class ProxySession implements SessionReads.Client {
   /** The registry that still lists this client after its disconnect; otherwise null. */
   private ClientRegistry listedIn;
 
-  /** The client's Pub/Sub subscriptions. */
   final Subscriptions subscriptions = new Subscriptions();
 
   /** The subscription that is waiting for confirmation from the shards, or null. */

@@ -30,7 +30,7 @@ public final class ProxyTransaction {
   private final ProxySession session;
 
   private boolean open;
-  private boolean spoiled;
+  private boolean hasQueueError;
 
   /** Whether a queued command publishes a message. */
   public boolean publishes;
@@ -39,7 +39,7 @@ public final class ProxyTransaction {
   public boolean callsScripts;
 
   /** Whether a queued script is known to need undeclared keys on other shards. */
-  public boolean roams;
+  public boolean needsUndeclaredKeys;
 
   /** Whether SCRIPT FLUSH is queued. */
   public boolean flushesScripts;
@@ -72,7 +72,7 @@ public final class ProxyTransaction {
   private final WatchConnections watches;
 
   /** The undeclared keys that aborted the last transaction, kept for the client's retry. */
-  private List<byte[]> lacked = List.of();
+  private List<byte[]> missingKeys = List.of();
 
   ProxyTransaction(ProxyCore core, ProxySession session) {
     this.core = core;
@@ -122,7 +122,7 @@ public final class ProxyTransaction {
 
   /** Answers a command with an error; inside MULTI, EXEC will then discard the transaction. */
   public void refuse(String error) {
-    spoiled |= open;
+    hasQueueError |= open;
     session.error(error);
   }
 
@@ -140,7 +140,7 @@ public final class ProxyTransaction {
   /** Queues a command for a shard, or for {@link SlotRouting#ANY_SHARD}. */
   public void queue(CommandBatch batch, int command, int toShard, boolean isWrite) {
     followKeys();
-    boolean isAcross =
+    boolean isCrossShard =
         toShard != SlotRouting.ANY_SHARD && shard != SlotRouting.ANY_SHARD && shard != toShard;
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
@@ -161,7 +161,7 @@ public final class ProxyTransaction {
     }
     block.raw(bytes, start, length);
     if (toShard != SlotRouting.ANY_SHARD) {
-      shard = isAcross ? SlotRouting.CROSS : toShard;
+      shard = isCrossShard ? SlotRouting.CROSS : toShard;
     }
     writes |= isWrite;
     count++;
@@ -236,11 +236,11 @@ public final class ProxyTransaction {
     if (session.crossShard.hasOpenGroup() && !isGroupable()) {
       return false;
     }
-    if (spoiled) {
+    if (hasQueueError) {
       return abort("EXECABORT Transaction discarded because of previous errors.");
     }
     boolean isVoid = watches.isBroken();
-    boolean isAcross = !isVoid && isAcross();
+    boolean isCrossShard = !isVoid && isCrossShard();
     if (isVoid) {
       ReplyBuffer reply = core.scratch();
       reply.clear();
@@ -253,9 +253,9 @@ public final class ProxyTransaction {
       return false;
     } else if (watches.isEmpty() && count == 0) {
       execWithoutShards();
-    } else if (publishes && !core.publishOrder().mayPublish(session, publisher(isAcross))) {
+    } else if (publishes && !core.publishOrder().mayPublish(session, publisher(isCrossShard))) {
       return false;
-    } else if (isAcross) {
+    } else if (isCrossShard) {
       if (deferred != null) {
         CrossShardCommands joint = joint();
         Kind kind = joint.writes() ? Kind.WRITE : Kind.READ;
@@ -284,25 +284,25 @@ public final class ProxyTransaction {
 
   /** Records that a transaction was aborted because its scripts need these undeclared keys. */
   public void onUndeclaredKeys(List<byte[]> keys) {
-    lacked = List.copyOf(keys);
+    missingKeys = List.copyOf(keys);
   }
 
   /** Whether the transaction spans several shards, counting watched keys. */
-  private boolean isAcross() {
+  private boolean isCrossShard() {
     UpstreamConnection only = watches.only();
     return shard == SlotRouting.CROSS
         || session.crossShard.hasOpenGroup()
         || selects
         || needsAllShards && core.routing().shards() > 1
-        || roams
-        || callsScripts && !lacked.isEmpty()
+        || needsUndeclaredKeys
+        || callsScripts && !missingKeys.isEmpty()
         || only == null && !watches.isEmpty()
         || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
   }
 
   /** Returns the index of the shard that will execute or coordinate the queued commands. */
-  private int publisher(boolean isAcross) {
-    if (!isAcross) {
+  private int publisher(boolean isCrossShard) {
+    if (!isCrossShard) {
       return Math.max(0, shard);
     }
     List<byte[]> keys =
@@ -320,7 +320,7 @@ public final class ProxyTransaction {
         && watches.isIdle()
         && !publishes
         && !needsAllShards
-        && (!callsScripts || lacked.isEmpty());
+        && (!callsScripts || missingKeys.isEmpty());
   }
 
   /** Returns the queued commands without the leading MULTI. */
@@ -332,7 +332,7 @@ public final class ProxyTransaction {
         true,
         writes || changesAllShards,
         callsScripts,
-        callsScripts ? lacked : List.of(),
+        callsScripts ? missingKeys : List.of(),
         watches.isEmpty() ? null : watches,
         isGroupable() ? count : 0);
   }
@@ -374,10 +374,10 @@ public final class ProxyTransaction {
 
   private void close() {
     open = false;
-    spoiled = false;
+    hasQueueError = false;
     publishes = false;
     callsScripts = false;
-    roams = false;
+    needsUndeclaredKeys = false;
     flushesScripts = false;
     needsAllShards = false;
     changesAllShards = false;

@@ -18,7 +18,7 @@ public final class ReplyLatencies {
 
   private final Map<String, CommandSpec> specs = new HashMap<>();
   private final FamilyLatencies times = new FamilyLatencies();
-  private int untold;
+  private int unsampledCommands;
 
   /**
    * Counts sent commands and starts a sample if one is due. Blocking commands are not timed.
@@ -26,10 +26,10 @@ public final class ReplyLatencies {
    * @param last the newest unanswered command, or null
    */
   void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
-    untold += commands;
-    if (untold >= EVERY && last != null && !last.answered && !last.mayWait()) {
-      last.timed(command, untold, nowNs);
-      untold = 0;
+    unsampledCommands += commands;
+    if (unsampledCommands >= EVERY && last != null && !last.answered && !last.mayWait()) {
+      last.timed(command, unsampledCommands, nowNs);
+      unsampledCommands = 0;
     }
   }
 
@@ -37,7 +37,7 @@ public final class ReplyLatencies {
   void onReply(PendingCommand pending, long nowNs) {
     CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
     if (spec != null) {
-      times.add(spec, nowNs - pending.begunNs(), pending.standsFor());
+      times.add(spec, nowNs - pending.startedNs(), pending.sampleWeight());
     }
     pending.timed("", 0, 0);
   }

@@ -81,7 +81,7 @@ final class ReplyOrder {
     if (!pending.muted) {
       append(bytes, from, to);
     }
-    leaveWithFollowers();
+    releaseWithSuccessors();
   }
 
   /** Sends or buffers a large reply. */
@@ -94,10 +94,10 @@ final class ReplyOrder {
     if (!pending.muted && !closed) {
       output.append(reply);
     }
-    leaveWithFollowers();
+    releaseWithSuccessors();
   }
 
-  private void leaveWithFollowers() {
+  private void releaseWithSuccessors() {
     leave();
     while (head != null && head.answered) {
       byte[] reply = head.reply;

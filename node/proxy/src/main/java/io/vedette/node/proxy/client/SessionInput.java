@@ -98,7 +98,7 @@ final class SessionInput {
   }
 
   private boolean mustPause() {
-    return awaitsReplies || awaitsPublishPermit || replies.isFull() || !output.hasRoom();
+    return awaitsReplies || awaitsPublishPermit || replies.isFull() || !output.hasOutputCapacity();
   }
 
   void pauseUntilAnswered() {

@@ -35,7 +35,7 @@ public record SessionSnapshot(
     List<String> lost,
     long ageMs,
     ConfirmPolicy confirmedBy,
-    boolean hearsOfMaintenance,
+    boolean maintenanceNoticesEnabled,
     ReadFrom readFrom) {
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
@@ -96,7 +96,7 @@ public record SessionSnapshot(
     out.writeList(lost, WireWriter::writeString);
     out.writeLong(ageMs);
     out.writeString(confirmedBy == null ? "" : confirmedBy.word());
-    out.writeBoolean(hearsOfMaintenance);
+    out.writeBoolean(maintenanceNoticesEnabled);
     out.writeString(readFrom == null ? "" : readFrom.word());
     return out.toByteArray();
   }
@@ -112,7 +112,7 @@ public record SessionSnapshot(
     info.libraryVersion(libraryVersion);
     info.evictable(evictable);
     info.confirmedBy(confirmedBy);
-    info.wantsMaintenanceNotices(hearsOfMaintenance);
+    info.wantsMaintenanceNotices(maintenanceNoticesEnabled);
     info.readFrom = readFrom;
     session.hasUsedShards = true;
     session.onPolicyChanged();

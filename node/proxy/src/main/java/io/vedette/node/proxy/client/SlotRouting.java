@@ -39,15 +39,15 @@ public final class SlotRouting {
   }
 
   /** Returns, for each shard, the other shards that own some of its slots in {@code later}. */
-  BitSet[] heirs(SlotRouting later) {
-    BitSet[] heirs = new BitSet[shards()];
-    Arrays.setAll(heirs, shard -> new BitSet());
-    for (int slot = 0; slot < Slots.COUNT && heirs.length > 0; slot++) {
+  BitSet[] successorShards(SlotRouting later) {
+    BitSet[] successorShards = new BitSet[shards()];
+    Arrays.setAll(successorShards, shard -> new BitSet());
+    for (int slot = 0; slot < Slots.COUNT && successorShards.length > 0; slot++) {
       if (shardOfSlot[slot] != later.shardOfSlot[slot]) {
-        heirs[shardOfSlot[slot]].set(later.shardOfSlot[slot]);
+        successorShards[shardOfSlot[slot]].set(later.shardOfSlot[slot]);
       }
     }
-    return heirs;
+    return successorShards;
   }
 
   public int shardOf(byte[] bytes, int offset, int length) {

@@ -147,7 +147,6 @@ public final class WatchConnections {
         });
   }
 
-  /** Handles UNWATCH. */
   void unwatch() {
     UpstreamConnection only = only();
     if (only != null && !only.watch().isBroken()) {

@@ -36,8 +36,8 @@ abstract class Gather implements ReplyCollector {
 
   /**
    * Sets the action that runs instead of replying if slots have moved, or if a shard is still
-   * counting their keys. A command on the whole keyspace could otherwise miss a key or see it
-   * twice.
+   * counting the keys of migrating slots. A command on the whole keyspace could otherwise miss a
+   * key or see it twice.
    */
   final void setRestartAction(Runnable task) {
     again = task;

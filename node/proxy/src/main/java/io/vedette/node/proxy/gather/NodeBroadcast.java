@@ -37,13 +37,13 @@ public final class NodeBroadcast {
   private final PendingCommand place;
   private final byte[] request;
   private final List<Asked> nodes;
-  private final Optional<Runnable> keeper;
+  private final Optional<Runnable> publishAction;
   private final List<String> refusals = new ArrayList<>();
   private int missing;
 
   private NodeBroadcast(
-      ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> keeper) {
-    this.keeper = keeper;
+      ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> publishAction) {
+    this.publishAction = publishAction;
     this.core = core;
     this.place = place;
     this.request = request;
@@ -53,11 +53,12 @@ public final class NodeBroadcast {
   /**
    * Replies OK once all nodes have. The client's next commands wait for that.
    *
-   * @param keeper runs after the first node accepts, to publish the change for unreachable nodes
+   * @param publishAction runs after the first node accepts, to publish the change for unreachable
+   *     nodes
    */
   public static void ask(
-      ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> keeper) {
-    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, keeper).begin();
+      ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> publishAction) {
+    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).begin();
     session.pauseUntilAnswered();
   }
 
@@ -84,29 +85,29 @@ public final class NodeBroadcast {
             request,
             reply -> {
               if (reply[0] != '-') {
-                keeper.ifPresent(Runnable::run);
+                publishAction.ifPresent(Runnable::run);
               }
               if (reply[0] == '-' || nodes.size() == 1) {
                 core.answer(place, reply);
               } else {
-                askOthers();
+                sendToOtherNodes();
               }
             });
   }
 
-  private void askOthers() {
+  private void sendToOtherNodes() {
     missing = nodes.size() - 1;
     for (Asked node : nodes.subList(1, nodes.size())) {
       core.shard(node.shard).ask(node.copy, PROTOCOL, request, reply -> onReply(node, reply));
     }
   }
 
-  private static boolean isUnreached(byte[] reply) {
+  private static boolean isUnreachableError(byte[] reply) {
     return new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
   }
 
   private void onReply(Asked node, byte[] reply) {
-    if (reply[0] == '-' && !(keeper.isPresent() && isUnreached(reply))) {
+    if (reply[0] == '-' && !(publishAction.isPresent() && isUnreachableError(reply))) {
       refusals.add(node.refused(reply));
     }
     if (--missing > 0) {

@@ -30,7 +30,7 @@ final class ScanStep extends Gather {
   }
 
   /** Whether slots moved while the request was in flight. */
-  private boolean isOvertaken() {
+  private boolean isRoutingStale() {
     return ClusterCursor.migrationCounter(core().routing().topology()) != counter;
   }
 
@@ -38,7 +38,7 @@ final class ScanStep extends Gather {
   boolean isMerged(byte[] bytes, int from) {
     // Ignore the error if slots have moved or the shard was removed. A removed shard had no slots
     // left to scan.
-    return isOvertaken() || shard >= core().routing().shards();
+    return isRoutingStale() || shard >= core().routing().shards();
   }
 
   @Override
@@ -64,7 +64,7 @@ final class ScanStep extends Gather {
       out.error("ERR the shard's cursor is too large for the proxy");
       return;
     }
-    if (next == 0 && isOvertaken()) {
+    if (next == 0 && isRoutingStale()) {
       next = ClusterCursor.of(0, 0, ClusterCursor.migrationCounter(core().routing().topology()));
     }
     out.array(2);

@@ -34,7 +34,7 @@ import java.util.Set;
  */
 public final class Scatter {
   /** Commands on the whole keyspace, which are repeated if slots move while they run. */
-  private static final Set<String> ABOUT_ALL_KEYS =
+  private static final Set<String> ALL_KEYS_COMMANDS =
       Set.of("keys", "dbsize", "randomkey", "flushall", "flushdb");
 
   private final ProxyCore core;
@@ -164,9 +164,9 @@ public final class Scatter {
     int parts = own == null ? shards : shards + 1;
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     ReplyBuffer request = core.request(batch, command);
-    if (isAboutAllKeys(spec)) {
+    if (isAllKeysCommand(spec)) {
       PendingCommand place = session.begin(kind, request.size());
-      askOfAllKeys(session, place, spec, request.toByteArray());
+      scatterAllKeysCommand(session, place, spec, request.toByteArray());
       // The command may be repeated, and must neither see nor delete the client's later writes.
       session.pauseUntilAnswered();
       return;
@@ -194,7 +194,7 @@ public final class Scatter {
           case "latency|history" -> new DiagnosticsGathers.Samples(core, place, shards);
           default -> byPolicy(spec, place, shards);
         };
-    if (isAboutRunningScripts(spec)) {
+    if (isScriptControlCommand(spec)) {
       sendOnDedicatedConnections(gather, session.protocol(), request.toByteArray());
       return;
     }
@@ -207,11 +207,11 @@ public final class Scatter {
     }
   }
 
-  private static boolean isAboutAllKeys(CommandSpec spec) {
-    return ABOUT_ALL_KEYS.contains(spec.name());
+  private static boolean isAllKeysCommand(CommandSpec spec) {
+    return ALL_KEYS_COMMANDS.contains(spec.name());
   }
 
-  private void askOfAllKeys(
+  private void scatterAllKeysCommand(
       ProxySession session, PendingCommand place, CommandSpec spec, byte[] request) {
     int shards = core.routing().shards();
     Gather gather =
@@ -220,7 +220,7 @@ public final class Scatter {
           case "randomkey" -> new Gathers.Choice(core, place, shards, core.randomBelow(shards));
           default -> byPolicy(spec, place, shards);
         };
-    gather.setRestartAction(() -> askOfAllKeys(session, place, spec, request));
+    gather.setRestartAction(() -> scatterAllKeysCommand(session, place, spec, request));
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     for (int shard = 0; shard < shards; shard++) {
       UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
@@ -229,7 +229,7 @@ public final class Scatter {
   }
 
   /** Whether a command for all shards inspects or kills a running script. */
-  public static boolean isAboutRunningScripts(CommandSpec spec) {
+  public static boolean isScriptControlCommand(CommandSpec spec) {
     return spec.has(CommandFlag.ALLOW_BUSY);
   }
 

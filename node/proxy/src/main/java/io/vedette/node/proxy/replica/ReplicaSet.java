@@ -45,7 +45,7 @@ final class ReplicaSet {
   private final StalenessBound staleness;
   private final List<Link> resp2 = new ArrayList<>();
   private final List<Link> resp3 = new ArrayList<>();
-  private final boolean isMasterNear;
+  private final boolean isMasterInLocalZone;
   private final boolean hasNearReplica;
 
   ReplicaSet(ReplicaPool pool, ShardState shard, Shard layout) {
@@ -60,7 +60,7 @@ final class ReplicaSet {
       resp2.add(new Link(replica, 2));
       resp3.add(new Link(replica, 3));
     }
-    this.isMasterNear = pool.isNear(layout.masterCopy());
+    this.isMasterInLocalZone = pool.isNear(layout.masterCopy());
     this.hasNearReplica = voters.stream().anyMatch(pool::isNear);
   }
 
@@ -77,7 +77,7 @@ final class ReplicaSet {
     return switch (mode) {
       case MASTER -> false;
       case REPLICA -> !resp2.isEmpty();
-      case NEAREST -> hasNearReplica || !isMasterNear && !resp2.isEmpty();
+      case NEAREST -> hasNearReplica || !isMasterInLocalZone && !resp2.isEmpty();
     };
   }
 
@@ -89,18 +89,22 @@ final class ReplicaSet {
   ReplicaUpstream choose(ReadFrom mode, int protocol, int spread, long offset) {
     List<Link> links = protocol == 2 ? resp2 : resp3;
     ReplicaUpstream best = null;
-    boolean isBestNear = false;
+    boolean isBestInLocalZone = false;
     for (int i = 0; i < links.size(); i++) {
       Link link = links.get(Math.floorMod(spread + i, links.size()));
       link.connectIfDue();
-      boolean isBetter = best == null || mode == ReadFrom.NEAREST && link.isNear && !isBestNear;
+      boolean isBetter =
+          best == null || mode == ReadFrom.NEAREST && link.isNear && !isBestInLocalZone;
       if (isBetter && link.connection.isSuitableFor(offset)) {
         best = link.connection;
-        isBestNear = link.isNear;
+        isBestInLocalZone = link.isNear;
       }
     }
     boolean isMasterBetter =
-        mode == ReadFrom.NEAREST && isMasterNear && !isBestNear && isMasterResponsive();
+        mode == ReadFrom.NEAREST
+            && isMasterInLocalZone
+            && !isBestInLocalZone
+            && isMasterResponsive();
     return isMasterBetter ? null : best;
   }
 

@@ -65,7 +65,8 @@ final class StalenessBound {
   }
 
   private long offsetWithin(long maxStalenessMs, long nowMs) {
-    // Replicas have most likely reached the older sample, so reads need not wait.
+    // Prefer the older sample: replicas have most likely reached its offset, so reads need not
+    // wait.
     Sample sample =
         previous != null && nowMs - previous.requestedAtMs() < maxStalenessMs ? previous : latest;
     return sample != null && nowMs - sample.requestedAtMs() < maxStalenessMs

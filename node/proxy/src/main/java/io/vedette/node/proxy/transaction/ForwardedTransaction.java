@@ -87,7 +87,7 @@ final class ForwardedTransaction {
    */
   private final boolean mayAnswerEarly;
 
-  /** Sends what the client pipelined behind the commands; null if there is nothing. */
+  /** Sends the commands that the client pipelined after the transaction; null if there are none. */
   private final Runnable behind;
 
   private State state = State.WAITING;
@@ -116,7 +116,8 @@ final class ForwardedTransaction {
     keys.addAll(watched);
     this.isCached = core.trackers().cachesNextRead(session);
     this.behind = place.behind;
-    // WAIT, reads from replicas and invalidations do not wait for locks.
+    // WAIT, replica reads and cache invalidations do not wait for locks, so they rule out an early
+    // reply.
     this.mayAnswerEarly =
         !session.crossShard.needsAppliedCommits()
             && session.reads() == null

@@ -48,13 +48,13 @@ public final class TransactionForwarder implements CrossShardExecutor {
 
   @Override
   public boolean takeOver(
-      PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
-    boolean isWhole = stray.gather == null || stray.whole != null;
-    if (!isWhole || !(stray.client instanceof ProxySession session)) {
+      PendingCommand misroutedCommand, CrossShardCommands commands, UpstreamConnection from) {
+    boolean isWhole = misroutedCommand.gather == null || misroutedCommand.whole != null;
+    if (!isWhole || !(misroutedCommand.client instanceof ProxySession session)) {
       return false;
     }
-    from.release(stray);
-    run(session, stray, commands);
+    from.release(misroutedCommand);
+    run(session, misroutedCommand, commands);
     return true;
   }
 }

@@ -89,7 +89,7 @@ final class TransactionGroup implements CrossShardState.Group {
     return part;
   }
 
-  /** Runs the members from this one on, each after the one before. */
+  /** Runs the commands from this index on as separate transactions, one after another. */
   private void runAlone(int index) {
     Member member = members.get(index);
     PendingCommand place = member.place;

@@ -26,9 +26,9 @@ public final class BufferedRequest {
       for (int i = 0; i < arguments; i++) {
         int length = (int) ReplyBytes.numberOf(bytes, at);
         at = afterLine(bytes, at);
-        boolean isLeftOut = at == gap;
-        commands.add(isLeftOut ? LEFT_OUT : Arrays.copyOfRange(bytes, at, at + length));
-        at += (isLeftOut ? 0 : length) + 2;
+        boolean isOmitted = at == gap;
+        commands.add(isOmitted ? LEFT_OUT : Arrays.copyOfRange(bytes, at, at + length));
+        at += (isOmitted ? 0 : length) + 2;
       }
       commands.complete();
     }

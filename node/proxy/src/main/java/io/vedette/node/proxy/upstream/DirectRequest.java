@@ -18,7 +18,7 @@ final class DirectRequest implements SocketOwner {
   private final ShardTarget target;
   private final int protocol;
   private final byte[] request;
-  private final long askedAtMs;
+  private final long requestedAtMs;
 
   /** Receives the reply or an error; null after it has been called. */
   private Consumer<byte[]> requester;
@@ -38,7 +38,7 @@ final class DirectRequest implements SocketOwner {
     this.target = new ShardTarget(shard.name(), copy, 0, 0);
     this.request = request;
     this.requester = requester;
-    this.askedAtMs = core.nowMs();
+    this.requestedAtMs = core.nowMs();
   }
 
   void ask() {
@@ -95,7 +95,7 @@ final class DirectRequest implements SocketOwner {
 
   /** Applies the timeout; returns whether the request is still pending. */
   boolean tick() {
-    if (requester != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
+    if (requester != null && core.nowMs() - requestedAtMs > TIMEOUT_MS) {
       fail("no reply within " + TIMEOUT_MS + " ms");
     }
     return requester != null;

@@ -3,8 +3,8 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.ProxyCommands;
 
 /**
- * Tracks whether the writes to a shard's earlier masters are known to have reached its present one,
- * so that WAIT can still confirm them. They have if every change of master was a handover.
+ * Tracks whether the writes to a shard's earlier masters are known to have reached its current
+ * master, so that WAIT can still confirm them. That holds if every change of master was a handover.
  */
 final class HandoverCheck {
   private static final byte[] REPORT =

@@ -59,12 +59,12 @@ final class InDoubtCommands {
   private long slotsLeftAtMs = Long.MIN_VALUE;
   private boolean isResumeSkipped;
   private long failingSinceMs = NEVER;
-  private long askedAtMs;
+  private long requestedAtMs;
 
   /** Whether the last request let the master wait for the participants of a transaction. */
   private boolean awaitsParticipants;
 
-  private long askAgainAtMs = Long.MIN_VALUE;
+  private long nextRetryAtMs = Long.MIN_VALUE;
 
   InDoubtCommands(UpstreamContext core, UpstreamConnection upstream, WriteNumbering numbering) {
     this.core = core;
@@ -101,7 +101,7 @@ final class InDoubtCommands {
   }
 
   boolean isResumeDue() {
-    return core.nowMs() >= askAgainAtMs;
+    return core.nowMs() >= nextRetryAtMs;
   }
 
   byte[] resumeRequest(PendingQueue queue) {
@@ -109,8 +109,8 @@ final class InDoubtCommands {
       long high = 1L + core.randomBelow(Integer.MAX_VALUE);
       sequenceId = high << Integer.SIZE | core.randomBelow(Integer.MAX_VALUE);
     }
-    askedAtMs = core.nowMs();
-    awaitsParticipants = askedAtMs - failingSinceMs < RETRY_MS && hasTransactionInDoubt(queue);
+    requestedAtMs = core.nowMs();
+    awaitsParticipants = requestedAtMs - failingSinceMs < RETRY_MS && hasTransactionInDoubt(queue);
     RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE);
     words.add(ProxyCommands.RESUME).add(sequenceId).add(++lastGeneration).add(generation);
     if (!awaitsParticipants) {
@@ -165,13 +165,13 @@ final class InDoubtCommands {
       hasMasterChanged = false;
       return answers;
     }
-    failingSinceMs = Math.min(failingSinceMs, askedAtMs);
+    failingSinceMs = Math.min(failingSinceMs, requestedAtMs);
     long waitedMs = core.nowMs() - failingSinceMs;
     ShardError error = ShardError.of(bytes, from, to);
     // After the deadline, one request with NOWAIT still resolves the other commands.
     boolean hasLastAttempt = awaitsParticipants && error == ShardError.TRY_AGAIN;
     if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(error)) {
-      askAgainAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
+      nextRetryAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
       return () -> {};
     }
     failingSinceMs = NEVER;
@@ -199,7 +199,7 @@ final class InDoubtCommands {
     boolean isComplete = words.number() <= generation;
     long evictedNumber = words.number();
     Map<Long, byte[]> replies = new HashMap<>();
-    while (words.hasWord()) {
+    while (words.hasNextElement()) {
       replies.put(words.number(), words.word());
     }
     return new Outcomes(isComplete, evictedNumber, replies);
@@ -227,7 +227,10 @@ final class InDoubtCommands {
     };
   }
 
-  /** Returns, by client, the number of the last write that may be visible without a record. */
+  /**
+   * Returns, by client, the number of the last write that may have taken effect although the master
+   * has no record of it.
+   */
   private Map<UnconfirmedWrites, Long> lastUnknownWrites(PendingQueue queue, Outcomes outcomes) {
     Map<UnconfirmedWrites, Long> last = new IdentityHashMap<>();
     for (int i = 0; i < queue.size(); i++) {

@@ -87,13 +87,13 @@ final class InFlightCommands {
         unknown.add(pending);
         unknownSinceMs = core.nowMs();
       } else {
-        keep(pending, rest, i >= sent && !losesItsWrites(pending));
+        keep(pending, rest, i >= sent && !isWaitForUnconfirmedWrites(pending));
       }
     }
     return rest;
   }
 
-  private boolean losesItsWrites(PendingCommand pending) {
+  private boolean isWaitForUnconfirmedWrites(PendingCommand pending) {
     return pending.kind == Kind.WAIT && pending.client.written().hasUnconfirmed(upstream.shard());
   }
 
@@ -126,7 +126,7 @@ final class InFlightCommands {
   }
 
   /** Answers the watched transactions and WAITs that cannot continue on a new connection. */
-  void answerEnded() {
+  void failNonResumable() {
     while (!ended.isEmpty()) {
       PendingCommand pending = ended.removeFirst();
       boolean isWait = pending.kind == Kind.WAIT;

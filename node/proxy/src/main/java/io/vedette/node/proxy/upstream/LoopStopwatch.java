@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * Measures how long an event loop has waited for input. A pause of the loop itself hardly counts,
- * because the input may have arrived during the pause and still be unread.
+ * Measures how long an event loop has waited for input. A pause of the loop itself counts only up
+ * to a small limit, because the input may have arrived during the pause and still be unread.
  */
 final class LoopStopwatch {
   private static final long MAX_STEP_MS = 50;

@@ -25,7 +25,10 @@ public final class MessageOrder {
 
   private final UpstreamContext core;
 
-  /** Oldest first. A queue outlasts its shard, which a late marker can still name. */
+  /**
+   * The queues, oldest first. A removed shard's queue is kept, because a late epoch marker can
+   * still name that shard.
+   */
   private final List<ShardQueue> queues = new ArrayList<>();
 
   /** The queues that wait for the source of a move. */
@@ -99,7 +102,10 @@ public final class MessageOrder {
     /** No message of an earlier epoch remains to be delivered. */
     private long epoch;
 
-    /** The move whose source has not reached its epoch yet; null if messages pass at once. */
+    /**
+     * The slot migration whose source shard has not reached the migration's epoch yet; null if
+     * messages are not held back.
+     */
     private EpochMarker awaited;
 
     private boolean isClosed;

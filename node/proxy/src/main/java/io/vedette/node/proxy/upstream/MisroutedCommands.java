@@ -51,10 +51,10 @@ final class MisroutedCommands {
 
   /** Records that a command's scripts need undeclared keys on other shards. */
   void onUndeclaredKeys(PendingCommand pending, List<byte[]> keys) {
-    if (isOfWatch(pending)) {
+    if (isWatchRelated(pending)) {
       pending.client.onUndeclaredKeys(keys);
     } else {
-      pending.lacked = keys;
+      pending.missingKeys = keys;
       holdClient(pending);
       expected = true;
     }
@@ -104,11 +104,11 @@ final class MisroutedCommands {
   private boolean becomesTransaction(PendingCommand pending) {
     return !pending.isOwn()
         && pending.kind != Kind.WAIT
-        && !isOfWatch(pending)
+        && !isWatchRelated(pending)
         && core.needsTransaction(pending.commands());
   }
 
-  private static boolean isOfWatch(PendingCommand pending) {
+  private static boolean isWatchRelated(PendingCommand pending) {
     return pending.kind == Kind.WATCH
         || pending.kind == Kind.WATCHED_EXEC
         || pending.kind == Kind.WATCHED_READS;
@@ -136,18 +136,19 @@ final class MisroutedCommands {
     List<PendingCommand> lacking = new ArrayList<>();
     for (PendingCommand pending : all) {
       List<PendingCommand> waiting = pending.isOwn() ? null : behind.get(pending.client);
-      boolean isVoid = isOfWatch(pending) && upstream.watch().isBroken();
+      boolean isVoid = isWatchRelated(pending) && upstream.watch().isBroken();
       if (waiting != null) {
         waiting.add(pending);
       } else if (pending.lockedKeys != null) {
         locked.add(new LockedCommand(core, upstream, pending, this::send));
         behind.put(pending.client, locked.getLast().behind());
-      } else if (pending.lacked != null || becomesTransaction(pending)) {
+      } else if (pending.missingKeys != null || becomesTransaction(pending)) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind =
             () -> {
-              // Waiting for the client's own command does not count toward their timeout.
+              // Restart the timeouts: time spent behind the client's own earlier command does not
+              // count.
               later.forEach(each -> each.sinceMs = core.nowMs());
               send(later);
             };
@@ -158,7 +159,7 @@ final class MisroutedCommands {
       } else if (pending.kind == Kind.WAIT) {
         upstream.release(pending);
         core.answer(pending, UpstreamWaits.NONE);
-      } else if (isOfWatch(pending)) {
+      } else if (isWatchRelated(pending)) {
         upstream.watch().markBroken();
         upstream.release(pending);
         core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(upstream.protocol()));

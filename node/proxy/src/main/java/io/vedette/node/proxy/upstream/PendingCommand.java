@@ -98,10 +98,13 @@ public final class PendingCommand {
   /** Whether one of the skipped replies was a temporary refusal. */
   boolean refused;
 
-  /** Undeclared keys on other shards that its scripts need; null if none are known. */
-  public List<byte[]> lacked;
+  /** Undeclared keys on other shards that the command's scripts need; null if none are known. */
+  public List<byte[]> missingKeys;
 
-  /** The locked keys for which the shard refused it, empty for all keys; else null. */
+  /**
+   * The locked keys for which the shard refused the command; empty if all keys are locked, null if
+   * it was not refused for a lock.
+   */
   List<byte[]> lockedKeys;
 
   /**
@@ -144,13 +147,13 @@ public final class PendingCommand {
   long sinceMs;
 
   /** When the command was read from its client, if its latency is measured; otherwise 0. */
-  private long begunNs;
+  private long startedNs;
 
   /** The command's name, if its latency is measured. */
   private String command;
 
   /** The number of commands that the latency sample represents. */
-  private int standsFor;
+  private int sampleWeight;
 
   /** Whether the next reply for this command goes to the client unchanged. */
   boolean isPlain() {
@@ -250,24 +253,24 @@ public final class PendingCommand {
    */
   public void timed(String name, int commands, long nowNs) {
     command = name;
-    standsFor = commands;
-    begunNs = nowNs;
+    sampleWeight = commands;
+    startedNs = nowNs;
   }
 
   public boolean isTimed() {
-    return begunNs != 0;
+    return startedNs != 0;
   }
 
-  public long begunNs() {
-    return begunNs;
+  public long startedNs() {
+    return startedNs;
   }
 
   public String command() {
     return command;
   }
 
-  public int standsFor() {
-    return standsFor;
+  public int sampleWeight() {
+    return sampleWeight;
   }
 
   /** The maximum number of entries kept for reuse, per event loop. */
@@ -311,7 +314,7 @@ public final class PendingCommand {
       pending.isRepeatable = false;
       pending.clearedIn = 0;
       pending.carried = null;
-      pending.lacked = null;
+      pending.missingKeys = null;
       pending.lockedKeys = null;
       pending.behind = null;
       pending.whole = null;

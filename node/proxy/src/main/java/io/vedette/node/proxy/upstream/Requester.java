@@ -7,10 +7,10 @@ import java.util.Map;
 
 /** The sender of commands on an upstream connection: a client session or the proxy itself. */
 public interface Requester {
-  /** RESP version of its replies. */
+  /** Returns the RESP version of the requester's replies. */
   int protocol();
 
-  /** Returns the record of its writes, for WAIT. */
+  /** Returns the record of the requester's writes, for WAIT. */
   UnconfirmedWrites written();
 
   /** Returns the request to send directly before the next command; null for none. */
@@ -19,7 +19,7 @@ public interface Requester {
   /** Records that a transaction was aborted because its scripts need these undeclared keys. */
   void onUndeclaredKeys(List<byte[]> keys);
 
-  /** Whether a request would take an element for a client that has disconnected. */
+  /** Whether the request may block on keys although its client has disconnected. */
   default boolean hasAbandoned(PendingCommand pending) {
     return false;
   }
@@ -27,7 +27,10 @@ public interface Requester {
   /** Delays further commands until all earlier ones are answered. */
   void pauseUntilAnswered();
 
-  /** Pauses like {@link #pauseUntilAnswered}, because the last command may block there. */
+  /**
+   * Pauses like {@link #pauseUntilAnswered}, because the last command may block at the given
+   * location.
+   */
   void mayWaitAt(WaitLocation at);
 
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);

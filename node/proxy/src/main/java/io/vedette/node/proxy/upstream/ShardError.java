@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public enum ShardError {
   /** The copy is not the master in the proxy's epoch, or cannot act as one yet. */
   REFUSED(Retry.ALWAYS, "READONLY", "LOADING", "MASTERDOWN", ProxyCommands.STALE_PROXY),
-  /** DBSIZE would not be exact yet. */
+  /** The shard is still counting the keys of migrating slots, so DBSIZE would not be exact. */
   COUNTING(Retry.ALWAYS, ProxyCommands.COUNTING),
   /** A cross-shard transaction could not run. */
   TRY_AGAIN(Retry.ALWAYS, ProxyCommands.AGAIN),
@@ -29,9 +29,9 @@ public enum ShardError {
   REDIRECT(Retry.AS_INSTRUCTED, ProxyCommands.REDIRECT + " "),
 
   /**
-   * The master has executed the command but cannot confirm its writes: "The command was executed,
-   * but" or "The cross-shard command may or may not". A script can return the same text, so this
-   * holds only for replies to the proxy's own commands.
+   * The master has executed the command but cannot confirm its writes. The prefix matches the
+   * messages "The command was executed, but ..." and "The cross-shard command may or may not ...".
+   * A script can return the same text, so this holds only for replies to the proxy's own commands.
    */
   UNCONFIRMED(Retry.IF_READ, "UNKNOWN The c"),
   UNKNOWN(Retry.IF_READ, "UNKNOWN "),

@@ -45,7 +45,7 @@ public final class ShardState {
 
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
-  private final List<DirectRequest> questions = new ArrayList<>();
+  private final List<DirectRequest> directRequests = new ArrayList<>();
   private ShardTarget target;
 
   /** Probes the current master; null while it is unknown. */
@@ -92,15 +92,16 @@ public final class ShardState {
     return target;
   }
 
-  public void target(ShardTarget now) {
-    if (now.equals(target)) {
+  public void target(ShardTarget newTarget) {
+    if (newTarget.equals(target)) {
       return;
     }
     long previousEpoch = target == null ? 0 : target.epoch();
     Shard shard = core.topology().shard(name).orElseThrow();
     // The same process can be master again after a failover that this proxy has missed.
-    boolean isReappointed = now.isProcessOf(target) && shard.losslessSinceEpoch() <= previousEpoch;
-    target = now;
+    boolean isReappointed =
+        newTarget.isProcessOf(target) && shard.losslessSinceEpoch() <= previousEpoch;
+    target = newTarget;
     masterProbe = new MasterProbe(core, this);
     if (isReappointed) {
       onNewEpoch();
@@ -185,9 +186,9 @@ public final class ShardState {
   }
 
   /** Stores the per-user confirmation policies that the master has reported. */
-  void users(Map<String, ConfirmPolicy> now) {
-    if (!now.equals(users)) {
-      users = now;
+  void users(Map<String, ConfirmPolicy> newUsers) {
+    if (!newUsers.equals(users)) {
+      users = newUsers;
       core.policiesChanged();
     }
   }
@@ -203,10 +204,10 @@ public final class ShardState {
   }
 
   /** Stores the master's settings, and notifies the sessions if a user's mode has changed. */
-  void setReadSettings(ReadSettings now) {
+  void setReadSettings(ReadSettings newReadSettings) {
     ReadSettings before = readSettings;
-    readSettings = now;
-    if (now != null && now.changesModesOf(before)) {
+    readSettings = newReadSettings;
+    if (newReadSettings != null && newReadSettings.changesModesOf(before)) {
       core.policiesChanged();
     }
   }
@@ -216,8 +217,8 @@ public final class ShardState {
     return outputLimits;
   }
 
-  void setOutputLimits(OutputLimits now) {
-    outputLimits = now;
+  void setOutputLimits(OutputLimits outputLimits) {
+    this.outputLimits = outputLimits;
   }
 
   /** Whether any user has a policy. */
@@ -346,17 +347,18 @@ public final class ShardState {
    * @param requester gets the reply, or {@link #UNREACHED} followed by the reason
    */
   public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
-    DirectRequest question = new DirectRequest(core, this, copy, protocol, request, requester);
-    questions.add(question);
-    question.ask();
+    DirectRequest directRequest = new DirectRequest(core, this, copy, protocol, request, requester);
+    directRequests.add(directRequest);
+    directRequest.ask();
   }
 
   /** Does periodic work; returns whether it needs another tick. */
   public boolean tick() {
     boolean again = subscriptions.tick();
-    if (!questions.isEmpty()) {
-      questions.removeAll(List.copyOf(questions).stream().filter(each -> !each.tick()).toList());
-      again |= !questions.isEmpty();
+    if (!directRequests.isEmpty()) {
+      directRequests.removeAll(
+          List.copyOf(directRequests).stream().filter(each -> !each.tick()).toList());
+      again |= !directRequests.isEmpty();
     }
     for (UpstreamConnection upstream : shared) {
       again |= tick(upstream);

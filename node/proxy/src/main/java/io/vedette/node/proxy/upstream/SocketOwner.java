@@ -30,7 +30,7 @@ public interface SocketOwner {
     return "proxy:" + proxyName;
   }
 
-  /** RESP version of its replies. */
+  /** Returns the RESP version of the socket's replies. */
   int protocol();
 
   /** Writes setup commands to follow the handshake; returns their number. */

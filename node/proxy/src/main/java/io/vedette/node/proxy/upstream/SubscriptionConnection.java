@@ -38,9 +38,9 @@ public final class SubscriptionConnection extends ShardConnection {
     int pendingConfirmations;
 
     /** The number of subscribed clients on this event loop. */
-    int hearers = 1;
+    int subscriberCount = 1;
 
-    int told = 1;
+    int reportedSubscriberCount = 1;
     final List<SubscriptionWaiter> waiting = new ArrayList<>(1);
   }
 
@@ -66,7 +66,10 @@ public final class SubscriptionConnection extends ShardConnection {
   /** Whether the next reply that is not a push frame ends the replay. */
   private boolean awaitsReplay;
 
-  /** Requests in {@link #outgoing} that will be answered, and refusals since the last handshake. */
+  /**
+   * {@code unsent} counts the requests in {@link #outgoing} that expect a reply; {@code refused}
+   * counts the refusals since the last handshake.
+   */
   private int unsent;
 
   private int refused;
@@ -156,7 +159,7 @@ public final class SubscriptionConnection extends ShardConnection {
     }
     subscription.wanted = false;
     subscription.confirmed = false;
-    subscription.hearers = 1;
+    subscription.subscriberCount = 1;
     if (state().isEstablished()) {
       unsubscribe(key);
     }
@@ -187,11 +190,11 @@ public final class SubscriptionConnection extends ShardConnection {
   }
 
   /** Sets the number of clients that are subscribed to a name. */
-  public void hearers(ChannelKind kind, ChannelName name, int count) {
+  public void subscriberCount(ChannelKind kind, ChannelName name, int count) {
     Key key = new Key(kind, name);
     Subscription subscription = subscriptions.get(key);
     if (subscription != null && subscription.wanted) {
-      subscription.hearers = count;
+      subscription.subscriberCount = count;
       recounted.add(key);
       core.flushSubscriptions();
     }
@@ -203,18 +206,18 @@ public final class SubscriptionConnection extends ShardConnection {
       if (supportsSubscriberCounts
           && subscription != null
           && subscription.wanted
-          && subscription.told != subscription.hearers) {
-        subscription.told = subscription.hearers;
+          && subscription.reportedSubscriberCount != subscription.subscriberCount) {
+        subscription.reportedSubscriberCount = subscription.subscriberCount;
         pendingCountReplies++;
-        PubSubFrames.hearers(outgoing, key.kind, key.name, subscription.hearers);
+        PubSubFrames.subscriberCount(outgoing, key.kind, key.name, subscription.subscriberCount);
       }
     }
     recounted.clear();
   }
 
   private void subscribe(ChannelKind kind, ChannelName name, Subscription subscription) {
-    subscription.told = 1;
-    if (subscription.hearers != 1) {
+    subscription.reportedSubscriberCount = 1;
+    if (subscription.subscriberCount != 1) {
       recounted.add(new Key(kind, name));
     }
     subscription.pendingConfirmations++;
@@ -408,7 +411,8 @@ public final class SubscriptionConnection extends ShardConnection {
   @Override
   public boolean onReply(byte[] bytes, int from, int to) {
     if (EpochMarker.parse(bytes, from, to) instanceof EpochMarker marker) {
-      // Without subscriptions, the loop may not be connected to the source of a move.
+      // Without subscriptions, ignore migration markers: this event loop may not be connected to
+      // the source shard.
       if (!marker.isMove() || !subscriptions.isEmpty() || isRemoved) {
         handover.onMarker(marker);
       }

@@ -16,7 +16,7 @@ final class SubscriptionHandover {
    */
   static final long DRAIN_TIMEOUT_MS = 1_000;
 
-  /** The limit after a planned change. It leaves time to fetch the replay. */
+  /** The drain timeout after a planned change of master. It leaves time to fetch the replay. */
   static final long PLANNED_DRAIN_TIMEOUT_MS = ProxyCommands.REPLAY_TIMEOUT_MS - 1_000;
 
   private static final EpochMarker NO_FENCE = new EpochMarker(0, 0, "");
@@ -25,7 +25,7 @@ final class SubscriptionHandover {
     /** The socket delivers messages as they are published, or no client is subscribed. */
     NONE,
     PENDING,
-    /** Still pending, but a gap has been reported already. */
+    /** The replay is still pending, but a gap has already been reported. */
     AFTER_GAP
   }
 
@@ -95,8 +95,8 @@ final class SubscriptionHandover {
             Long.toString(second)));
   }
 
-  void setSupported(boolean now) {
-    isSupported = now;
+  void setSupported(boolean isSupported) {
+    this.isSupported = isSupported;
   }
 
   boolean needsReplay() {
@@ -130,7 +130,10 @@ final class SubscriptionHandover {
     deliveredEpoch = handshakeEpoch;
   }
 
-  /** The proxy may have connected after the marker of this epoch, and release 0.4 sends none. */
+  /**
+   * Advances to the handshake's epoch. The proxy may have connected after that epoch's marker, and
+   * release 0.4 sends no markers.
+   */
   private void skipToHandshake() {
     onMarker(new EpochMarker(handshakeEpoch, handshakeEpoch, ""));
   }

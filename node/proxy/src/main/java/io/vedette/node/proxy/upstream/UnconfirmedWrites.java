@@ -10,7 +10,9 @@ public final class UnconfirmedWrites {
   /** A generation older than that of any shard with a master; marks writes as lost. */
   private static final long FORMER = 1;
 
-  /** By shard: generation of the oldest write that is not confirmed, or one of the constants. */
+  /**
+   * By shard: the generation of the oldest unconfirmed write, or NEVER_WROTE, CONFIRMED or FORMER.
+   */
   private long[] oldest = {};
 
   private long count;

@@ -42,7 +42,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
   private final UpstreamWaits waits;
   private final WriteNumbering numbering = new WriteNumbering();
   private final UpstreamPipeline pipeline;
-  private final CommandsBehindScript behindScript;
+  private final CommandsBehindScript commandsBehindScript;
   private final WatchStatus watch = new WatchStatus();
 
   private long lastProgressMs;
@@ -65,8 +65,9 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     this.policy = policy;
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
     this.waits = new UpstreamWaits(core, this, resendBuffer);
-    this.behindScript = new CommandsBehindScript(core, resendBuffer);
-    this.pipeline = new UpstreamPipeline(core, this, resendBuffer, waits, numbering, behindScript);
+    this.commandsBehindScript = new CommandsBehindScript(core, resendBuffer);
+    this.pipeline =
+        new UpstreamPipeline(core, this, resendBuffer, waits, numbering, commandsBehindScript);
   }
 
   @Override
@@ -97,7 +98,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
 
   /** Returns whether commands are waiting because no master accepts them. */
   boolean isWaitingForMaster() {
-    return !state().hasValidHandshake() && !behindScript.isBusy() && needsTick();
+    return !state().hasValidHandshake() && !commandsBehindScript.isBusy() && needsTick();
   }
 
   /** Returns the number of commands sent and not yet answered, including blocked commands. */
@@ -158,7 +159,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
         && (state() != UpstreamState.DISCONNECTED || !pipeline.hasUnresolved())) {
       return;
     }
-    if (behindScript.isBusy()) {
+    if (commandsBehindScript.isBusy()) {
       pipeline.rejectUnsent();
     } else if (state().needsHandshake() && pipeline.sentCount() == 0) {
       connectIfDue();
@@ -320,7 +321,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
    * can confirm them.
    */
   private void requeueRefused() {
-    behindScript.end();
+    commandsBehindScript.end();
     boolean isMasterHealthy = pipeline.requeueRefused();
     if (!isHandshakeOutdated() && !isMasterHealthy) {
       backoff.refused(core.nowMs());
@@ -452,14 +453,15 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
       waits.setMasterFenced(waits.isMasterFenced() && isHandshakeOutdated());
     }
     awaitsFinalReply = false;
-    behindScript.end();
+    commandsBehindScript.end();
     pipeline.onDisconnected(cause != Disconnect.UNUSED);
   }
 
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     checkHandshakeTimeout();
-    // The commands that are parked meanwhile need the other half to reach the new master.
+    // Drain for at most half of the parking timeout, so that parked commands have time to reach the
+    // new master.
     long drainMs = awaitsFinalReply ? core.bufferLimit().timeoutMs() / 2 : DRAIN_TIMEOUT_MS;
     if (state() == UpstreamState.DRAINING && msInState() >= drainMs) {
       abandonSocket();

@@ -53,7 +53,7 @@ public interface UpstreamContext {
   boolean needsTransaction(CommandBatch request);
 
   /** Forwards a misrouted command to the shards that own its keys. */
-  void reroute(UpstreamConnection upstream, PendingCommand stray);
+  void reroute(UpstreamConnection upstream, PendingCommand misroutedCommand);
 
   /** Called when per-user policies have changed. */
   void policiesChanged();

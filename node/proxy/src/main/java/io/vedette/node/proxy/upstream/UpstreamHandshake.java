@@ -29,7 +29,7 @@ public final class UpstreamHandshake {
 
   /** Writes the handshake for a new connection; returns the number of commands. */
   public int write(ReplyBuffer out, ShardTarget target, SocketOwner owner) {
-    return login(out, owner) + (owner.wantsMaster() ? introduce(out, target) : 0);
+    return login(out, owner) + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
   }
 
   /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
@@ -57,10 +57,10 @@ public final class UpstreamHandshake {
    * database 0, because a pipelined SELECT may have been refused too.
    */
   public int writeAgain(ReplyBuffer out, ShardTarget target) {
-    return introduce(out, target) + line(out, "SELECT", "0");
+    return sendIdentification(out, target) + line(out, "SELECT", "0");
   }
 
-  private int introduce(ReplyBuffer out, ShardTarget target) {
+  private int sendIdentification(ReplyBuffer out, ShardTarget target) {
     return toVedette
         ? line(
             out,

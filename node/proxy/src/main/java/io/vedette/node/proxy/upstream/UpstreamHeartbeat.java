@@ -10,11 +10,11 @@ public final class UpstreamHeartbeat {
   /** No heartbeat is sent if the connection has received a reply within this time. */
   public static final long AFTER_MS = 50;
 
-  private static final long LONGEST_MS = 500;
+  private static final long MAX_INTERVAL_MS = 500;
 
   /**
-   * The heartbeat interval is the idle time divided by this number. It may grow, since rare
-   * commands rarely hit an undetected failure.
+   * The heartbeat interval is the idle time divided by this number. A longer interval is acceptable
+   * then, because infrequent commands rarely coincide with an undetected failure.
    */
   private static final int PROBES_BETWEEN_COMMANDS = 20;
 
@@ -24,6 +24,6 @@ public final class UpstreamHeartbeat {
 
   /** Returns the heartbeat interval for a connection that has been unused this long. */
   static long pauseMs(long unusedMs) {
-    return Math.clamp(unusedMs / PROBES_BETWEEN_COMMANDS, AFTER_MS, LONGEST_MS);
+    return Math.clamp(unusedMs / PROBES_BETWEEN_COMMANDS, AFTER_MS, MAX_INTERVAL_MS);
   }
 }

@@ -19,7 +19,7 @@ final class UpstreamPipeline {
   private final ResendBuffer resendBuffer;
   private final UpstreamWaits waits;
   private final WriteNumbering numbering;
-  private final CommandsBehindScript behindScript;
+  private final CommandsBehindScript commandsBehindScript;
   private final InFlightCommands inFlightCommands;
   private final InDoubtCommands inDoubt;
   private final FailoverBufferQuota bufferQuota;
@@ -48,14 +48,14 @@ final class UpstreamPipeline {
       ResendBuffer resendBuffer,
       UpstreamWaits waits,
       WriteNumbering numbering,
-      CommandsBehindScript behindScript) {
+      CommandsBehindScript commandsBehindScript) {
     this.core = core;
     this.upstream = upstream;
     this.shard = upstream.shard();
     this.resendBuffer = resendBuffer;
     this.waits = waits;
     this.numbering = numbering;
-    this.behindScript = behindScript;
+    this.commandsBehindScript = commandsBehindScript;
     this.inFlightCommands = new InFlightCommands(core, upstream, resendBuffer);
     this.inDoubt = new InDoubtCommands(core, upstream, numbering);
     this.bufferQuota = new FailoverBufferQuota(core.bufferLimit());
@@ -202,7 +202,7 @@ final class UpstreamPipeline {
   }
 
   /** Answers the commands that are no longer in doubt, and reroutes those that waited for them. */
-  private void afterDoubt(Runnable answers) {
+  private void onInDoubtResolved(Runnable answers) {
     queue = takeOutMisrouted(queue);
     recountParking();
     answers.run();
@@ -283,7 +283,7 @@ final class UpstreamPipeline {
           return;
         }
       }
-      case RESUME -> afterDoubt(inDoubt.onResumeReply(queue, bytes, from, to));
+      case RESUME -> onInDoubtResolved(inDoubt.onResumeReply(queue, bytes, from, to));
       case WATCH -> upstream.watch().onWatchReply(bytes[from] != '-');
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
@@ -331,7 +331,7 @@ final class UpstreamPipeline {
 
   /** Answers the commands that cannot be retried, and reroutes the misrouted ones. */
   void finishRequeue() {
-    inFlightCommands.answerEnded();
+    inFlightCommands.failNonResumable();
     misrouted.send();
   }
 
@@ -362,18 +362,18 @@ final class UpstreamPipeline {
   }
 
   void onScriptBusy(byte[] bytes, int from, int to) {
-    behindScript.begin(queue, sentCount, bytes, from, to);
+    commandsBehindScript.begin(queue, sentCount, bytes, from, to);
   }
 
   void rejectUnsent() {
-    behindScript.rejectUnsent(queue, sentCount);
+    commandsBehindScript.rejectUnsent(queue, sentCount);
     recountParking();
   }
 
   void failAll(String error) {
     inFlightCommands.resolveUnknown();
     if (inDoubt.hasAny()) {
-      afterDoubt(inDoubt.giveUp(queue));
+      onInDoubtResolved(inDoubt.giveUp(queue));
     }
     while (queue.size() > 0) {
       fail(queue.removeFirst(), error);
@@ -396,7 +396,7 @@ final class UpstreamPipeline {
   }
 
   private PendingCommand takeExpired() {
-    return upstream.isParking() && behindScript.allowsTimeouts()
+    return upstream.isParking() && commandsBehindScript.allowsTimeouts()
         ? bufferQuota.takeExpired(queue, sentCount, core.nowMs())
         : null;
   }

@@ -114,7 +114,10 @@ public final class UpstreamWaits {
     return true;
   }
 
-  /** A numbered transaction stays in the resend buffer. It does not wait for long. */
+  /**
+   * Whether the request stays in the resend buffer. Only a numbered transaction does, because its
+   * wait is short.
+   */
   private boolean keepsRequest(PendingCommand wait) {
     return wait.kind == Kind.TRANSACTION && numbers.containsKey(wait.waitId);
   }

@@ -14,7 +14,7 @@ final class UpstreamWindow {
   /** A batch of this many commands is sent even if the window is full. */
   static final int FULL_BATCH = 64;
 
-  /** The window has one batch for each such part of the round trip. */
+  /** The window allows one batch in flight per this much round-trip time. */
   static final long BATCH_INTERVAL_NS = 250_000;
 
   private static final int MAX_BATCHES = 64;

@@ -103,7 +103,7 @@ class MultiShardPopSimTest {
       after(random.nextInt(2 * (int) TROUBLE_MS), () -> push(random.nextInt(KEYS), element));
     }
     for (int i = 0; i < 40; i++) {
-      after(random.nextInt((int) TROUBLE_MS), this::trouble);
+      after(random.nextInt((int) TROUBLE_MS), this::problemReason);
     }
     while (!events.isEmpty() && nowMs < 10 * TROUBLE_MS) {
       Event next = events.poll();
@@ -121,7 +121,7 @@ class MultiShardPopSimTest {
     serve(key);
   }
 
-  private void trouble() {
+  private void problemReason() {
     int shard = random.nextInt(SHARDS);
     if (random.nextBoolean()) {
       lose(each -> each.shard == shard);

@@ -49,7 +49,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void takesFromTheShardThatHasSomething() {
+  void popsFromTheShardThatHasAnElement() {
     wait("BLPOP foo bar 0");
     client.send("PING");
     assertThat(isMarkedBlocked()).isTrue();
@@ -77,7 +77,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void speaksTheVersionOfTheClient() {
+  void repliesInTheClientsProtocolVersion() {
     client.send("HELLO 3");
     client.replies();
     client.send("BZMPOP 0.1 2 foo bar MIN");
@@ -95,7 +95,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void theFirstKeyGivesWhenSeveralHaveSomething() {
+  void popsFromTheFirstKeyWhenSeveralAreNonEmpty() {
     client.send("BZPOPMIN bar foo 0");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 3 ZSET foo");
@@ -126,7 +126,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void timeEndsAndClientsAreUnblocked() {
+  void aWaitEndsOnTimeoutOrClientUnblock() {
     wait("BRPOP foo bar 0.5");
     proxy.advance(495);
     assertThat(client.replies()).isEmpty();
@@ -147,7 +147,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void nothingIsAskedForAClientThatLeft() {
+  void nothingIsPoppedForADisconnectedClient() {
     wait("BLPOP foo bar 0");
     client.leave();
     proxy.iterate();
@@ -179,7 +179,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void anotherMasterIsAskedInItsTurn() {
+  void aWaitIsResentToTheNewMaster() {
     wait("BLPOP foo bar 0");
     proxy.link(1).lose();
     proxy.topology(topology(2, 2, 2));
@@ -190,7 +190,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void aPopOfUnknownFateIsAnError() {
+  void aPopWithAnUnknownOutcomeReturnsAnError() {
     wait("BLPOP foo bar 0");
     proxy.link(1).reply(">3|$4|wait|:3|:1");
     proxy.link(1).lose();
@@ -323,7 +323,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void aReadersTimeEndsAndErrorsAreAnswers() {
+  void aStreamReadTimesOutOrReturnsAShardsError() {
     client.send("XREAD BLOCK 500 STREAMS foo bar 0 0");
     proxy.accept();
     proxy.link(0).reply("+OK", "+WAITING");

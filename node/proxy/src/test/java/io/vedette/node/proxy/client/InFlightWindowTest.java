@@ -8,7 +8,7 @@ class InFlightWindowTest {
   private final InFlightWindow window = new InFlightWindow();
 
   @Test
-  void smallRepliesWidenItUpToTheLimit() {
+  void smallRepliesGrowTheWindowUpToTheLimit() {
     window.onReply(5);
     assertThat(window.commands()).isEqualTo(InFlightWindow.FIRST_COMMANDS + 1);
     for (int i = 0; i < InFlightWindow.MAX_COMMANDS; i++) {
@@ -18,7 +18,7 @@ class InFlightWindowTest {
   }
 
   @Test
-  void largeRepliesNarrowItSoThatAWindowFullOfThemIsBounded() {
+  void largeRepliesShrinkTheWindow() {
     window.onReply(1 << 20);
     assertThat(window.commands()).isEqualTo(32);
     window.onReply(512 << 20);

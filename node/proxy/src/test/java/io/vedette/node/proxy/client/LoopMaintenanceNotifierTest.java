@@ -30,7 +30,7 @@ class LoopMaintenanceNotifierTest {
   }
 
   @Test
-  void theNoticeOvertakesTheReplyThatWaits() {
+  void theNotificationIsSentBeforeAPendingReply() {
     ProxyHarness.FakeClient client = listener().send("SET k v");
     proxy.accept();
     proxy.link(0).reply("-READONLY This master is handing over.");
@@ -45,7 +45,7 @@ class LoopMaintenanceNotifierTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"HELLO 2", "RESET", "CLIENT MAINT_NOTIFICATIONS OFF"})
-  void othersHearNothing(String command) {
+  void clientsWithoutNotificationsEnabledGetNone(String command) {
     ProxyHarness.FakeClient client = listener(command);
     proxy.topology(ProxyHarness.topology(1, 2, 2));
     pass(500);
@@ -53,7 +53,7 @@ class LoopMaintenanceNotifierTest {
   }
 
   @Test
-  void anIdleConnectionIsToldOnceItIsUsed() {
+  void anIdleConnectionIsNotifiedOnceItBecomesActive() {
     ProxyHarness.FakeClient client = listener();
     proxy.advance(60_000);
     proxy.topology(ProxyHarness.topology(1, 2, 2));
@@ -65,7 +65,7 @@ class LoopMaintenanceNotifierTest {
   }
 
   @Test
-  void aNoticeEndsBeforeTheRelaxedLimitWould() {
+  void aNotificationEndsBeforeTheClientsRelaxedTimeoutExpires() {
     ProxyHarness.FakeClient client = listener();
     ProxyHarness.FakeClient writer = proxy.client();
     for (int i = 0; i < 19; i++) {
@@ -76,13 +76,13 @@ class LoopMaintenanceNotifierTest {
   }
 
   @Test
-  void aClientTakesItsChoiceToTheNextProxyButNoOpenNotice() {
+  void aProxyHandoffKeepsTheOptInAndEndsAnOpenNotification() {
     ProxyHarness.FakeClient client = listener();
     proxy.topology(ProxyHarness.topology(1, 2, 2));
     pass(50);
     proxy.core.maintenance().close();
     assertThat(client.replies()).isEqualTo(BEGIN + "|" + END);
     byte[] snapshot = SessionSnapshot.capture(client.session).toBytes();
-    assertThat(SessionSnapshot.of(snapshot).hearsOfMaintenance()).isTrue();
+    assertThat(SessionSnapshot.of(snapshot).maintenanceNoticesEnabled()).isTrue();
   }
 }

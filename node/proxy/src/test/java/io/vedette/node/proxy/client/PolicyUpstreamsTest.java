@@ -39,7 +39,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void strictClientsHoldUpOnlyEachOther() {
+  void clientsWithAStricterPolicyDoNotBlockOthers() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     proxy.accept();
     assertThat(link(ConfirmPolicy.MAJORITY).received()).isEqualTo("SET a 1");
@@ -54,7 +54,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void commandsDoNotOvertakeEachOtherOnTwoWays() {
+  void commandsStayInOrderAcrossAPolicyChange() {
     client.send("SET a 1", "CLIENT CONFIRM majority", "SET a 2");
     proxy.accept();
     assertThat(proxy.links)
@@ -65,7 +65,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void usersArePutThereByTheWordOfTheShard() {
+  void routesUsersByThePoliciesThatTheShardPushes() {
     client.send("SET a 1");
     usual().reply(">2|$7|confirm|$20|default=disk root=no");
     client.send("SET a 2");

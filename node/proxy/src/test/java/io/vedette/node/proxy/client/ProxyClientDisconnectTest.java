@@ -39,7 +39,7 @@ class ProxyClientDisconnectTest {
   }
 
   @Test
-  void whatAClientSentBeforeItLeftIsExecuted() throws IOException {
+  void executesCommandsSentBeforeADisconnect() throws IOException {
     try (SocketClient client = new SocketClient(proxy.port())) {
       client.send("SET foo 1\r\n".repeat(COMMANDS));
     }

@@ -26,7 +26,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void keysOfTwoShardsComeTogether() {
+  void keysOnTwoShardsUseACrossShardTransaction() {
     client.send("MULTI", "SET foo 1", "SET bar 1", "EXEC");
     proxy.accept();
     assertThat(client.replies()).isEqualTo("+OK|+QUEUED|+QUEUED");
@@ -37,7 +37,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void whatIsWatchedMayBeElsewhere() {
+  void watchedKeysMayBeOnOtherShards() {
     client.send("WATCH foo bar");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("WATCH bar");
@@ -59,7 +59,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void unknownCommandsAndWrongAritySpoilIt() {
+  void unknownCommandsAndWrongArityAbortTheTransaction() {
     client.send("MULTI", "NOSUCH", "EXEC", "MULTI", "GET", "EXEC", "MULTI", "SUBSTR a", "DISCARD");
     assertThat(client.replies())
         .isEqualTo(
@@ -71,7 +71,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void misplacedWordsAreErrorsThatDoNotSpoil() {
+  void misplacedTransactionCommandsFailWithoutAborting() {
     client.send("EXEC", "DISCARD", "MULTI", "MULTI", "WATCH a", "EXEC");
     assertThat(client.replies())
         .isEqualTo(
@@ -124,7 +124,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void aParkedExecIsVoidWhenItsConnectionIsLost() {
+  void execReturnsNullIfTheWatchConnectionWasLostBeforeAFailover() {
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     proxy.link(1).lose();
     client.send("MULTI", "SET foo 2", "EXEC");
@@ -134,7 +134,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void anAbortedExecWaitsForWhatCameBeforeIt() {
+  void anAbortedExecWaitsForEarlierCommands() {
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     client.send("SET {foo}a 1", "MULTI", "NOSUCH", "EXEC");
     assertThat(proxy.link(1).received()).isEqualTo("WATCH foo, SET {foo}a 1");
@@ -147,7 +147,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void anExecForAnotherShardWaitsForWhatCameBeforeIt() {
+  void anExecForAnotherShardWaitsForEarlierCommands() {
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     client.send("SET {foo}a 1", "MULTI", "SET bar 1", "EXEC");
     assertThat(proxy.links).hasSize(1);
@@ -161,7 +161,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void anAbortedTransactionIsTheLastThatLostKeysSpoil() {
+  void lostWatchesDoNotAffectTheTransactionAfterAnAbortedOne() {
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     client.send("HELLO 3", "MULTI", "NOSUCH", "EXEC", "MULTI", "EXEC");
     assertThat(client.replies())

@@ -55,14 +55,14 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void aLostConnectionMakesEverythingDoubtful() {
+  void aLostConnectionInvalidatesAllKeys() {
     reads();
     proxy.link(1).lose();
     assertThat(client.replies()).isEqualTo(OF_ALL);
   }
 
   @Test
-  void aNewMasterMakesEverythingDoubtful() {
+  void aNewMasterInvalidatesAllKeys() {
     reads();
     proxy.topology(topology(2, 2, 2));
     assertThat(client.replies()).isEqualTo(OF_ALL);
@@ -91,7 +91,7 @@ class ProxyTrackingTest {
   }
 
   @Test
-  void cachingHoldsForOneCommand() {
+  void clientCachingAppliesOnlyToTheNextCommand() {
     client.send("CLIENT TRACKING ON OPTIN", "GET foo", "CLIENT CACHING YES", "GET foo", "GET foo");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("GET foo, VEDETTE AS 1 1 0, GET foo, GET foo");

@@ -36,7 +36,7 @@ class ReplyLatenciesTest {
   }
 
   @Test
-  void oneCommandInSoManyCountsForAll() {
+  void sampledLatenciesAreWeightedByTheSamplingInterval() {
     get(2 * ReplyLatencies.EVERY);
     assertThat(told())
         .contains("wait_seconds_bucket{family=\"string\",le=\"0.01\"} 0\n")
@@ -45,7 +45,7 @@ class ReplyLatenciesTest {
   }
 
   @Test
-  void whoeverAsksToWaitIsPassedOver() {
+  void blockingCommandsAreNotSampled() {
     get(ReplyLatencies.EVERY - 1);
     proxy.client().send("BLPOP b 0");
     proxy.accept();

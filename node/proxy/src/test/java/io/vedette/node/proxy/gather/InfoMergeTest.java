@@ -81,7 +81,7 @@ class InfoMergeTest {
         "Commandstats | db0 | keys=8,expires=4,avg_ttl=400",
         "Commandstats | db1 | keys=1,expires=0,avg_ttl=0",
       })
-  void twoShardsSpeakAsOne(String section, String name, String value) {
+  void mergesTheInfoFieldsOfTwoShards(String section, String name, String value) {
     Map<String, Map<String, String>> sections = merge.sections();
     assertThat(sections.get(section)).containsEntry(name, value);
   }
@@ -94,7 +94,7 @@ class InfoMergeTest {
     "number_of_functions, 30",
     "client_recent_max_input_buffer, 30"
   })
-  void whatShardsShareIsCountedOnce(String name, String expected) {
+  void processWideFieldsAreCountedOncePerNode(String name, String expected) {
     InfoMerge three = new InfoMerge();
     three.add("node-1", "# Any\r\n" + name + ":10\r\n");
     three.add("node-2", "# Any\r\n" + name + ":30\r\n");

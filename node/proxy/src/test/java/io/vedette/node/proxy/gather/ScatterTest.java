@@ -26,7 +26,7 @@ class ScatterTest {
 
   /** On the shared connection, the kill command would be queued behind the script. */
   @Test
-  void aScriptIsKilledBesideTheSharedConnection() {
+  void scriptKillUsesASeparateConnection() {
     ProxyHarness.FakeClient other = proxy.client();
     client.send("EVAL s 1 foo");
     proxy.accept();
@@ -54,7 +54,7 @@ class ScatterTest {
   }
 
   @Test
-  void keysOfOneShardAreNotCut() {
+  void keysOnOneShardAreNotSplit() {
     client.send("MGET foo {foo}2");
     proxy.accept();
     assertThat(proxy.links).hasSize(1);
@@ -63,7 +63,7 @@ class ScatterTest {
   }
 
   @Test
-  void msetAndDelAreSpread() {
+  void msetAndDelAreSplitByShard() {
     client.send("MSET foo 1 bar 2", "DEL foo bar {foo}3");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("MSET bar 2, DEL bar");
@@ -92,14 +92,14 @@ class ScatterTest {
   }
 
   @Test
-  void oddMsetIsRefused() {
+  void msetWithAMissingValueIsRejected() {
     client.send("MSET foo 1 bar");
     proxy.accept();
     assertThat(client.replies()).isEqualTo("-ERR wrong number of arguments for 'mset' command");
   }
 
   @Test
-  void keysOfTwoShardsComeTogether() {
+  void aRenameAcrossShardsUsesATransaction() {
     client.send("RENAME foo bar");
     proxy.accept();
     assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("RENAME");
@@ -165,7 +165,7 @@ class ScatterTest {
   }
 
   @Test
-  void theSlowLogsOfAllShardsAreOneByTime() {
+  void slowLogsOfAllShardsAreMergedByTime() {
     client.send("SLOWLOG GET 3", "SLOWLOG LEN", "SLOWLOG RESET");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("SLOWLOG GET 3, SLOWLOG LEN, SLOWLOG RESET");
@@ -214,7 +214,7 @@ class ScatterTest {
   }
 
   @Test
-  void latencyCountsTheCallsOfAllShardsByTheirTime() {
+  void latencyHistogramsOfAllShardsAreMerged() {
     client.send("LATENCY HISTOGRAM");
     proxy.accept();
     String calls = "$3|%s|*4|$5|calls|:%d|$14|histogram_usec|";
@@ -259,7 +259,7 @@ class ScatterTest {
   }
 
   @Test
-  void cursorsAreNumbersThatEveryLanguageKnows() {
+  void scanCursorsFitIn53Bits() {
     // An earlier release's cursor for a segment of depth 3 in the upper half of the table.
     long ofShard = (0b101L << 27 << 5 | 3) << 9 | 77;
     client.send("SCAN 0");
@@ -273,7 +273,7 @@ class ScatterTest {
   }
 
   @Test
-  void aCursorThatWasNeverGivenOutLeadsToSomeShard() {
+  void anArbitraryScanCursorMapsToAValidShard() {
     client.send("SCAN 77", "SCAN -1 COUNT x");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("SCAN 0, SCAN 18014398509481983 COUNT x");
@@ -283,7 +283,7 @@ class ScatterTest {
   }
 
   @Test
-  void waitAnswersTheLeastOfTheShardsThatTheClientWroteTo() {
+  void waitReturnsTheMinimumOverTheShardsThatTheClientWroteTo() {
     proxy.topology(topology(3, 2, 1));
     client.send("SET foo 1", "SET bar 1", "WAIT 2 100");
     proxy.accept();
@@ -296,7 +296,7 @@ class ScatterTest {
   }
 
   @Test
-  void waitGoesByShardAndEndsWithItsPushes() {
+  void waitCompletesOnItsPushWithoutBlockingOtherClients() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     client.send("WAIT 2 100");
     assertThat(proxy.link(1).received()).isEqualTo("SET foo 1, VEDETTE WAIT 1 2 100");
@@ -309,7 +309,7 @@ class ScatterTest {
   }
 
   @Test
-  void whatFollowsAWaitStartsWhenItHasEnded() {
+  void commandsAfterWaitAreSentOnlyWhenItCompletes() {
     client.send("SET foo 1", "WAIT 1 0", "SET {foo}ready 1");
     proxy.accept();
     proxy.link(1).reply("+OK", "+OK");
@@ -320,7 +320,7 @@ class ScatterTest {
   }
 
   @Test
-  void afterAFailoverWaitConfirmsNothingOfBefore() {
+  void waitDoesNotConfirmWritesFromBeforeAFailover() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.link(1).lose();
     proxy.topology(topology(2, 2, 2));
@@ -333,7 +333,7 @@ class ScatterTest {
   }
 
   @Test
-  void whoStopsWatchingLeavesTheWritesOfOthersToBeConfirmed() {
+  void aWatchingClientsDisconnectDoesNotAffectAnotherClientsWait() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     ProxyHarness.FakeLink shared = proxy.link(1);
     ProxyHarness.FakeClient other = proxy.client();
@@ -345,7 +345,7 @@ class ScatterTest {
   }
 
   @Test
-  void aFailoverTakesAlongWhatWasWrittenOverAConnectionThatWasGivenUp() {
+  void waitReturnsZeroAfterAFailoverForWritesOnAClosedConnection() {
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     client.send("SET foo 1");
     proxy.link(1).reply("+OK");
@@ -444,7 +444,7 @@ class ScatterTest {
   }
 
   @Test
-  void aClientThatLeavesWaitsNoMore() {
+  void aDisconnectCancelsTheClientsWait() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     client.send("WAIT 1 0");
     ProxyHarness.FakeClient late = proxy.client().send("SET foo 2");
@@ -478,7 +478,7 @@ class ScatterTest {
   }
 
   @Test
-  void waitaofAnswersTheLeastOfBothCounts() {
+  void waitaofReturnsTheMinimumOfEachCountOverShards() {
     proxy.topology(topology(3, 2, 1));
     client.send("SET foo 1", "SET bar 1", "WAITAOF 1 2 100");
     proxy.accept();
@@ -499,7 +499,7 @@ class ScatterTest {
   }
 
   @Test
-  void waitaofPassesOnThatThereIsNoFile() {
+  void waitaofForwardsAofErrorsFromTheShard() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     client.send("WAITAOF 1 0 0", "WAITAOF 1 0 0");
     proxy.link(1).reply("-ERR no file");
@@ -518,7 +518,7 @@ class ScatterTest {
   }
 
   @Test
-  void whatOnlyItsMasterHasFsyncedIsNotConfirmed() {
+  void aWriteFsyncedOnlyByTheMasterIsNotConfirmedAfterAFailover() {
     client.send("SET foo 1", "WAITAOF 1 0 0", "WAIT 0 0");
     proxy.accept();
     proxy.link(1).reply("+OK", "+OK", ">3|$4|wait|:1|*2|:1|:0");
@@ -531,7 +531,7 @@ class ScatterTest {
   }
 
   @Test
-  void timeoutsBeyondTheClockAreRefused() {
+  void overflowingTimeoutsAreRejected() {
     client.send("WAIT 1 9223372036854775807", "WAITAOF 1 0 9223372036854775807");
     assertThat(client.replies())
         .isEqualTo("-ERR timeout is out of range|-ERR timeout is out of range");

@@ -18,7 +18,7 @@ class BlockingTest {
   }
 
   @Test
-  void anAnswerAtOnceIsTheReply() {
+  void anImmediateResultIsReturnedWithoutBlocking() {
     client.send("BLPOP foo 0", "PING");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE BLOCK 1, BLPOP foo 0");
@@ -40,7 +40,7 @@ class BlockingTest {
   }
 
   @Test
-  void nothingIsTheReplyWhenTheTimeIsUp() {
+  void returnsNullOnTimeout() {
     wait("BLMOVE foo foo LEFT RIGHT 1");
     proxy.link(1).reply(">3|$4|wait|:1|*-1");
     assertThat(client.replies()).isEqualTo("*-1");
@@ -57,7 +57,7 @@ class BlockingTest {
   }
 
   @Test
-  void aRefusedCommandIsAskedOfTheNextMaster() {
+  void aRefusedCommandIsRetriedOnTheNewMaster() {
     client.send("BLPOP foo 0");
     proxy.accept();
     proxy.link(1).received();
@@ -70,7 +70,7 @@ class BlockingTest {
   }
 
   @Test
-  void aReadInFlightIsAskedOfTheNextMaster() {
+  void aReadInFlightIsRetriedOnTheNewMaster() {
     client.send("XREAD COUNT 1 STREAMS foo 0");
     proxy.accept();
     proxy.link(1).lose();
@@ -108,7 +108,7 @@ class BlockingTest {
   }
 
   @Test
-  void aShardIsToldOfAClientThatLeftBeforeItSaysThatTheCommandWaits() {
+  void aDisconnectIsForwardedBeforeTheShardReportsBlocking() {
     client.send("BLPOP foo 0");
     proxy.accept();
     proxy.link(1).received();

@@ -258,7 +258,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void streamsAreReadForTheRestOfTheTime() {
+  void aMovedStreamReadBlocksForItsRemainingTimeout() {
     client.send("XREAD BLOCK 700 STREAMS foo 5-0");
     proxy.accept();
     proxy.link(1).reply("+OK", "+WAITING");
@@ -298,7 +298,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void waitAsksTheHeirOfWhatWasWritten() {
+  void waitAlsoQueriesTheNewOwnerOfAWrittenSlot() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.topology(after);
     client.send("WAIT 1 0");
@@ -326,7 +326,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void clientsDropWhatTheyKeepOfMovedKeys() {
+  void aSlotMoveInvalidatesClientSideCaches() {
     client.send("HELLO 3", "CLIENT TRACKING ON", "GET foo");
     proxy.accept();
     proxy.link(1).reply("+OK", "$1|1");
@@ -378,7 +378,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void aShardThatIsGoneLeavesNothingBehind() {
+  void aRemovedShardsCommandsAreReroutedAndItsConnectionIsClosed() {
     connect();
     client.send("SET foo 1", "GET bar");
     proxy.link(1).received();

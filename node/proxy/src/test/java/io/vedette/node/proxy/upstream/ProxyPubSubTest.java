@@ -39,7 +39,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void handsMessagesToEachInItsVersion() {
+  void deliversMessagesInEachSubscribersProtocolVersion() {
     subscribe(client, "a");
     ProxyHarness.FakeClient other = proxy.client();
     other.send("HELLO 3", "SUBSCRIBE a");
@@ -53,7 +53,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void subscribesOnceAndEndsWithTheLast() {
+  void sharesOneUpstreamSubscriptionUntilTheLastClientLeaves() {
     subscribe(client, "a");
     ProxyHarness.FakeClient other = proxy.client();
     other.send("SUBSCRIBE a");
@@ -86,7 +86,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void keepsWhatAnotherClientIsAboutToHave() {
+  void keepsAnUpstreamSubscriptionThatAPendingSubscriberNeeds() {
     subscribe(client, "a");
     proxy.messages(1).lose();
     ProxyHarness.FakeClient next = proxy.client().send("SUBSCRIBE a");
@@ -141,7 +141,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void whatIsPublishedWaitsForOtherLoops() {
+  void publishWaitsForSubscriptionsOnOtherEventLoops() {
     List<Consumer<ProxyCore>> asked = new ArrayList<>();
     proxy.neighbours.add(asked::add);
     ProxyHarness other = new ProxyHarness();
@@ -390,7 +390,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void aSubscriberWithRespTwoMayNotDoMuchElse() {
+  void aResp2SubscriberIsLimitedToPubSubCommands() {
     subscribe(client, "a");
     client.replies();
     client.send("GET k", "PING", "RESET", "PING");

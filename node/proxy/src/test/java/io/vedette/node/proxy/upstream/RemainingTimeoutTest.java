@@ -18,14 +18,14 @@ class RemainingTimeoutTest {
     "XREAD COUNT 1 BLOCK 900 STREAMS block 0, XREAD COUNT 1 BLOCK 400 STREAMS block 0",
     "XREADGROUP GROUP g c block 0 STREAMS a >, XREADGROUP GROUP g c block 0 STREAMS a >"
   })
-  void whatWasWaitedElsewhereIsTakenOff(String asked, String left) {
+  void subtractsTheElapsedTimeFromTheTimeout(String asked, String left) {
     byte[] request = CommandText.of(asked.split(" "));
     assertThat(RemainingTimeout.in(request, 500)).isEqualTo(CommandText.of(left.split(" ")));
   }
 
   @ParameterizedTest
   @CsvSource({"BLPOP a 0, BLPOP a 0.001", "XREAD BLOCK 0 STREAMS a 0, XREAD BLOCK 1 STREAMS a 0"})
-  void whoseTimeIsUpWaitsNoLonger(String asked, String left) {
+  void anExpiredTimeoutDoesNotBlockAgain(String asked, String left) {
     byte[] request = CommandText.of(asked.split(" "));
     assertThat(RemainingTimeout.in(request, Long.MAX_VALUE))
         .isEqualTo(CommandText.of(left.split(" ")));

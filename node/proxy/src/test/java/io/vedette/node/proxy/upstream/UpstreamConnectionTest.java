@@ -70,7 +70,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void anAnsweredProbeReachesNobody() {
+  void aProbeReplyIsNotForwardedToClients() {
     proxy.exchange(client, "GET a", 0, "$-1");
     client.replies();
     proxy.advance(UpstreamHeartbeat.AFTER_MS);
@@ -179,7 +179,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void whatWasNeverSentGoesToTheNewMaster() {
+  void unsentCommandsGoToTheNewMaster() {
     client.send("SET a 1");
     proxy.link(0).lose();
     client.send("SET b 2");
@@ -194,7 +194,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void readsInFlightAreAskedAgainAndWritesInFlightAreUnknown() {
+  void readsInFlightAreRetriedAndWritesInFlightAreUnknown() {
     proxy.exchange(client, "GET a", 0, "$-1");
     client.replies();
     client.send("GET a", "SET a 1", "GET b");
@@ -230,7 +230,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aLoneWriterHearsOfItsUnknownWriteWhenTheSameMasterIsBack() {
+  void anUnknownWriteIsReportedOnReconnectWithoutFurtherCommands() {
     client.send("SET a 1");
     proxy.accept();
     proxy.link(0).lose();
@@ -307,7 +307,7 @@ class UpstreamConnectionTest {
 
   /** A master that briefly loses its lease still has the earlier writes. */
   @Test
-  void aWaitConfirmsWhatWasWrittenBeforeARefusal() {
+  void waitConfirmsWritesMadeBeforeARefusal() {
     proxy.exchange(client, "SET a 1", 0, "+OK");
     client.send("SET b 2", "WAIT 1 0");
     proxy.link(0).reply("-READONLY The lease has expired", "-STALEPROXY no");
@@ -339,7 +339,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aRefusingMasterThatIsNoMasterAnyMoreIsLeft() {
+  void waitReturnsZeroAfterARefusingMasterDropsTheConnection() {
     proxy.exchange(client, "SET a 1", 0, "+OK");
     client.send("SET b 2");
     proxy.link(0).reply("-READONLY You can't write against a read only replica.");
@@ -355,7 +355,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aRefusingMasterIsNotAskedForEver() {
+  void retriesAtARefusingMasterEndWithMasterdown() {
     client.send("SET a 1");
     for (int i = 0; i < 100 && client.session.hasUnanswered(); i++) {
       proxy.accept();
@@ -381,7 +381,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aConnectionThatAnswersLateGoesOn() {
+  void aStalledConnectionResumesAfterALateReply() {
     client.send("SET a 1");
     proxy.accept();
     proxy.advance(300);
@@ -408,7 +408,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aReplyToNothingIsNoticed() {
+  void anUnsolicitedReplyIsDetected() {
     proxy.exchange(client, "GET a", 0, "$-1");
     byte[] stray = "+OK\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     assertThat(proxy.link(0).upstream.onReply(stray, 0, stray.length)).isFalse();

@@ -136,12 +136,12 @@ public final class AofBacklogReader implements AutoCloseable {
       if (scanner == null) {
         scanner = new AofScanner(new Collector(), parts.getFirst().start());
       }
-      readOn();
+      readNextBlock();
     }
     return piece.toByteArray();
   }
 
-  private void readOn() throws IOException {
+  private void readNextBlock() throws IOException {
     block.clear();
     boolean more = parts.getFirst().channel().read(block) >= 0;
     try {

@@ -38,14 +38,14 @@ public final class MasterView {
     this.lastInputMs = nowMs;
   }
 
-  public void changed(Link now, long nowMs) {
-    if (link == Link.CONNECTED && now != Link.CONNECTED) {
+  public void changed(Link newLink, long nowMs) {
+    if (link == Link.CONNECTED && newLink != Link.CONNECTED) {
       downSinceMs = nowMs;
     }
-    if (now == Link.SYNC && link != Link.SYNC) {
+    if (newLink == Link.SYNC && link != Link.SYNC) {
       receivedSnapshotBytes = 0;
     }
-    link = now;
+    link = newLink;
     lastInputMs = nowMs;
   }
 

@@ -22,20 +22,23 @@ public sealed interface PsyncDecision {
   record Full(String reason) implements PsyncDecision {}
 
   /**
-   * @param askedOffset the byte that the replica wants next, counted from 1
+   * @param requestedOffset the byte that the replica wants next, counted from 1
    */
   static PsyncDecision decide(
-      String askedId, long askedOffset, ReplicationHistory history, ReplicationLog log) {
-    if (askedId.equals(NO_HISTORY)) {
+      String requestedReplId,
+      long requestedOffset,
+      ReplicationHistory history,
+      ReplicationLog log) {
+    if (requestedReplId.equals(NO_HISTORY)) {
       return new Full("the replica has no replication history");
     }
-    if (!history.contains(askedId, askedOffset)) {
+    if (!history.contains(requestedReplId, requestedOffset)) {
       return new Full(
-          askedId.equals(history.secondId())
+          requestedReplId.equals(history.secondId())
               ? "the replica is ahead of the shared replication history"
               : "the replica has a different replication history");
     }
-    long have = askedOffset - 1;
+    long have = requestedOffset - 1;
     if (have < log.firstOffset()) {
       return new FromFiles(have, "the backlog starts at offset " + log.firstOffset());
     }

@@ -14,7 +14,7 @@ public interface ReplicationListener {
   /**
    * Data that other copies may lack is about to be replaced. The files still hold it.
    *
-   * @param sharedBytes see {@link #beforeLeavingHistory}
+   * @param sharedBytes see {@link #beforeHistoryDiscarded}
    * @param isEmpty whether the replacement is a snapshot without keys
    */
   default void beforeReplacement(long sharedBytes, boolean isEmpty) {}
@@ -26,7 +26,7 @@ public interface ReplicationListener {
    * @param sharedBytes the offset up to which the master has the same history, or {@link
    *     ReplicationHistory#UNKNOWN}
    */
-  default void beforeLeavingHistory(long sharedBytes) {}
+  default void beforeHistoryDiscarded(long sharedBytes) {}
 
   /** The data has been released. */
   default void onDataReleased() {}

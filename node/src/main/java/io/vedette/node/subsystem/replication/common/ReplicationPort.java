@@ -15,7 +15,6 @@ public interface ReplicationPort {
     /** Requests the next piece. */
     void pull();
 
-    /** Stops the reader. */
     void stop();
   }
 

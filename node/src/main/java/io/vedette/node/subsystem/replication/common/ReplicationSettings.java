@@ -40,7 +40,6 @@ public final class ReplicationSettings {
   /** {@code replica-announce-port}; 0 for the port that is listened on. */
   public int announcePort;
 
-  /** The port that this copy listens on. */
   public int listeningPort;
 
   /** {@code min-replicas-to-write}; 0: off. */

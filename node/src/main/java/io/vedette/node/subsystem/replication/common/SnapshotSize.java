@@ -21,7 +21,7 @@ public record SnapshotSize(
    */
   private static final int STRING_EXPANSION = 2;
 
-  /** Returns the memory that it takes now. */
+  /** Returns the memory that the snapshot uses so far. */
   public long loadedBytes() {
     return storedBytes + pendingBytes;
   }

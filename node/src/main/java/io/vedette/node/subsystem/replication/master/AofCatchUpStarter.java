@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * resync. Confined to the shard's thread.
  */
 final class AofCatchUpStarter {
-  private static final long REST_MS = 60_000;
+  private static final long COOLDOWN_MS = 60_000;
 
   private final ReplicationLog log;
   private final ReplicationPort port;
@@ -57,6 +57,6 @@ final class AofCatchUpStarter {
 
   /** Suspends catch-ups after a read error, which would probably recur. */
   void failed(long nowMs) {
-    suspendedUntilMs = nowMs + REST_MS;
+    suspendedUntilMs = nowMs + COOLDOWN_MS;
   }
 }

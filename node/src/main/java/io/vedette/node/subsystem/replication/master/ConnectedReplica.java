@@ -193,7 +193,8 @@ final class ConnectedReplica {
 
   /**
    * Tells the link that the log has grown beyond an offset. A link that has not reached that offset
-   * needs no message: it has one pending, or it waits for its socket or its snapshot.
+   * needs no message: it already has a pending message, or is waiting for its socket or its
+   * snapshot.
    */
   void onLogAppended(long previousOffset) {
     LogReader cursor = progress.reader();

@@ -125,12 +125,17 @@ public final class ConnectedReplicas implements Downstream {
   }
 
   /** Starts the link for a replica, and chooses between a partial and a full resync. */
-  void psync(long sessionId, ClientSocket socket, String askedId, long askedOffset, long nowMs) {
+  void psync(
+      long sessionId,
+      ClientSocket socket,
+      String requestedReplId,
+      long requestedOffset,
+      long nowMs) {
     ConnectedReplica member = members.get(sessionId);
     member.setLink(port.openReplicaLink(sessionId, socket));
     replaceEarlier(member);
     log.keepBacklog();
-    partialResyncs.begin(member, askedId, askedOffset, nowMs);
+    partialResyncs.begin(member, requestedReplId, requestedOffset, nowMs);
   }
 
   /** Starts the snapshot of a backup; returns false while another snapshot is in progress. */
@@ -321,7 +326,7 @@ public final class ConnectedReplicas implements Downstream {
           || member.updateStalledMs(nowMs) > settings.timeoutMs) {
         port.logInfo("Disconnecting timed out replica " + member.describe());
         close(member);
-      } else if (progress.isBackup() && holdsUpMaster(member, nowMs)) {
+      } else if (progress.isBackup() && isBackupTooSlow(member, nowMs)) {
         port.logWarning("Disconnecting slow backup connection " + member.describe());
         close(member);
       } else if (keepAlive && progress.awaitsPayload()) {
@@ -348,7 +353,7 @@ public final class ConnectedReplicas implements Downstream {
    * Whether a backup client is too slow to keep. A slow backup keeps old values or the log in
    * memory, and blocks other snapshots.
    */
-  private boolean holdsUpMaster(ConnectedReplica backup, long nowMs) {
+  private boolean isBackupTooSlow(ConnectedReplica backup, long nowMs) {
     if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
       boolean isBlocking = fullResyncs.hasWaitingReplica();
       return backup.updateBlockingMs(isBlocking, nowMs) > MAX_SNAPSHOT_WAIT_MS
@@ -361,7 +366,7 @@ public final class ConnectedReplicas implements Downstream {
     long stalledMs =
         backup.catchUp == null ? backup.updateUnreadMs(nowMs) : backup.updateStalledMs(nowMs);
     return stalledMs > MAX_STALL_MS && cursor.lagBytes() > log.backlogBytes()
-        || throttle.takesTooMuchMemory(cursor);
+        || throttle.exceedsFreeMemory(cursor);
   }
 
   /** Returns the memory of the snapshot payload that waits for the slowest replica. */

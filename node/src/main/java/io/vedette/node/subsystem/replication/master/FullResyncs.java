@@ -110,7 +110,7 @@ final class FullResyncs {
   void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
     try {
       if (transfer != null) {
-        goOn(nowMs);
+        continueTransfer(nowMs);
       } else if (dueMs != 0 && nowMs >= dueMs) {
         begin(streamDatabase, streamIsOurs, nowMs);
       }
@@ -184,7 +184,9 @@ final class FullResyncs {
         .link()
         .tell(
             new ReplicaLinkMessage.FullResync(
-                identity.replicationId(), identity.offsetBytes(), member.progress.cameWithSync()));
+                identity.replicationId(),
+                identity.offsetBytes(),
+                member.progress.usesLegacySync()));
     LogReader stream = member.progress.wantsSnapshotOnly() ? null : log.read(log.offset());
     member.progress.onSnapshotStarted(stream, nowMs);
   }
@@ -227,7 +229,7 @@ final class FullResyncs {
     return member.progress.state() == ReplicaProgress.State.WAITING;
   }
 
-  private void goOn(long nowMs) {
+  private void continueTransfer(long nowMs) {
     if (!transfer.allHaveCapacity()) {
       return;
     }

@@ -52,7 +52,7 @@ public final class ManualFailover implements Takeover {
   }
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final long ASK_EVERY_MS = 50;
+  private static final long ACK_REQUEST_INTERVAL_MS = 50;
 
   /**
    * The arguments of FAILOVER.
@@ -71,7 +71,7 @@ public final class ManualFailover implements Takeover {
   private boolean writesPaused;
   private Request request;
   private long deadlineMs;
-  private long nextAskMs;
+  private long nextAckRequestMs;
 
   public ManualFailover(
       ReplicationState copy, ConnectedReplicas replicas, ReplicationPort port, RoleChanges roles) {
@@ -147,20 +147,20 @@ public final class ManualFailover implements Takeover {
       return;
     }
     ReplicaProgress ready = ready();
-    boolean timeIsUp = nowMs >= deadlineMs;
-    if (ready == null && timeIsUp && request.force()) {
+    boolean hasTimedOut = nowMs >= deadlineMs;
+    if (ready == null && hasTimedOut && request.force()) {
       ready = find(request.target().orElseThrow());
     }
     if (ready != null) {
       transitionTo(State.TAKING_OVER);
       Endpoint target = new Endpoint(ready.host(), ready.listeningPort());
       roles.follow(target, copy.epoch(), nowMs);
-    } else if (timeIsUp) {
+    } else if (hasTimedOut) {
       end();
-    } else if (nowMs >= nextAskMs) {
-      nextAskMs = nowMs + ASK_EVERY_MS;
+    } else if (nowMs >= nextAckRequestMs) {
+      nextAckRequestMs = nowMs + ACK_REQUEST_INTERVAL_MS;
       replicas.requestAcks();
-      port.requestTick(ASK_EVERY_MS);
+      port.requestTick(ACK_REQUEST_INTERVAL_MS);
     }
   }
 

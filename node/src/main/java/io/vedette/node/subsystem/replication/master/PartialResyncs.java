@@ -45,8 +45,8 @@ final class PartialResyncs {
     return refused;
   }
 
-  void begin(ConnectedReplica member, String askedId, long askedOffset, long nowMs) {
-    PsyncDecision decision = PsyncDecision.decide(askedId, askedOffset, history, log);
+  void begin(ConnectedReplica member, String requestedReplId, long requestedOffset, long nowMs) {
+    PsyncDecision decision = PsyncDecision.decide(requestedReplId, requestedOffset, history, log);
     switch (decision) {
       case PsyncDecision.Continue c -> {
         accepted++;
@@ -59,7 +59,7 @@ final class PartialResyncs {
       }
       case PsyncDecision.FromFiles f -> fromFiles(member, f, nowMs);
       case PsyncDecision.Full f -> {
-        if (!askedId.equals(PsyncDecision.NO_HISTORY)) {
+        if (!requestedReplId.equals(PsyncDecision.NO_HISTORY)) {
           refused++;
         }
         fullResyncs.add(member, f.reason(), nowMs);

@@ -20,7 +20,7 @@ public final class ReplicaOffsets {
   }
 
   /** Whether every replica that follows the stream has acknowledged an offset. */
-  public boolean allHave(long offset) {
+  public boolean haveAllAcknowledged(long offset) {
     return members.stream()
         .map(member -> member.progress)
         .allMatch(p -> !p.isReplicaOnline() || p.appliedOffset() >= offset);

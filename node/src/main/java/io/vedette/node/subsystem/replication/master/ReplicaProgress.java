@@ -76,7 +76,7 @@ public final class ReplicaProgress {
   private long knownEpoch;
   private String runId = "";
   private String node = "";
-  private boolean cameWithSync;
+  private boolean usesLegacySync;
   private long appliedOffset;
   private long fsyncedOffset = UNKNOWN;
   private long lastAckMs;
@@ -103,7 +103,7 @@ public final class ReplicaProgress {
       case Replconf.Capability c -> {
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
-        acksEachBatch |= c.name().equals(Replconf.TELLS_EACH);
+        acksEachBatch |= c.name().equals(Replconf.ACK_EACH_CAPABILITY);
         isArchiver |= c.name().equals(Replconf.ARCHIVER);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
@@ -123,7 +123,8 @@ public final class ReplicaProgress {
   }
 
   /**
-   * Returns the RDB dialect to send. Vedette's copies and tools that announce no port read both.
+   * Returns the RDB dialect to send. Both dialects are understood by Vedette's copies and by tools
+   * that announce no port.
    */
   RdbDialect dialect() {
     return readsValkey9 && runId.isEmpty() && listeningPort != 0
@@ -202,7 +203,7 @@ public final class ReplicaProgress {
    * --replica}, acknowledges at most once.
    */
   public boolean isTimedOut(long timeoutMs, long nowMs) {
-    boolean acknowledges = acknowledged && !cameWithSync;
+    boolean acknowledges = acknowledged && !usesLegacySync;
     return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
   }
 
@@ -298,19 +299,22 @@ public final class ReplicaProgress {
     return runId;
   }
 
-  /** Returns the name of its node; empty outside a cluster, and for an earlier release. */
+  /**
+   * Returns the name of the peer's node; empty outside a cluster, or if the peer runs an earlier
+   * release.
+   */
   public String node() {
     return node;
   }
 
   /** Records that the peer sent SYNC, which gets the snapshot without a reply line. */
   void withoutReplyLine() {
-    cameWithSync = true;
+    usesLegacySync = true;
   }
 
   /** Whether the peer sent SYNC instead of PSYNC. */
-  boolean cameWithSync() {
-    return cameWithSync;
+  boolean usesLegacySync() {
+    return usesLegacySync;
   }
 
   /** Returns the replication offset that the peer has applied. */

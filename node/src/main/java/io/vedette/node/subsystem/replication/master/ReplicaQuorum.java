@@ -30,13 +30,13 @@ public final class ReplicaQuorum implements Quorum {
      * Creates the group of these nodes. If the master is the only voter, any replica counts for the
      * policy {@code replica}.
      */
-    static Group of(Set<String> nodes, boolean countsUnnamed) {
+    static Group of(Set<String> nodes, boolean countsAnyReplica) {
       return new Group(
           nodes.size(),
           replica ->
               nodes.size() == 1
                   || nodes.contains(replica.node())
-                  || countsUnnamed && replica.node().isEmpty() && replica.knownEpoch() > 0);
+                  || countsAnyReplica && replica.node().isEmpty() && replica.knownEpoch() > 0);
     }
   }
 
@@ -69,9 +69,9 @@ public final class ReplicaQuorum implements Quorum {
 
   /**
    * Returns whether the policy waits for the master's own fsync. Under {@code in-sync}, the disk
-   * replaces the missing replicas, so that a crash of the master does not lose the write. That
-   * begins with the change that leaves the master alone, because the sentinels can finish it at any
-   * time.
+   * replaces the missing replicas, so that a crash of the master does not lose the write. This
+   * applies as soon as a pending change of voters would leave the master as the only voter, because
+   * the sentinels can finish that change at any time.
    */
   boolean needsOwnDisk(ConfirmPolicy policy) {
     return policy.wantsDisk()

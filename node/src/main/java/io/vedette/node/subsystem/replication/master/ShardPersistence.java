@@ -48,7 +48,7 @@ public final class ShardPersistence {
   /** Announces in the stream whether this shard keeps data on disk. */
   private void announce() {
     announced = asSource();
-    appendAside(announced.command());
+    appendControlCommand(announced.command());
   }
 
   /** Repeats the announcement if it is outdated, for example after the first SAVE. */
@@ -65,7 +65,8 @@ public final class ShardPersistence {
   /** Requests a snapshot up to an offset on all copies without an append-only file. Idempotent. */
   public void requestSnapshot(long offset) {
     local.saveUpTo(offset);
-    appendAside(CommandText.of("REPLCONF", "GETACK", LocalPersistence.SAVE_PREFIX + offset));
+    appendControlCommand(
+        CommandText.of("REPLCONF", "GETACK", LocalPersistence.SAVE_PREFIX + offset));
   }
 
   /** Requests an fsync of all append-only files, and an acknowledgement from every replica. */
@@ -73,7 +74,7 @@ public final class ShardPersistence {
     if (state.disk().isEnabled()) {
       state.disk().requestSync(offset);
     }
-    appendAside(FSYNC);
+    appendControlCommand(FSYNC);
   }
 
   /**
@@ -85,7 +86,7 @@ public final class ShardPersistence {
     return !state.isReplica() && !state.awaitsRole();
   }
 
-  private void appendAside(byte[] command) {
+  private void appendControlCommand(byte[] command) {
     if (mayAppend()) {
       state.log().appendControl(command);
       replicas.notifyLinks();

@@ -38,7 +38,7 @@ final class WriteThrottle {
   /** Whether a replica still reads and is near a limit. Called on each tick. */
   boolean isNeededFor(ConnectedReplica member, long nowMs) {
     LogReader cursor = member.progress.reader();
-    if (cursor == null || member.progress.isBackup() || member.progress.cameWithSync()) {
+    if (cursor == null || member.progress.isBackup() || member.progress.usesLegacySync()) {
       return false;
     }
     // Allow a longer stall during a snapshot, whose progress is reported in larger steps.
@@ -50,11 +50,11 @@ final class WriteThrottle {
     boolean isNearLimit =
         member.nearLimit.exceeded(
             settings.outputLimit.half(), lagBytes, log.backlogBytes() / 2, nowMs);
-    return isReading && (isNearLimit || takesTooMuchMemory(cursor));
+    return isReading && (isNearLimit || exceedsFreeMemory(cursor));
   }
 
   /** Whether the log beyond the backlog that is kept for this reader exceeds the free memory. */
-  boolean takesTooMuchMemory(LogReader cursor) {
+  boolean exceedsFreeMemory(LogReader cursor) {
     long excessBytes = cursor.lagBytes() - log.backlogBytes();
     return excessBytes > 0 && excessBytes > freeBytes.getAsLong();
   }

@@ -11,10 +11,10 @@ import io.vedette.node.subsystem.replication.common.ReplicationState;
 final class AckSender {
   private static final long ACK_PERIOD_MS = 1000;
 
-  private static final long NOT_ASKED = -1;
+  private static final long NOT_REQUESTED = -1;
 
   /** How long every batch is acknowledged after the master has requested that. */
-  private static final long EACH_MS = 1000;
+  private static final long ACK_EACH_BATCH_MS = 1000;
 
   private final ReplicationState state;
   private final ReplicationPort port;
@@ -22,13 +22,13 @@ final class AckSender {
   private final ReplicationLog log;
   private long nextAckMs;
 
-  private long eachUntilMs;
+  private long ackEachBatchUntilMs;
 
   /** The last report that was sent on this link. */
   private PersistenceReport reported;
 
   /** The offset whose fsync the master waits for. */
-  private long fsyncAskedAt = NOT_ASKED;
+  private long fsyncAskedAt = NOT_REQUESTED;
 
   AckSender(ReplicationState state, ReplicationPort port, LocalPersistence persistence) {
     this.state = state;
@@ -39,8 +39,8 @@ final class AckSender {
 
   /** Drops the requests that arrived on the previous link. */
   void reset() {
-    eachUntilMs = 0;
-    fsyncAskedAt = NOT_ASKED;
+    ackEachBatchUntilMs = 0;
+    fsyncAskedAt = NOT_REQUESTED;
   }
 
   void onLinkUp(long nowMs) {
@@ -59,12 +59,15 @@ final class AckSender {
     return nextAckMs;
   }
 
-  /** Answers the requests in the batch that was just applied. Returns whether the master waits. */
+  /**
+   * Answers the requests in the batch that was just applied. Returns whether the master waits for
+   * an acknowledgment.
+   */
   boolean answerRequests(StreamApplier applier, long nowMs) {
     if (applier.takeAckEachRequested()) {
-      eachUntilMs = nowMs + EACH_MS;
+      ackEachBatchUntilMs = nowMs + ACK_EACH_BATCH_MS;
     }
-    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < eachUntilMs;
+    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < ackEachBatchUntilMs;
     if (wantsAck) {
       acknowledge(nowMs);
     }
@@ -81,11 +84,11 @@ final class AckSender {
    * before the previous request is satisfied.
    */
   void onFsynced(long offset, long nowMs) {
-    if (fsyncAskedAt == NOT_ASKED) {
+    if (fsyncAskedAt == NOT_REQUESTED) {
       return;
     }
     if (!state.disk().isEnabled() || offset >= fsyncAskedAt) {
-      fsyncAskedAt = NOT_ASKED;
+      fsyncAskedAt = NOT_REQUESTED;
     }
     acknowledge(nowMs);
   }
@@ -114,8 +117,8 @@ final class AckSender {
   private void fsyncAndAcknowledge(long nowMs) {
     Durability disk = state.disk();
     if (disk.isEnabled()) {
-      // Record the request even if the file cannot be fsynced now. It will cover the offset once it
-      // is repaired or replaced.
+      // Record the request even if the file cannot be fsynced now. The file will cover the offset
+      // once it is repaired or replaced.
       fsyncAskedAt = log.offset();
       disk.requestSync(fsyncAskedAt);
     }

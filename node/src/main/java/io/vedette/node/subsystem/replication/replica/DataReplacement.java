@@ -60,7 +60,7 @@ final class DataReplacement {
     if (mayBeUnique) {
       prepareReplacement(ReplicationHistory.UNKNOWN, false);
     } else {
-      leaveHistory(ReplicationHistory.UNKNOWN);
+      prepareToDiscardHistory(ReplicationHistory.UNKNOWN);
     }
   }
 
@@ -83,7 +83,7 @@ final class DataReplacement {
     for (ReplicationListener listener : state.listeners()) {
       listener.beforeReplacement(sharedBytes, isEmpty);
     }
-    leaveHistory(sharedBytes);
+    prepareToDiscardHistory(sharedBytes);
   }
 
   /**
@@ -114,9 +114,9 @@ final class DataReplacement {
   }
 
   /** Prepares for the replacement of the data, the log and the history. */
-  private void leaveHistory(long sharedBytes) {
+  private void prepareToDiscardHistory(long sharedBytes) {
     for (ReplicationListener listener : state.listeners()) {
-      listener.beforeLeavingHistory(sharedBytes);
+      listener.beforeHistoryDiscarded(sharedBytes);
     }
     replicas.closeAll();
     state.disk().historyReplaced();

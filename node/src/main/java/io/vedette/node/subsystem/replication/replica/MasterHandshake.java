@@ -127,8 +127,8 @@ public final class MasterHandshake {
       case AUTH -> onAuth(line);
       case PORT -> next(settings.announcedHost().isEmpty() ? Step.CAPABILITIES : Step.HOST);
       case HOST -> next(Step.CAPABILITIES);
-      case CAPABILITIES -> next(mayMeetValkey() ? Step.VERSION : behindVersion());
-      case VERSION -> next(behindVersion());
+      case CAPABILITIES -> next(mayBeValkeyMaster() ? Step.VERSION : stepAfterVersion());
+      case VERSION -> next(stepAfterVersion());
       case HISTORY -> onShared(line);
       case UPSTREAM -> onUpstream(line);
       case EPOCH -> onEpoch(line);
@@ -139,14 +139,14 @@ public final class MasterHandshake {
   }
 
   private List<Effect> onPong(String line) {
-    boolean mayGoOn =
+    boolean mayContinue =
         line.startsWith("+")
             || line.startsWith("-NOAUTH")
             || line.startsWith("-NOPERM")
             // Accept MISCONF: a master with a failed disk needs its replicas for a handover.
             || line.startsWith("-MISCONF")
             || line.startsWith("-ERR operation not permitted");
-    if (!mayGoOn) {
+    if (!mayContinue) {
       return failed("Error reply to PING from master: " + line);
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -157,7 +157,7 @@ public final class MasterHandshake {
       out.writeBytes(CommandText.of("REPLCONF", "ip-address", settings.announcedHost()));
     }
     out.writeBytes(capabilities());
-    if (mayMeetValkey()) {
+    if (mayBeValkeyMaster()) {
       out.writeBytes(Replconf.valkeyVersion());
     }
     if (hasHistory()) {
@@ -177,7 +177,7 @@ public final class MasterHandshake {
     if (!settings.slots().isEmpty()) {
       words.addAll(List.of(Replconf.SLOTS_OPTION, settings.slots().toString()));
     } else {
-      words.addAll(List.of("capa", Replconf.TELLS_EACH, "capa", Replconf.TRANSACTIONS));
+      words.addAll(List.of("capa", Replconf.ACK_EACH_CAPABILITY, "capa", Replconf.TRANSACTIONS));
       if (!settings.node().isEmpty()) {
         words.addAll(List.of("capa", Replconf.nodeCapability(settings.node())));
       }
@@ -190,11 +190,11 @@ public final class MasterHandshake {
   }
 
   /** Whether the master may be Valkey. A copy that has an epoch follows only Vedette masters. */
-  private boolean mayMeetValkey() {
+  private boolean mayBeValkeyMaster() {
     return settings.knownEpoch() == 0;
   }
 
-  private Step behindVersion() {
+  private Step stepAfterVersion() {
     return hasHistory() ? Step.HISTORY : Step.UPSTREAM;
   }
 
@@ -227,11 +227,11 @@ public final class MasterHandshake {
     if (!line.startsWith(MasterEpoch.PREFIX)) {
       return failed("The master does not support epochs: " + line);
     }
-    Optional<MasterEpoch> told = MasterEpoch.parse(line);
-    if (told.isEmpty()) {
+    Optional<MasterEpoch> reportedEpoch = MasterEpoch.parse(line);
+    if (reportedEpoch.isEmpty()) {
       return failed("Invalid epoch from the master: " + line);
     }
-    masterEpoch = told.get();
+    masterEpoch = reportedEpoch.get();
     long epoch = masterEpoch.epoch();
     if (epoch < settings.knownEpoch()) {
       return failed(

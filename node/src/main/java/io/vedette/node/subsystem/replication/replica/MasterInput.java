@@ -45,7 +45,7 @@ public final class MasterInput {
     void failed(String reason);
   }
 
-  private static final int LONGEST_LINE_BYTES = 64 * 1024;
+  private static final int MAX_LINE_BYTES = 64 * 1024;
 
   private final MasterHandshake handshake;
   private final Supplier<SnapshotTarget> targets;
@@ -58,7 +58,10 @@ public final class MasterInput {
   private SnapshotTarget target;
   private SnapshotReceiver snapshot;
 
-  /** The memory of the snapshot's complete keys, and the received bytes when it last changed. */
+  /**
+   * The memory of the snapshot's complete keys. {@code storedAtBytes} is the number of bytes that
+   * had been received when this value last changed.
+   */
   private long storedBytes;
 
   private long storedAtBytes;
@@ -113,7 +116,7 @@ public final class MasterInput {
       for (MasterHandshake.Effect effect : handshake.onLine(text)) {
         perform(effect);
       }
-    } else if (line.length() < LONGEST_LINE_BYTES) {
+    } else if (line.length() < MAX_LINE_BYTES) {
       line.append((char) (b & 0xFF));
     } else {
       fail("The master sent a line that is too long");

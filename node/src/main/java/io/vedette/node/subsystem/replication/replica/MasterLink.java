@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor for a replica's connection to its master. It connects, parses the input with {@link
@@ -38,6 +40,8 @@ import java.util.function.Supplier;
  * failure closes the connection and is reported as {@code Lost}; the shard then starts a new link.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
   public sealed interface Message {}
 
   /** Sends the master the applied offset, and the fsynced offset unless it is negative. */
@@ -73,10 +77,10 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
    * How a copy opens its sockets.
    *
    * @param dialer the dialer of the event loop that serves the copy's port
-   * @param asksForMuxes whether that loop has so many links that they should use multiplexed
+   * @param prefersMux whether that loop has so many links that they should use multiplexed
    *     connections
    */
-  public record Sockets(Dialer dialer, BooleanSupplier asksForMuxes) {}
+  public record Sockets(Dialer dialer, BooleanSupplier prefersMux) {}
 
   /**
    * What a copy's links need from the copy, including the receiver of their events.
@@ -99,7 +103,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   private final MasterSocketAdapter socket;
   private final MasterInput input;
   private final ArrayDeque<CommandBatch> freeBatches = new ArrayDeque<>();
-  private Runnable hangUp = () -> {};
+  private Runnable closeConnection = () -> {};
   private int silentSeconds;
   private boolean over;
 
@@ -110,7 +114,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     this.socket = new MasterSocketAdapter(context.getSelf());
     MasterHandshake handshake =
         new MasterHandshake(
-            target.settings(), target.askId(), target.askOffset(), target.takeOver());
+            target.settings(), target.psyncId(), target.psyncOffset(), target.takeOver());
     this.input = new MasterInput(handshake, environment.targets, this::takeBatch, new Parts());
   }
 
@@ -134,20 +138,20 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void connect() {
     try {
-      beginToConnect();
+      startConnecting();
     } catch (RuntimeException | Error e) {
       failed(e);
     }
   }
 
-  private void beginToConnect() {
+  private void startConnecting() {
     tell(new LinkEvent.Changed(target.number(), MasterView.Link.CONNECTING));
     Sockets sockets = environment.sockets;
     Optional<byte[]> muxLogin =
-        sockets.asksForMuxes.getAsBoolean()
+        sockets.prefersMux.getAsBoolean()
             ? Optional.of(target.settings().login())
             : Optional.empty();
-    hangUp =
+    closeConnection =
         sockets.dialer.dial(
             new Dialer.Call(
                 target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), muxLogin),
@@ -172,7 +176,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void failed(Throwable e) {
-    getContext().getLog().error("The link to master {} failed", target.master(), e);
+    LOG.error("The link to master {} failed", target.master(), e);
     lost("unexpected failure: " + e);
   }
 
@@ -245,7 +249,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void disconnect() {
     socket.detachListener();
-    hangUp.run();
+    closeConnection.run();
   }
 
   private void tell(LinkEvent event) {

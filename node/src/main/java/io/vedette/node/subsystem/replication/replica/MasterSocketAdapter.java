@@ -57,8 +57,8 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
     silent = true;
   }
 
-  private void full(boolean now) {
-    isFull = now;
+  private void full(boolean isFull) {
+    this.isFull = isFull;
     read(isWanted);
   }
 

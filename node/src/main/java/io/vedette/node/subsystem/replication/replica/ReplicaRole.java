@@ -96,7 +96,7 @@ public final class ReplicaRole {
   /** Whether the link has been told to stop reading. */
   private boolean isPaused;
 
-  /** Whether the shard has asked to stop reading, regardless of disk and memory. */
+  /** The shard's reasons to stop reading the master's stream. */
   private final Set<HoldReason> holds = EnumSet.noneOf(HoldReason.class);
 
   /** The master's epoch at the handshake; null once this replica has caught up with it. */
@@ -250,7 +250,10 @@ public final class ReplicaRole {
     return master().isUp() && !isPaused ? acks.nextAckMs() : TickPacer.BUSY;
   }
 
-  /** Returns whether input arrives, or this replica has a reason of its own to receive none. */
+  /**
+   * Returns whether this replica is syncing or has received input recently, or has itself paused or
+   * postponed replication.
+   */
   public boolean isReplicating(long nowMs) {
     return copy.isReplica()
         && (state == State.POSTPONED
@@ -310,7 +313,7 @@ public final class ReplicaRole {
         applier.dropUnfinished();
         applier.from(null);
         memory.forgetSnapshot();
-        if (errorLogFilter.isNews(lost.reason(), nowMs)) {
+        if (errorLogFilter.tryRecordError(lost.reason(), nowMs)) {
           port.logInfo("Link to master " + master().endpoint() + " down: " + lost.reason());
         }
         if (master().link() == MasterView.Link.SYNC) {
@@ -467,7 +470,7 @@ public final class ReplicaRole {
 
   /**
    * Returns the epoch information for sub-replicas. Until this replica has caught up, they lack the
-   * same data, and get its master's information.
+   * same data as it does, so they get the epoch information of this replica's master.
    */
   public MasterEpoch masterEpoch(long ofRole) {
     return behind != null
@@ -477,7 +480,7 @@ public final class ReplicaRole {
 
   private void stopCatchingUp() {
     behind = null;
-    applier.forgetMilestone();
+    applier.cancelOffsetCallback();
   }
 
   private HandshakeSettings handshakeSettings() {

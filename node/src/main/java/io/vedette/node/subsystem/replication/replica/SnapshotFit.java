@@ -8,15 +8,18 @@ enum SnapshotFit {
   /** The snapshot fits beside the data that the replica holds. */
   FITS,
 
-  /** It would fit, but the process is near its memory limit, perhaps only because of garbage. */
+  /**
+   * The snapshot would fit, but the process is near its memory limit, perhaps only because of
+   * garbage.
+   */
   NEAR_LIMIT,
 
-  /** It fits only if the replica releases its data. */
+  /** The snapshot fits only if the replica releases its data. */
   NEEDS_RELEASE,
 
   TOO_LARGE,
 
-  /** The snapshots of other shard copies take the memory that it lacks. */
+  /** The snapshot does not fit because the snapshots of other shard copies use the memory. */
   BLOCKED_BY_OTHERS;
 
   /**

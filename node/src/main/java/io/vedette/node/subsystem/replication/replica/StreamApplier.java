@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
 public final class StreamApplier {
   private static final int KEEP_HELD_BYTES = 64 * 1024;
   private static final int MAX_REQUEST_BYTES = 32;
-  private static final long NO_MILESTONE = Long.MAX_VALUE;
+  private static final long NO_CALLBACK_OFFSET = Long.MAX_VALUE;
 
   /** The result of {@link #takeSaveWantedOffset} when no snapshot was requested. */
   static final long NO_SAVE = -1;
@@ -35,7 +35,7 @@ public final class StreamApplier {
   private CommandBatch held = new CommandBatch();
   private int database;
   private boolean acknowledgementWanted;
-  private boolean eachWanted;
+  private boolean ackEachRequested;
   private boolean fsyncWanted;
   private long saveWantedOffset = NO_SAVE;
   private String unsupported;
@@ -53,7 +53,7 @@ public final class StreamApplier {
         }
       };
 
-  private final ReplyVisitor intoHeld =
+  private final ReplyVisitor heldCommandCollector =
       new ReplyVisitor() {
         @Override
         public void bytes(byte[] bytes, int offset, int length) {
@@ -66,8 +66,8 @@ public final class StreamApplier {
         }
       };
 
-  private long milestone = NO_MILESTONE;
-  private Runnable atMilestone = () -> {};
+  private long callbackOffset = NO_CALLBACK_OFFSET;
+  private Runnable offsetCallback = () -> {};
 
   public StreamApplier(ReplicationLog log, ReplicatedCommandExecutor executor) {
     this.log = log;
@@ -97,7 +97,7 @@ public final class StreamApplier {
       }
       return;
     }
-    batch.visit(0, complete, intoHeld);
+    batch.visit(0, complete, heldCommandCollector);
     if (nextExec(batch, 0) == batch.size()) {
       // Parsing the held bytes for every batch would take quadratic time.
       return;
@@ -125,7 +125,7 @@ public final class StreamApplier {
 
   private void hold(CommandBatch batch, int from, int to) {
     held.clear(KEEP_HELD_BYTES);
-    batch.visit(from, to, intoHeld);
+    batch.visit(from, to, heldCommandCollector);
   }
 
   /** Executes up to an unfinished transaction; returns where the applied bytes end. */
@@ -149,12 +149,12 @@ public final class StreamApplier {
         break;
       }
       applied = batch.rawEnd(next - 1);
-      if (milestone != NO_MILESTONE
-          && (batch.hasPages() || log.offset() + applied - logged >= milestone)) {
+      if (callbackOffset != NO_CALLBACK_OFFSET
+          && (batch.hasPages() || log.offset() + applied - logged >= callbackOffset)) {
         batch.visit(logged, applied, intoLog);
         logged = applied;
-        if (log.offset() >= milestone) {
-          passMilestone();
+        if (log.offset() >= callbackOffset) {
+          runOffsetCallback();
         }
       }
     }
@@ -178,21 +178,21 @@ public final class StreamApplier {
    * any pending action.
    */
   void whenReached(long offset, Runnable action) {
-    milestone = offset;
-    atMilestone = action;
+    callbackOffset = offset;
+    offsetCallback = action;
     if (log.offset() >= offset) {
-      passMilestone();
+      runOffsetCallback();
     }
   }
 
   /** Cancels the action of {@link #whenReached}. */
-  void forgetMilestone() {
-    milestone = NO_MILESTONE;
+  void cancelOffsetCallback() {
+    callbackOffset = NO_CALLBACK_OFFSET;
   }
 
-  private void passMilestone() {
-    milestone = NO_MILESTONE;
-    atMilestone.run();
+  private void runOffsetCallback() {
+    callbackOffset = NO_CALLBACK_OFFSET;
+    offsetCallback.run();
   }
 
   /** Checked before the first command of a transaction runs, because nothing can be undone. */
@@ -234,7 +234,7 @@ public final class StreamApplier {
     } else if (is(batch, command, 0, "REPLCONF")) {
       if (batch.argumentCount(command) == 3 && is(batch, command, 1, "GETACK")) {
         boolean fsync = is(batch, command, 2, "FSYNC");
-        eachWanted |= is(batch, command, 2, "EACH");
+        ackEachRequested |= is(batch, command, 2, "EACH");
         fsyncWanted |= fsync;
         acknowledgementWanted |= !fsync;
         saveWantedOffset = Math.max(saveWantedOffset, saveOffset(batch, command));
@@ -294,8 +294,8 @@ public final class StreamApplier {
 
   /** Returns and clears the master's request to acknowledge each batch. */
   boolean takeAckEachRequested() {
-    boolean wanted = eachWanted;
-    eachWanted = false;
+    boolean wanted = ackEachRequested;
+    ackEachRequested = false;
     return wanted;
   }
 

@@ -38,13 +38,16 @@ final class LegacyCoordinator {
   /** The scope of the previous prepare; null before the first. */
   private LockScope held;
 
-  /** Null unless it awaits its answer. */
+  /** The prepare message that has not been answered yet; null if there is none. */
   private Prepare prepare;
 
-  /** The answer that waits for the vote. */
+  /** The answer to the prepare message, held back until the participant has voted. */
   private Prepared answer;
 
-  /** The commands run at the commit, and a watched key that was live must not expire before. */
+  /**
+   * When the watched keys were checked. The commit runs its commands at this time at the latest, so
+   * that a watched key cannot expire in between.
+   */
   private long watchCheckedAtMs = Long.MAX_VALUE;
 
   LegacyCoordinator(LegacyPeers peers, String shard, String id) {
@@ -59,7 +62,8 @@ final class LegacyCoordinator {
     long maxBytes = next.redirectAboveBytes() < 0 ? Long.MAX_VALUE : next.redirectAboveBytes();
     List<Action> actions = new ArrayList<>();
     next.ship().forEach((key, isType) -> actions.add(new Fetch(key, isType ? -1 : maxBytes)));
-    // An extension must not be taken for a first request, because its lock may have been lost.
+    // A lock extension must not be mistaken for a first request, because the original lock may have
+    // been lost.
     int sequence = next.locking() == Prepare.Locking.EXTEND ? Math.max(1, nextSequence) : 0;
     nextSequence = sequence + 1;
     // An extension repeats the keys that are held, for which other transactions may be queued.

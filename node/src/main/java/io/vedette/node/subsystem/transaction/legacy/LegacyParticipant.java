@@ -79,7 +79,7 @@ final class LegacyParticipant {
   private long mirrorBytes;
   private boolean lacksMemory;
 
-  /** Null unless it awaits its answer. */
+  /** The prepare message that the participant has not answered yet; null if there is none. */
   private Prepare outstanding;
 
   LegacyParticipant(LegacyPeers peers, String shard, String id) {
@@ -232,7 +232,7 @@ final class LegacyParticipant {
     List<byte[]> words = new ArrayList<>(scan.words());
     words.set(1, RespArrayBuilder.bytes("0"));
     words.addAll(List.of(RespArrayBuilder.bytes("COUNT"), RespArrayBuilder.bytes("1000000000")));
-    return new Execute(scan.withWords(words));
+    return new Execute(scan.withArguments(words));
   }
 
   private Executed withAllKeys(Executed dbsize, Call call) {
@@ -275,11 +275,12 @@ final class LegacyParticipant {
     return ship;
   }
 
-  private void addIfMissing(Map<DatabaseKey, Boolean> ship, DatabaseKey key, boolean isTypeEnough) {
+  private void addIfMissing(
+      Map<DatabaseKey, Boolean> ship, DatabaseKey key, boolean needsTypeOnly) {
     DatabaseKey source = new DatabaseKey(workspace.sourceOf(key.database()), key.name());
     Boolean isStub = mirrored.get(source);
-    if (source.database() != Workspace.FLUSHED && (isStub == null || isStub && !isTypeEnough)) {
-      ship.merge(source, isTypeEnough, Boolean::logicalAnd);
+    if (source.database() != Workspace.FLUSHED && (isStub == null || isStub && !needsTypeOnly)) {
+      ship.merge(source, needsTypeOnly, Boolean::logicalAnd);
     }
   }
 

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 public final class LegacyPeers {
 
-  /** The first byte of a recorded result to which release 0.5 had not added all replies. */
+  /** The first byte of a recorded result that release 0.5 left incomplete. */
   private static final byte PARTIAL_RESULT = '?';
 
   /** The connections to the other masters, and to this shard's coordinator and participant. */

@@ -30,7 +30,7 @@ record Prepare(
     int handovers,
     List<Query> queries) {
 
-  /** How the participant takes its lock. Only {@link #WAIT} waits if it is taken. */
+  /** How the participant acquires its lock. Only {@link #WAIT} waits for a conflicting lock. */
   enum Locking {
     WAIT,
     TRY,
@@ -69,7 +69,7 @@ record Prepare(
     Prepare prepare =
         new Prepare(
             scope, locking, policy, ship, in.number(), in.text(), in.integer(), new ArrayList<>());
-    while (in.hasWord()) {
+    while (in.hasNextElement()) {
       prepare.queries.add(new Query(in.integer(), in.list().stream().findFirst().orElse(null)));
     }
     return prepare;

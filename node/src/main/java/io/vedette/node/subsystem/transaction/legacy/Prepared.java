@@ -88,7 +88,7 @@ record Prepared(
     for (int count = hasListing ? in.integer() : 0; count > 0; count--) {
       answer.listed.add(KeyValue.read(in.integer(), in));
     }
-    while (in.hasWord()) {
+    while (in.hasNextElement()) {
       answer.values.add(KeyValue.read(in.integer(), in));
     }
     return answer;

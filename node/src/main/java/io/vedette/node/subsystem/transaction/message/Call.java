@@ -26,7 +26,7 @@ public record Call(int database, int protocol, boolean isScripted, List<byte[]> 
   }
 
   /** Returns another command of the same caller. */
-  public Call withWords(List<byte[]> others) {
+  public Call withArguments(List<byte[]> others) {
     return new Call(database, protocol, isScripted, others);
   }
 

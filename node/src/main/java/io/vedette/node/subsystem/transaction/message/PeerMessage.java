@@ -207,7 +207,7 @@ public sealed interface PeerMessage {
 
   private static <T> List<T> rest(RespArrayBuilder.Reader in, Supplier<T> next) {
     List<T> all = new ArrayList<>();
-    while (in.hasWord()) {
+    while (in.hasNextElement()) {
       all.add(next.get());
     }
     return all;

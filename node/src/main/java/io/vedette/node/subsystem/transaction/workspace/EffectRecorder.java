@@ -81,7 +81,8 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
 
   @Override
   public boolean intercepts(EventClass ofClass, String event, int database, byte[] key) {
-    // A stub may cause the wrong events, so the owner derives them from the effect for its key.
+    // A stub may cause the wrong events, so the key's own shard derives them from the effect for
+    // that key.
     if (spanning == null || !spanning.hasEffectsPerKey()) {
       addEvent(ofClass, event, database, key);
     }
@@ -107,8 +108,9 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
   Executed finish(Execution x, Call call, byte[] reply, Supplier<List<CommitEffect>> restore) {
     boolean hasChanges = x.changes() > 0 || x.isReplicated() || hasSilentChange;
     if (x.isReplicated() || hasSilentChange) {
-      // The replication stream has no effect for a message or for the delivery counts of a consumer
-      // group. These commands are deterministic, so the commit executes them again.
+      // The replication stream has no effect commands for a Pub/Sub message or for a consumer
+      // group's delivery counts. These commands are deterministic, so the commit executes them
+      // again.
       effects =
           List.of(new CommitEffect(null, new Operation(false, call.database(), call.toResp())));
     } else if (hasChanges && spanning == null) {

@@ -137,7 +137,8 @@ public final class PrivateExecutor {
     inputs.forEach(value -> install(workspace, value));
     Executed result = execute(workspace, call, spansShards, timeMs);
     inputs.forEach(value -> workspace.forget(value.key()));
-    // The coordinator counts the effects, and the next command can use the memory of the inputs.
+    // The coordinator accounts for the memory of the effects, so the next command can reuse the
+    // reservation for the inputs.
     workspace.reuseReservationFrom(reservedBytes);
     return result;
   }
@@ -226,9 +227,9 @@ public final class PrivateExecutor {
     reply.clear();
     reply.protocol(session.protocol());
     if (spec.has(CommandFlag.PUBLISHES)) {
-      withoutMessages.accept(() -> internal.callPrivately(x, session, batch, spec, timeMs));
+      withoutMessages.accept(() -> internal.callInWorkspace(x, session, batch, spec, timeMs));
     } else {
-      internal.callPrivately(x, session, batch, spec, timeMs);
+      internal.callInWorkspace(x, session, batch, spec, timeMs);
     }
     return InternalCommands.takeReply(reply);
   }
@@ -305,7 +306,8 @@ public final class PrivateExecutor {
     if (entry == null) {
       return KeyValue.absent(key);
     }
-    // A value takes more memory than its payload, so only one far above the limit fails here.
+    // A value takes more memory than its DUMP payload, so only a value far above the limit is
+    // rejected here.
     long bytes = Entry.memoryBytes(entry);
     long limit = TransactionErrors.MAX_SHIPPED_BYTES;
     if (bytes > UNRESERVED_VALUE_BYTES) {

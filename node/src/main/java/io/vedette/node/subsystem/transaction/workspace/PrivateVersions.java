@@ -71,7 +71,8 @@ final class PrivateVersions implements KeyGuard {
       load(key, isWrite);
     }
     if (isWrite) {
-      // Reads go on, so that SORT finds all the keys that its patterns name in one run.
+      // Only a write stops at a missing key. Reads continue, so that SORT finds all the keys that
+      // its patterns name in one run.
       if (!missing.isEmpty()) {
         throw MISSING;
       }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  */
 public final class Workspace {
 
-  /** The source of a database that the transaction has flushed. */
+  /** The result of {@code sourceOf} for a database that the transaction has flushed. */
   public static final int FLUSHED = -1;
 
   /** The entry of each key, or null if the key is absent. */
@@ -37,7 +37,7 @@ public final class Workspace {
     this.memory = memory;
   }
 
-  /** Whether there is a private version of a key, which may be its absence. */
+  /** Whether there is a private version of a key. The version may record that the key is absent. */
   public boolean has(DatabaseKey key) {
     return versions.containsKey(key);
   }

@@ -92,7 +92,7 @@ final class WorkspaceListing {
    */
   private void writeKeys(byte[] array, ScanOptions options, boolean isLast, ReplyBuffer out) {
     List<byte[]> keys = new ArrayList<>();
-    for (var listed = RespArrayBuilder.Reader.of(array); listed.hasWord(); ) {
+    for (var listed = RespArrayBuilder.Reader.of(array); listed.hasNextElement(); ) {
       DatabaseKey key = new DatabaseKey(database, listed.text());
       if (isListedCorrectly(key)) {
         keys.add(key.bytes());

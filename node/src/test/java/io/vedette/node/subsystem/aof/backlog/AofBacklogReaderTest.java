@@ -75,7 +75,7 @@ class AofBacklogReaderTest {
   }
 
   @Test
-  void givesTheStreamAndNothingElse() throws Exception {
+  void returnsExactlyTheRequestedRangeOfTheStream() throws Exception {
     byte[] all = stream.toByteArray();
     for (int from = 40; from < all.length; from += 997) {
       for (int to : new int[] {from + 1, (from + all.length + 1) / 2, all.length}) {
@@ -87,7 +87,7 @@ class AofBacklogReaderTest {
   }
 
   @Test
-  void refusesWhatIsOlderThanTheFiles() {
+  void rejectsAnOffsetOlderThanTheFiles() {
     assertThatThrownBy(() -> read(START - 1, START + 100))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("starts after the requested offset");

@@ -46,7 +46,7 @@ class NetworkPartitionTest {
   }
 
   @Test
-  void nothingGetsThroughAndWhatMissedSomethingIsClosedAfterwards() throws Exception {
+  void dropsAllTrafficAndLaterClosesConnectionsThatLostData() throws Exception {
     DrillSubsystem.prepare();
     Channel server =
         Transport.NIO

@@ -31,7 +31,7 @@ class PsyncDecisionTest {
   }
 
   @Test
-  void continuesTheFormerHistoryUpToWhereItEnded() {
+  void continuesThePreviousHistoryOnlyUpToItsLastOffset() {
     history.branch(B, 1400);
     log.appendRaw(new byte[100], 0, 100);
     assertThat(decide(A, 1401)).isEqualTo(new PsyncDecision.Continue(1400));
@@ -40,7 +40,7 @@ class PsyncDecisionTest {
   }
 
   @Test
-  void beginsAnewForStrangers() {
+  void requiresAFullResyncForAnUnknownReplicationId() {
     assertThat(decide(PsyncDecision.NO_HISTORY, -1)).isInstanceOf(PsyncDecision.Full.class);
     assertThat(decide(B, 1001)).isInstanceOf(PsyncDecision.Full.class);
     assertThat(decide(ReplicationHistory.NO_ID, 1001)).isInstanceOf(PsyncDecision.Full.class);

@@ -159,7 +159,7 @@ class AofCatchUpTest {
   }
 
   @Test
-  void leavesNothingBehindWhenItGoesMeanwhile() {
+  void aDisconnectDuringCatchUpReleasesTheReaderAndTheLog() {
     assertThat(psync()).isEmpty();
     replication.disconnected(SESSION);
     read(new BacklogEvent.Covered(SESSION));

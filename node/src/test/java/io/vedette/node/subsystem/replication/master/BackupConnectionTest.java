@@ -56,7 +56,7 @@ class BackupConnectionTest {
     followStream();
     client.send("SET a 1");
     long offset = rig.log.offset();
-    assertThat(replicas.offsets().allHave(offset)).isTrue();
+    assertThat(replicas.offsets().haveAllAcknowledged(offset)).isTrue();
     assertThat(replicas.isAnyBehind(0)).isFalse();
 
     rig.inTurn(() -> rig.replication.on(new ReplicaAck(PEER_SESSION, offset, offset), rig.nowMs));
@@ -81,7 +81,7 @@ class BackupConnectionTest {
   }
 
   @Test
-  void aBackupIsNoReplicaAndHoldsNoLog() {
+  void aBackupIsNotListedAsAReplicaAndDoesNotRetainTheLog() {
     rig.log.resizeBacklog(1 << 20);
     writeValues();
     requestSnapshot();

@@ -27,7 +27,7 @@ class ReplicaConnectionTest {
   }
 
   @Test
-  void aReplicaIsListedAsOne() {
+  void clientListShowsAReplicaWithTypeReplica() {
     assertThat(operator.send("CLIENT LIST TYPE replica")).contains("id=2 ", " flags=S ");
     assertThat(operator.send("CLIENT LIST TYPE normal")).contains("id=1 ").doesNotContain("id=2 ");
   }

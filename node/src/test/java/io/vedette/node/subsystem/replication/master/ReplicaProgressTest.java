@@ -21,7 +21,7 @@ class ReplicaProgressTest {
   }
 
   @Test
-  void countsAsSoonAsItHasWhatItAskedFor() {
+  void countsAsAGoodReplicaOnceItHasReceivedItsSnapshot() {
     assertThat(replica.isGood(1000, 0)).isFalse();
     receivesSnapshot();
     assertThat(replica.isGood(1000, 0)).isTrue();
@@ -29,7 +29,7 @@ class ReplicaProgressTest {
   }
 
   @Test
-  void isGivenUpWhenItAcknowledgesNoMore() {
+  void timesOutWhenItStopsAcknowledging() {
     receivesSnapshot();
     assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
     replica.acknowledged(new ReplicaAck(1, 0, -1), 0, 0);
@@ -37,7 +37,7 @@ class ReplicaProgressTest {
   }
 
   @Test
-  void mayBeSilentIfItCameWithSync() {
+  void aReplicaThatUsedSyncNeverTimesOut() {
     replica.withoutReplyLine();
     receivesSnapshot();
     replica.acknowledged(new ReplicaAck(1, 0, -1), 0, 0);
@@ -53,7 +53,7 @@ class ReplicaProgressTest {
   }
 
   @Test
-  void hearsNothingOfItsSnapshotBeforeTheLengthIsKnown() {
+  void awaitsThePayloadUnlessItSupportsTheEofMarker() {
     replica.markWaitingForSnapshot();
     assertThat(replica.awaitsPayload()).isTrue();
     replica.onSnapshotStarted(log.read(0), 0);

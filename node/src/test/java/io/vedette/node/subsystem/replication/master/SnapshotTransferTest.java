@@ -85,7 +85,7 @@ class SnapshotTransferTest {
 
   /** Scripts and functions are serialized when the snapshot begins, and may be large. */
   @Test
-  void nothingOfItLeavesBeforeItIsAnnounced() throws Exception {
+  void sendsNoBytesBeforeTheSnapshotIsAnnounced() throws Exception {
     byte[] script = "-- \u00ff ".repeat(VALUE_BYTES).getBytes(StandardCharsets.ISO_8859_1);
     keyspace.scripts().add(script, true);
     SnapshotTransfer transfer = begin();

@@ -8,14 +8,15 @@ class LinkErrorLogFilterTest {
   private final LinkErrorLogFilter reasons = new LinkErrorLogFilter();
 
   @Test
-  void eachKindIsToldOnceAMinute() {
-    assertThat(reasons.isNews("Connection refused", 0)).isTrue();
-    assertThat(reasons.isNews("WRONGPASS", 50)).isTrue();
-    assertThat(reasons.isNews("Connection refused", 100)).isFalse();
-    assertThat(reasons.isNews("damaged at byte 17", 150)).isTrue();
-    assertThat(reasons.isNews("damaged at byte 9345", 200)).isFalse();
-    assertThat(reasons.isNews("Connection refused", LinkErrorLogFilter.AGAIN_MS)).isTrue();
+  void logsEachKindOfErrorOncePerMinute() {
+    assertThat(reasons.tryRecordError("Connection refused", 0)).isTrue();
+    assertThat(reasons.tryRecordError("WRONGPASS", 50)).isTrue();
+    assertThat(reasons.tryRecordError("Connection refused", 100)).isFalse();
+    assertThat(reasons.tryRecordError("damaged at byte 17", 150)).isTrue();
+    assertThat(reasons.tryRecordError("damaged at byte 9345", 200)).isFalse();
+    assertThat(reasons.tryRecordError("Connection refused", LinkErrorLogFilter.LOG_INTERVAL_MS))
+        .isTrue();
     reasons.forget();
-    assertThat(reasons.isNews("WRONGPASS", LinkErrorLogFilter.AGAIN_MS)).isTrue();
+    assertThat(reasons.tryRecordError("WRONGPASS", LinkErrorLogFilter.LOG_INTERVAL_MS)).isTrue();
   }
 }

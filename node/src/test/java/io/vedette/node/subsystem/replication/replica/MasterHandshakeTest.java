@@ -77,7 +77,7 @@ class MasterHandshakeTest {
   }
 
   @Test
-  void toleratesMastersThatKnowOnlyRedis() {
+  void toleratesMastersThatRejectUnknownReplconfOptions() {
     MasterHandshake handshake = handshake("", 0, false);
     assertThat(sent(handshake.onLine("+PONG"))).contains("version $5 9.0.0 ");
     assertThat(handshake.onLine("-ERR Unrecognized REPLCONF option: listening-port")).isEmpty();

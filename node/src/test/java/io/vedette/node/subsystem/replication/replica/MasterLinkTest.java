@@ -60,13 +60,13 @@ class MasterLinkTest {
   }
 
   @Test
-  void whileItConnects() {
+  void reportsAnUnexpectedFailureWhileConnecting() {
     start(null, "", () -> null);
     assertThat(lost()).contains("unexpected failure");
   }
 
   @Test
-  void duringTheHandshake() throws IOException {
+  void reportsAnUnexpectedFailureDuringTheHandshake() throws IOException {
     try (ServerSocket master = master()) {
       start(endpoint(master), null, () -> null);
       try (Socket connection = master.accept()) {
@@ -78,7 +78,7 @@ class MasterLinkTest {
   }
 
   @Test
-  void whileItLoadsASnapshot() throws IOException {
+  void reportsAnUnexpectedFailureWhileLoadingASnapshot() throws IOException {
     Supplier<MasterInput.SnapshotTarget> targets =
         () -> {
           throw new OutOfMemoryError("planted");
@@ -94,7 +94,7 @@ class MasterLinkTest {
   }
 
   @Test
-  void aSnapshotThatCannotBeLoadedEndsIt() throws IOException {
+  void anInvalidSnapshotClosesTheLink() throws IOException {
     Keyspace keyspace = new Keyspace(1, new Random(1), (database, key) -> {});
     try (ServerSocket master = master()) {
       start(

@@ -36,7 +36,7 @@ class MasterSocketAdapterTest {
   }
 
   @Test
-  void whoeverWantsNothingGetsNothing() {
+  void readTogglesAutoReadOnTheSocket() {
     adapter.read(false);
     assertThat(socket.config().isAutoRead()).isFalse();
     adapter.read(true);

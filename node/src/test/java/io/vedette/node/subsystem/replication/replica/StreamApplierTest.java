@@ -90,7 +90,7 @@ class StreamApplierTest {
   }
 
   @Test
-  void passesAMilestoneExactlyThereWhereverTheBytesAreCut() throws ProtocolException {
+  void runsTheOffsetCallbackAtTheExactOffsetForAnyChunkSize() throws ProtocolException {
     String before = resp("SELECT 2", "SET a 1", "MULTI", "SET b 2", "EXEC");
     String text = before + resp("SET c 3", "SELECT 3", "SET d 4");
     for (int piece = 1; piece <= text.length(); piece++) {
@@ -105,7 +105,7 @@ class StreamApplierTest {
     }
     StreamApplier forgetful = applierOf(log);
     forgetful.whenReached(1, () -> executed.add("passed"));
-    forgetful.forgetMilestone();
+    forgetful.cancelOffsetCallback();
     feed(forgetful, text, text.length());
     assertThat(executed).doesNotContain("passed");
     forgetful.whenReached(log.offset(), () -> executed.add("there already"));
@@ -113,7 +113,7 @@ class StreamApplierTest {
   }
 
   @Test
-  void longValuesPassWhereverTheBytesAreCut() throws ProtocolException {
+  void appliesLargeValuesForAnyChunkSize() throws ProtocolException {
     String value = "v".repeat(PagedBytes.MIN_BYTES);
     String before = resp("SET a " + value, "MULTI", "SET b " + value, "SET c 1", "EXEC");
     String text = before + resp("SET d " + value + value, "PING");
@@ -172,7 +172,7 @@ class StreamApplierTest {
   }
 
   @Test
-  void stopsBeforeWhatItCannotExecuteAndBeforeItsTransaction() throws ProtocolException {
+  void stopsBeforeAnUnsupportedCommandOrItsTransaction() throws ProtocolException {
     assertThat(feed(resp("SET a", "XADD s", "SET b"), 1000)).isEqualTo("XADD");
     assertThat(executed).containsExactly("0 SETa");
     assertThat(log.offset()).isEqualTo(resp("SET a").length());
@@ -181,7 +181,7 @@ class StreamApplierTest {
   }
 
   @Test
-  void noticesTheQuestionForItsOffset() throws ProtocolException {
+  void detectsReplconfGetack() throws ProtocolException {
     feed(resp("SET a"), 1000);
     assertThat(applier.takeAcknowledgementWanted()).isFalse();
     feed(resp("REPLCONF GETACK *"), 1000);

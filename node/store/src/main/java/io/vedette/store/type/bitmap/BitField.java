@@ -54,7 +54,7 @@ record BitField(boolean signed, int bits) {
     }
   }
 
-  /** Whether a sum needs more bits than there are. Differences wrap at 64 bits, as in Redis. */
+  /** Whether a sum does not fit in this field. The range check wraps at 64 bits, as in Redis. */
   boolean overflows(long value, long increment) {
     return isAbove(value, increment) || isBelow(value, increment);
   }

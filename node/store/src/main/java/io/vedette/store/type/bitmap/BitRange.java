@@ -24,7 +24,6 @@ record BitRange(long first, long last) {
     return inBits ? new BitRange(from, to) : new BitRange(from << 3, (to << 3) + 7);
   }
 
-  /** All bits of a string. */
   static BitRange all(long bytes) {
     return new BitRange(0, (bytes << 3) - 1);
   }

@@ -23,7 +23,7 @@ final class SingleBitCommands {
 
   static void setBit(Execution x) {
     long bit = BitOffset.of(x, 2);
-    boolean on = isOne(x, 3);
+    boolean on = parseBit(x, 3);
     int at = (int) (bit >> 3);
     int mask = HIGHEST_BIT >> (bit & 7);
     WritableString string = WritableString.open(x, KEY, at + 1);
@@ -37,7 +37,7 @@ final class SingleBitCommands {
     x.reply().integer(was ? 1 : 0);
   }
 
-  private static boolean isOne(Execution x, int argument) {
+  private static boolean parseBit(Execution x, int argument) {
     int at = x.offset(argument);
     int length = x.length(argument);
     if (Decimal.isLong(x.bytes(), at, length)) {

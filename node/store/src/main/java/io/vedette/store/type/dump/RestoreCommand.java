@@ -25,7 +25,7 @@ final class RestoreCommand {
   private static final int MAX_FREQUENCY = 255;
 
   /** Payloads up to this size are not worth recompressing. */
-  private static final int LONGEST_PLAIN_BYTES = 64 * 1024;
+  private static final int MAX_PLAIN_BYTES = 64 * 1024;
 
   private static final String BAD_DATA = "ERR Bad data format";
 
@@ -151,7 +151,10 @@ final class RestoreCommand {
     x.markChanged();
   }
 
-  /** Re-encodes a payload of a newer RDB version, which replicas may reject; otherwise null. */
+  /**
+   * Re-encodes a payload of a newer RDB version, which replicas may reject. Returns null if the
+   * payload can be replicated unchanged.
+   */
   private static byte[] inOlderVersion(Execution x, Object value) {
     int offset = x.offset(PAYLOAD);
     int version = DumpPayload.version(x.bytes(), offset, x.length(PAYLOAD));
@@ -163,7 +166,7 @@ final class RestoreCommand {
       return DumpPayload.of(
           RdbFormat.TYPE_STRING, false, out -> out.writeString(text, 0, text.length));
     }
-    return DumpCommand.payload((Value) value, x.length(PAYLOAD) > LONGEST_PLAIN_BYTES);
+    return DumpCommand.payload((Value) value, x.length(PAYLOAD) > MAX_PLAIN_BYTES);
   }
 
   /**

@@ -11,7 +11,7 @@ final class GeoArea {
   private static final double HIGH_LATITUDE = 66;
   private static final double HIGHEST_LATITUDE = 80;
 
-  /** Rows and columns from the centre's cell, in the order in which Redis visits them. */
+  /** The row and column offsets from the centre's cell, in the order in which Redis visits them. */
   private static final int[][] AROUND = {
     {0, 0}, {1, 0}, {-1, 0}, {0, 1}, {0, -1}, {1, 1}, {1, -1}, {-1, 1}, {-1, -1}
   };
@@ -81,7 +81,7 @@ final class GeoArea {
         && middle.moved(0, -1).west() <= west;
   }
 
-  /** Whether the shape reaches beyond the middle cell on that side. */
+  /** Whether the shape extends into the neighbouring cell at this row and column offset. */
   private boolean isNeeded(GeoCell middle, int rows, int columns) {
     return !(rows < 0 && middle.south() < south
         || rows > 0 && middle.north() > north

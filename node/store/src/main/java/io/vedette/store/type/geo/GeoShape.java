@@ -21,7 +21,7 @@ sealed interface GeoShape permits GeoShape.Symmetric, GeoPolygon {
     /** How far it reaches to the east and west. */
     double halfWidthM();
 
-    /** The distance of its farthest point. */
+    /** The distance from the centre to the shape's farthest point. */
     double reachM();
 
     @Override

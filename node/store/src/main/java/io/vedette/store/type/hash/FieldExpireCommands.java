@@ -70,7 +70,7 @@ final class FieldExpireCommands {
       return CONDITION_NOT_MET;
     }
     expiry.expire(field);
-    return expiry.isOver() ? DELETED : SET;
+    return expiry.isInPast() ? DELETED : SET;
   }
 
   private static Options options(Execution x) {

@@ -16,7 +16,7 @@ final class FieldExpiry {
 
   private final Execution x;
   private final long atMs;
-  private final boolean isOver;
+  private final boolean isInPast;
   private final List<Integer> timed = new ArrayList<>();
   private final List<Integer> deleted = new ArrayList<>();
   private HashValue hash;
@@ -29,17 +29,17 @@ final class FieldExpiry {
     this.x = x;
     this.hash = hash;
     this.atMs = atMs;
-    this.isOver = atMs <= x.nowMs() && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE;
+    this.isInPast = atMs <= x.nowMs() && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE;
   }
 
   /** Whether the time is in the past, so that fields are deleted immediately. */
-  boolean isOver() {
-    return isOver;
+  boolean isInPast() {
+    return isInPast;
   }
 
   /** Sets the expiry of an existing field. */
   void expire(int field) {
-    if (isOver) {
+    if (isInPast) {
       hash.remove(x.bytes(), x.offset(field), x.length(field));
       deleted.add(field);
       return;

@@ -37,10 +37,10 @@ final class FieldGetSetCommands {
   private static void getExpiring(Execution x, HashValue hash, FieldOptions options) {
     FieldExpiry expiry = new FieldExpiry(x, hash, options.atMs());
     for (int i = options.firstField(); i < options.firstField() + options.fields(); i++) {
-      HashValue now = expiry.hash();
-      now.reply(x.reply(), x.bytes(), x.offset(i), x.length(i));
+      HashValue current = expiry.hash();
+      current.reply(x.reply(), x.bytes(), x.offset(i), x.length(i));
       if (options.expiry() == FieldOptions.Expiry.AT
-          && now.contains(x.bytes(), x.offset(i), x.length(i))) {
+          && current.contains(x.bytes(), x.offset(i), x.length(i))) {
         expiry.expire(i);
       }
     }
@@ -96,11 +96,11 @@ final class FieldGetSetCommands {
     x.reply().integer(1);
   }
 
-  private static void set(Execution x, HashValue hash, int field, boolean keepsTime) {
+  private static void set(Execution x, HashValue hash, int field, boolean keepsTtl) {
     byte[] bytes = x.bytes();
     int at = x.offset(field);
     int valueAt = x.offset(field + 1);
-    if (keepsTime) {
+    if (keepsTtl) {
       hash.setValue(x.limits(), bytes, at, x.length(field), bytes, valueAt, x.length(field + 1));
     } else {
       hash.set(x.limits(), bytes, at, x.length(field), bytes, valueAt, x.length(field + 1));
@@ -126,7 +126,7 @@ final class FieldGetSetCommands {
     int fields = options.fields();
     Effects effects = x.effects();
     boolean deleted = false;
-    if (options.expiry() == FieldOptions.Expiry.AT && expiry.isOver()) {
+    if (options.expiry() == FieldOptions.Expiry.AT && expiry.isInPast()) {
       deleted = true;
       effects.command(2 + fields).arg("HDEL").arg(x, KEY);
     } else if (options.expiry() == FieldOptions.Expiry.AT) {

@@ -8,9 +8,9 @@ import io.vedette.store.command.ExpiryUnit;
  * The arguments of HGETEX and HSETEX, in any order: the fields, their expiration, and the
  * conditions on the key and the fields.
  *
- * @param firstField argument of the first field
- * @param fields how many there are
- * @param atMs when they expire, where the expiry says so
+ * @param firstField the argument index of the first field
+ * @param fields the number of fields
+ * @param atMs the expiry time in Unix milliseconds; used only if {@code expiry} is {@code AT}
  */
 record FieldOptions(
     int firstField,
@@ -64,7 +64,7 @@ record FieldOptions(
     Presence presence = Presence.ANY;
     KeyCondition keyCondition = KeyCondition.NONE;
     for (int i = FIRST_OPTION; i < x.argumentCount(); i++) {
-      Expiry said = expiry(x, i, sets);
+      Expiry givenExpiry = expiry(x, i, sets);
       if (x.is(i, "FIELDS")) {
         if (firstField > 0) {
           throw fieldsTwice();
@@ -75,15 +75,15 @@ record FieldOptions(
         fields = count(x, i + 1, width, "invalid number of fields");
         firstField = i + 2;
         i = firstField + fields * width - 1;
-      } else if (said != Expiry.UNSAID) {
+      } else if (givenExpiry != Expiry.UNSAID) {
         if (expiry != Expiry.UNSAID) {
           throw new CommandError(
               "ERR Only one of EX, PX, EXAT, PXAT or "
                   + (sets ? "KEEPTTL" : "PERSIST")
                   + " arguments can be specified");
         }
-        expiry = said;
-        if (said == Expiry.AT) {
+        expiry = givenExpiry;
+        if (givenExpiry == Expiry.AT) {
           atMs = time(x, i++);
         }
       } else if (sets && (x.is(i, "FXX") || x.is(i, "FNX"))) {

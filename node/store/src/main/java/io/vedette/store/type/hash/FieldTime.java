@@ -15,7 +15,7 @@ final class FieldTime {
 
   private FieldTime() {}
 
-  /** Unix time in milliseconds. */
+  /** Parses an expiry argument and returns it as Unix time in milliseconds. */
   static long of(Execution x, int argument, ExpiryUnit unit) {
     long number = x.integer(argument);
     if (number < 0) {

@@ -43,8 +43,8 @@ final class HashLookup {
   }
 
   /**
-   * Like {@link #allFields}, but a master first deletes all expired fields. Otherwise each small
-   * sample would pass over all of them.
+   * Like {@link #allFields}, but a master first deletes all expired fields. Otherwise even a small
+   * sample would have to iterate over all of them.
    */
   static HashValue forSampling(Execution x) {
     HashValue hash = x.find(KEY, HashValue.KIND);

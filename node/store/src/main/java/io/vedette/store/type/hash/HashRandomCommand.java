@@ -14,7 +14,7 @@ final class HashRandomCommand {
   private static final int WITH_VALUES = 3;
 
   /** The number of fields between two checks of the reply size limit. */
-  private static final long FIELDS_AT_ONCE = 1000;
+  private static final long FIELDS_PER_CHECK = 1000;
 
   private HashRandomCommand() {}
 
@@ -61,12 +61,15 @@ final class HashRandomCommand {
     }
     begin(reply, count, withValues);
     HashValue.PairVisitor visitor = new FieldReplies(reply, form(reply, withValues));
-    for (long left = count; left > 0 && !reply.isOverfull(); left -= FIELDS_AT_ONCE) {
-      hash.random(x.keyspace().random(), Math.min(left, FIELDS_AT_ONCE), visitor);
+    for (long left = count; left > 0 && !reply.isOverfull(); left -= FIELDS_PER_CHECK) {
+      hash.random(x.keyspace().random(), Math.min(left, FIELDS_PER_CHECK), visitor);
     }
   }
 
-  /** In RESP2 fields and values follow each other, in RESP3 each pair is an array. */
+  /**
+   * Writes the array header. Fields and values alternate in RESP2, and each pair is an array in
+   * RESP3.
+   */
   private static void begin(ReplyBuffer reply, long fields, boolean withValues) {
     long elements = withValues && reply.protocol() == 2 ? 2 * fields : fields;
     reply.array((int) elements);

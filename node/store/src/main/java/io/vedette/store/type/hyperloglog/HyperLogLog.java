@@ -6,7 +6,8 @@ import java.util.Arrays;
 
 /**
  * The bytes of one HyperLogLog: {@code HYLL}, the encoding, three zero bytes, the cached estimate
- * in eight bytes, little endian, whose highest bit says that it is out of date; then registers.
+ * and the registers. The estimate has eight bytes in little endian, and its highest bit marks it as
+ * stale.
  */
 final class HyperLogLog {
   /** Bits of a hash that choose the register. */
@@ -25,7 +26,7 @@ final class HyperLogLog {
   private static final int DENSE = 0;
   private static final int SPARSE = 1;
 
-  private static final CommandError NOT_ONE =
+  private static final CommandError NOT_A_HYPERLOGLOG =
       new CommandError("WRONGTYPE Key is not a valid HyperLogLog string value.");
   private static final CommandError CORRUPT =
       new CommandError("INVALIDOBJ Corrupted HLL object detected");
@@ -61,7 +62,7 @@ final class HyperLogLog {
         || !Arrays.equals(array, at, at + MAGIC.length, MAGIC, 0, MAGIC.length)
         || (array[at + ENCODING] & 0xff) > SPARSE
         || array[at + ENCODING] == DENSE && length != DENSE_BYTES) {
-      throw NOT_ONE;
+      throw NOT_A_HYPERLOGLOG;
     }
     return new HyperLogLog(array, at, length);
   }

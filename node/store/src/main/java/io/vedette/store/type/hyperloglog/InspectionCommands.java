@@ -6,7 +6,7 @@ import io.vedette.store.command.Execution;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
 
-/** PFDEBUG and PFSELFTEST: for tests of implementations. */
+/** Implements PFDEBUG and PFSELFTEST, which test the HyperLogLog implementation. */
 final class InspectionCommands {
   private static final int KEY = 2;
 

@@ -32,14 +32,14 @@ record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
 
   /** Stores the HyperLogLog and records the number of changes. */
   void store(Execution x, int key, int changes) {
-    HyperLogLog now = registers;
+    HyperLogLog current = registers;
     if (entry instanceof ObjectEntry object && object.value() instanceof StringValue value) {
-      value.replace(now.bytes(), now.length());
+      value.replace(current.bytes(), current.length());
       x.db().changed(entry);
-    } else if (entry != null && now.bytes() == entry) {
+    } else if (entry != null && current.bytes() == entry) {
       x.db().changed(entry);
     } else {
-      StringValue value = new StringValue(now.bytes(), now.length());
+      StringValue value = new StringValue(current.bytes(), current.length());
       long expiry = entry == null ? Database.NO_EXPIRY : Database.KEEP_EXPIRY;
       x.db().putValue(x.bytes(), x.offset(key), x.length(key), value, expiry);
     }

@@ -1,10 +1,11 @@
 package io.vedette.store.type.hyperloglog;
 
 /**
- * Registers as runs of equal values: {@code 00nnnnnn} are up to 64 zeros, {@code 01nnnnnn nnnnnnnn}
- * up to 16384, {@code 1vvvvvnn} up to four of a value from 1 to 32; lengths and values less one.
+ * The sparse HyperLogLog encoding, which stores runs of equal registers. {@code 00nnnnnn} is up to
+ * 64 zeros, {@code 01nnnnnn nnnnnnnn} is up to 16384 zeros, and {@code 1vvvvvnn} is up to four
+ * registers with a value from 1 to 32. Lengths and values are stored minus one.
  *
- * <p>Runs are split and merged step by step as Redis does it, so that the same additions lead to
+ * <p>Runs are split and merged in the same steps as in Redis, so that the same additions produce
  * the same bytes.
  */
 final class SparseRegisters {

@@ -90,22 +90,22 @@ sealed class ListChunk permits LargeElementChunk {
   /**
    * Inserts an element at a position, which may be the end.
    *
-   * @param roomFor the array size beyond which no spare capacity is allocated
+   * @param maxCapacity the array size beyond which no spare capacity is allocated
    */
-  void insert(int at, byte[] source, int offset, int length, long roomFor) {
+  void insert(int at, byte[] source, int offset, int length, long maxCapacity) {
     int size = PackedElement.bytesFor(source, offset, length);
-    int place = open(at, size, roomFor);
+    int place = open(at, size, maxCapacity);
     PackedElement.write(bytes, place, source, offset, length);
     count++;
   }
 
   /** Replaces the element at a position. */
-  void replace(int at, byte[] source, int offset, int length, long roomFor) {
+  void replace(int at, byte[] source, int offset, int length, long maxCapacity) {
     int size = PackedElement.bytesFor(source, offset, length);
     int old = PackedElement.bytesAt(bytes, at);
     int place = at;
     if (size > old) {
-      place = open(at, size - old, roomFor);
+      place = open(at, size - old, maxCapacity);
     } else if (size < old) {
       place = close(at, at + old - size);
     }
@@ -119,7 +119,7 @@ sealed class ListChunk permits LargeElementChunk {
   }
 
   /** Opens a gap by moving the shorter side; returns the gap's position. */
-  private int open(int at, int size, long roomFor) {
+  private int open(int at, int size, long maxCapacity) {
     int front = at - start;
     int back = end - at;
     boolean atFront = front < back;
@@ -134,7 +134,7 @@ sealed class ListChunk permits LargeElementChunk {
       return at;
     }
     int needed = Math.addExact(end - start, size);
-    long room = Math.clamp(roomFor - needed, 0, Math.max(needed, MIN_ROOM));
+    long room = Math.clamp(maxCapacity - needed, 0, Math.max(needed, MIN_ROOM));
     byte[] made = new byte[Math.toIntExact(needed + room)];
     int from = atFront ? (int) room : 0;
     System.arraycopy(bytes, start, made, from, front);

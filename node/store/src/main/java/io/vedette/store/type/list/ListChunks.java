@@ -154,12 +154,12 @@ final class ListChunks {
     }
     ListChunk chunk = own(index);
     int place = at == ListEnd.HEAD ? chunk.start : chunk.end;
-    chunk.insert(place, source, offset, length, roomFor(chunk, length, limit));
+    chunk.insert(place, source, offset, length, maxCapacity(chunk, length, limit));
     changed(chunk);
   }
 
-  /** Returns the largest array for a chunk from {@link #own} that grows by this many bytes. */
-  private long roomFor(ListChunk chunk, int more, ListLimit limit) {
+  /** Returns the maximum array size for a chunk from {@link #own} that grows by this many bytes. */
+  private long maxCapacity(ListChunk chunk, int more, ListLimit limit) {
     long spare = Math.max(ListChunk.MIN_ROOM, (bytes + chunk.listpackBytes()) / SPARE_DIVISOR);
     return Math.min(limit.bytes(), chunk.listpackBytes() + more + spare);
   }
@@ -182,7 +182,7 @@ final class ListChunks {
     ListChunk chunk = get(index);
     if (fits(chunk, limit, source, offset, length)) {
       ListChunk own = own(index);
-      own.insert(place, source, offset, length, roomFor(own, length, limit));
+      own.insert(place, source, offset, length, maxCapacity(own, length, limit));
       changed(own);
       return;
     }
@@ -213,7 +213,7 @@ final class ListChunks {
     long old = PackedElement.bytesAt(own.bytes, place);
     long size = PackedElement.bytesFor(source, offset, length);
     if (own.count == 1 || own.listpackBytes() - old + size <= limit.bytes()) {
-      own.replace(place, source, offset, length, roomFor(own, length, limit));
+      own.replace(place, source, offset, length, maxCapacity(own, length, limit));
       changed(own);
       return;
     }

@@ -72,7 +72,7 @@ public final class ListCommands {
     x.reply().array(Math.toIntExact(count));
     for (long i = 0; i < count; i++) {
       at.reply(x.reply());
-      at.awayFrom(end);
+      at.advanceFrom(end);
     }
   }
 }

@@ -85,7 +85,7 @@ final class ListCursor {
   }
 
   /** Moves on in the direction away from an end. */
-  boolean awayFrom(ListEnd end) {
+  boolean advanceFrom(ListEnd end) {
     return end == ListEnd.HEAD ? next() : previous();
   }
 

@@ -101,7 +101,7 @@ final class ListPositionCommand {
         found[matches++] = end == ListEnd.HEAD ? compared : size - 1 - compared;
       }
       compared++;
-    } while (matches < maximum && (maxLength == 0 || compared < maxLength) && at.awayFrom(end));
+    } while (matches < maximum && (maxLength == 0 || compared < maxLength) && at.advanceFrom(end));
     return Arrays.copyOf(found, matches);
   }
 }

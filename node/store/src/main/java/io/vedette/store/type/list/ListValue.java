@@ -79,7 +79,7 @@ public final class ListValue extends PackableValue {
     ListCursor at = texts.length == 0 ? null : at(fromTail ? -1L - from : from);
     for (int i = 0; i < texts.length; i++) {
       if (i > 0) {
-        at.awayFrom(end);
+        at.advanceFrom(end);
       }
       texts[i] = at.text();
     }
@@ -105,7 +105,10 @@ public final class ListValue extends PackableValue {
     return ListCursor.at(this, end == ListEnd.HEAD ? 0 : elements() - 1);
   }
 
-  /** The element of an index, negative ones counted from the end; null if there is none. */
+  /**
+   * Returns a cursor at this index; null if it is out of range. Negative indexes count from the
+   * end.
+   */
   ListCursor at(long index) {
     long size = elements();
     long from = index < 0 ? size + index : index;

@@ -19,7 +19,7 @@ public final class PackedList {
   /** The position for no element: out of range or not found. */
   public static final int NONE = -1;
 
-  /** Beyond this a list must not grow; Redis's own limit. */
+  /** The maximum size of a listpack, as in Redis. */
   public static final long MAX_BYTES = 1L << 30;
 
   private static final int HEADER_BYTES = 6;
@@ -34,7 +34,6 @@ public final class PackedList {
     return new byte[] {HEADER_BYTES + 1, 0, 0, 0, 0, 0, END};
   }
 
-  /** Number of elements. */
   public static int count(byte[] bytes, int base) {
     int announced = announced(bytes, base);
     if (announced != UNKNOWN_COUNT) {

@@ -4,9 +4,9 @@ import io.vedette.protocol.resp.Decimal;
 
 /** A reusable view of an element as text: a string in place, or a number converted to digits. */
 public final class PackedText {
-  private static final int LONGEST_NUMBER = 20;
+  private static final int MAX_NUMBER_LENGTH = 20;
 
-  private final byte[] digits = new byte[LONGEST_NUMBER];
+  private final byte[] digits = new byte[MAX_NUMBER_LENGTH];
   private byte[] bytes;
   private int offset;
   private int length;

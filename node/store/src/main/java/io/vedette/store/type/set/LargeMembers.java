@@ -9,7 +9,10 @@ import java.security.SecureRandom;
  * entry's attachment.
  */
 final class LargeMembers {
-  /** Chosen once per process and never revealed, so a client cannot send an entry as a member. */
+  /**
+   * Chosen once per process and never revealed, so a client cannot send a short member that equals
+   * the digest of a large one.
+   */
   private static final byte[] SALT = new byte[16];
 
   static {

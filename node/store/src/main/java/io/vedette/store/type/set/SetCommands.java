@@ -54,7 +54,7 @@ public final class SetCommands {
     reply(x.reply(), find(x));
   }
 
-  /** Replies with all members, with none if there is no set. */
+  /** Replies with all members; the reply is empty if the set is null. */
   static void reply(ReplyBuffer reply, SetValue set) {
     reply.set(set == null ? 0 : (int) set.elements());
     if (set != null) {

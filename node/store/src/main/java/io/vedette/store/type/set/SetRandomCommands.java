@@ -88,7 +88,8 @@ final class SetRandomCommands {
         popped.add(member);
       }
     }
-    SetWriteCommands.putBackAfterRemoval(x, isRemnant(set, count) ? remade(x, set) : set, "spop");
+    SetWriteCommands.putBackAfterRemoval(
+        x, shouldRebuild(set, count) ? rebuildSet(x, set) : set, "spop");
     x.markChanged(count);
     Effects removal = removal(x, count);
     x.reply().set(count);
@@ -99,11 +100,11 @@ final class SetRandomCommands {
   }
 
   /** Whether so much of a large set was popped that Redis would rebuild it. */
-  private static boolean isRemnant(SetValue set, int popped) {
+  private static boolean shouldRebuild(SetValue set, int popped) {
     return !set.isPacked() && set.elements() * REMNANT_FACTOR <= popped;
   }
 
-  private static SetValue remade(Execution x, SetValue set) {
+  private static SetValue rebuildSet(Execution x, SetValue set) {
     SetValue made = SetValue.expecting(x.limits(), set.elements(), false);
     made.addAll(x.limits(), set);
     return made;

@@ -29,7 +29,7 @@ public final class SetValue extends PackableValue {
   private static final int OBJECT_BYTES = 32;
 
   /** Longest text of a number. */
-  private static final int LONGEST_NUMBER_BYTES = 20;
+  private static final int MAX_NUMBER_BYTES = 20;
 
   private PackedForm form;
 
@@ -119,7 +119,7 @@ public final class SetValue extends PackableValue {
       if (Decimal.isLong(member, offset, length)) {
         return addInteger(limits, Decimal.parse(member, offset, length));
       }
-      leaveIntegers(limits, length);
+      convertFromIntset(limits, length);
     }
     if (isPacked()) {
       if (place(member, offset, length) != PackedList.NONE) {
@@ -183,7 +183,7 @@ public final class SetValue extends PackableValue {
   }
 
   /** Converts an intset to a listpack or hash table before a non-integer is added. */
-  private void leaveIntegers(PackedLimits limits, int length) {
+  private void convertFromIntset(PackedLimits limits, int length) {
     boolean fits = fitsListpack(limits, length) && longestInteger() <= limits.setMaxListpackValue;
     if (!fits) {
       unpack();
@@ -191,7 +191,7 @@ public final class SetValue extends PackableValue {
     }
     byte[] list = PackedList.empty();
     if (from() > 0) {
-      list = behindHead(list);
+      list = withHeader(list);
     }
     int count = (int) elements();
     for (int i = 0; i < count; i++) {
@@ -202,7 +202,7 @@ public final class SetValue extends PackableValue {
     edited(list);
   }
 
-  private byte[] behindHead(byte[] list) {
+  private byte[] withHeader(byte[] list) {
     byte[] whole = Arrays.copyOf(bytes(), from() + list.length);
     System.arraycopy(list, 0, whole, from(), list.length);
     return whole;
@@ -263,10 +263,10 @@ public final class SetValue extends PackableValue {
         });
   }
 
-  /** Visits members until the test is false; it must not change the set. */
+  /** Visits members until the test returns false. The test must not change the set. */
   public void whileTrue(MemberTest test) {
     if (isIntegers()) {
-      byte[] text = new byte[LONGEST_NUMBER_BYTES];
+      byte[] text = new byte[MAX_NUMBER_BYTES];
       int count = (int) elements();
       for (int i = 0; i < count; i++) {
         int length = Decimal.write(IntegerSet.get(bytes(), from(), i), text, 0);

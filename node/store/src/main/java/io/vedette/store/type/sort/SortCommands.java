@@ -34,7 +34,7 @@ public final class SortCommands {
     boolean isSet = entry != null && Entry.type(entry) == ValueType.SET;
     if (isSet && request.isUnsorted() && (request.target() > 0 || x.isScripted())) {
       // Set order differs between servers, but STORE and scripts need a deterministic result.
-      request.sortByThemselves();
+      request.forceLexicographicSort();
     }
     byte[][] elements = entry == null ? new byte[0][] : elements(entry, request);
     if (!request.isUnsorted()) {

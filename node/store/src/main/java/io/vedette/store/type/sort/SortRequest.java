@@ -80,7 +80,7 @@ final class SortRequest {
   }
 
   /** Forces a lexicographic sort although no order was requested. */
-  void sortByThemselves() {
+  void forceLexicographicSort() {
     unsorted = false;
     alphabetic = true;
     by = null;

@@ -23,11 +23,11 @@ final class AddOrTrimArguments {
       new CommandError("ERR The MAXLEN argument must be >= 0.");
   private static final CommandError NEGATIVE_LIMIT =
       new CommandError("ERR The LIMIT argument must be >= 0.");
-  private static final CommandError LIMIT_OF_NOTHING =
+  private static final CommandError LIMIT_WITHOUT_STRATEGY =
       syntax("LIMIT cannot be used without specifying a trimming strategy");
   private static final CommandError NO_THRESHOLD =
       syntax("XTRIM must be called with a trimming strategy");
-  private static final CommandError LIMIT_OF_EXACT =
+  private static final CommandError LIMIT_WITH_EXACT_TRIM =
       syntax("LIMIT cannot be used without the special ~ option");
 
   private final Execution x;
@@ -178,7 +178,7 @@ final class AddOrTrimArguments {
 
   private void checkThreshold() {
     if (limit != 0 && thresholdArgument == 0) {
-      throw LIMIT_OF_NOTHING;
+      throw LIMIT_WITHOUT_STRATEGY;
     }
   }
 
@@ -188,7 +188,7 @@ final class AddOrTrimArguments {
       limit = 0;
     } else if (limitArgument != 0) {
       if (!approximate) {
-        throw LIMIT_OF_EXACT;
+        throw LIMIT_WITH_EXACT_TRIM;
       }
     } else if (approximate) {
       long nodes = x.limits().streamNodeMaxEntries;

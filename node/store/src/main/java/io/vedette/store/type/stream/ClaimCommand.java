@@ -42,8 +42,9 @@ final class ClaimCommand {
     Options options = options(x);
     StreamGroup group = found.group();
     GroupEffects effects = new GroupEffects(x, KEY, GROUP);
-    boolean readOn = options.lastId != null && options.lastId.compareTo(group.lastDeliveredId) > 0;
-    if (readOn) {
+    boolean advancesLastId =
+        options.lastId != null && options.lastId.compareTo(group.lastDeliveredId) > 0;
+    if (advancesLastId) {
       group.lastDeliveredId = options.lastId;
     }
     StreamConsumer consumer = found.seenConsumer(CONSUMER, effects);
@@ -54,13 +55,13 @@ final class ClaimCommand {
       claimed += claim(found, consumer, id, options, effects) ? 1 : 0;
     }
     x.reply().endArray(reply, claimed);
-    if (readOn && x.changes() == before) {
+    if (advancesLastId && x.changes() == before) {
       effects.read(group);
     }
     found.storeStream();
   }
 
-  /** Claims one entry and replies with it, if it is there and idle enough. */
+  /** Claims one entry and replies with it, if it exists and has been idle long enough. */
   private static boolean claim(
       GroupLookup found,
       StreamConsumer consumer,
@@ -79,9 +80,9 @@ final class ClaimCommand {
       }
       return false;
     }
-    boolean tooYoung =
+    boolean isBelowMinIdle =
         pending && options.minIdleMs > 0 && x.nowMs() - at.timeMs() < options.minIdleMs;
-    if (tooYoung || !pending && !options.force) {
+    if (isBelowMinIdle || !pending && !options.force) {
       return false;
     }
     long deliveries = options.deliveries;

@@ -2,7 +2,6 @@ package io.vedette.store.type.stream;
 
 /** The alternating fields and values of a new entry, in one array. */
 interface EntryFields {
-  /** No fields at all. */
   EntryFields NONE =
       new EntryFields() {
         @Override

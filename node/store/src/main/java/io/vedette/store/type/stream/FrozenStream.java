@@ -11,7 +11,7 @@ import io.vedette.store.keyspace.FrozenValue;
  * the length, the ID metadata, and the groups.
  */
 final class FrozenStream implements FrozenValue {
-  private static final int NOT_BEGUN = -1;
+  private static final int NOT_STARTED = -1;
 
   private final StreamNode[] nodes;
   private final long length;
@@ -20,7 +20,7 @@ final class FrozenStream implements FrozenValue {
   private final StreamId maxDeletedId;
   private final long entriesAdded;
   private final FrozenGroups groups;
-  private int written = NOT_BEGUN;
+  private int written = NOT_STARTED;
 
   FrozenStream(StreamValue stream) {
     nodes = stream.nodes().freeze();
@@ -39,7 +39,7 @@ final class FrozenStream implements FrozenValue {
 
   @Override
   public boolean writeSome(RdbWriter out, int budgetBytes) {
-    if (written == NOT_BEGUN) {
+    if (written == NOT_STARTED) {
       out.length(nodes.length);
       written = 0;
     }

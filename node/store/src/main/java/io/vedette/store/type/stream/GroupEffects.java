@@ -20,7 +20,7 @@ final class GroupEffects {
   private final Execution x;
   private final int key;
   private final int groupName;
-  private final byte[] text = new byte[StreamId.LONGEST_TEXT];
+  private final byte[] text = new byte[StreamId.MAX_TEXT_LENGTH];
 
   /**
    * Creates effects that replace the original command.

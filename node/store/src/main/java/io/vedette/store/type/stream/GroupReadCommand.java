@@ -61,7 +61,7 @@ final class GroupReadCommand {
       return;
     }
     reply.truncate(begun);
-    if (options.timeoutMs() == ReadOptions.AT_ONCE || !x.mayBlock()) {
+    if (options.timeoutMs() == ReadOptions.NON_BLOCKING || !x.mayBlock()) {
       reply.nullArray();
     } else {
       x.waitFor(
@@ -165,7 +165,10 @@ final class GroupReadCommand {
     return delivered;
   }
 
-  /** Returns what the consumer has not acknowledged. Unlike Redis, it replicates the deliveries. */
+  /**
+   * Redelivers the entries that the consumer has not acknowledged. Unlike in Redis, the deliveries
+   * are replicated.
+   */
   private int redeliverPending(
       GroupLookup found, StreamConsumer consumer, GroupEffects effects, StreamId from) {
     StreamGroup group = found.group();

@@ -14,7 +14,7 @@ final class PendingTree {
   static final int ABSENT = -2;
 
   /** The consumer number for an ID that has no owner yet. */
-  static final int NOBODY = -1;
+  static final int NO_OWNER = -1;
 
   static final int TIME = PendingNode.ID_WORDS;
   static final int DELIVERIES = TIME + 1;
@@ -28,7 +28,7 @@ final class PendingTree {
   private int size;
   private long nodeBytes;
 
-  /** Where {@link #place} found or put the id. */
+  /** The position at which {@link #place} found or inserted the ID. */
   private PendingNode placeLeaf;
 
   private int placeWord;

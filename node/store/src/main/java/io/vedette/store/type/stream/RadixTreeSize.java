@@ -43,8 +43,8 @@ final class RadixTreeSize {
   /**
    * Counts the node, if any, for the bytes between a point where IDs diverge and the node below it.
    */
-  private static int run(int parting, int below) {
-    return below - parting - 1 > 0 ? 1 : 0;
+  private static int run(int branchDepth, int below) {
+    return below - branchDepth - 1 > 0 ? 1 : 0;
   }
 
   /** Returns the length of the common prefix of two IDs, in bytes. */

@@ -9,7 +9,9 @@ import java.util.OptionalLong;
 final class ReadCount {
   private ReadCount() {}
 
-  /** Notes that a new entry is given to a consumer of the group. */
+  /**
+   * Advances the group's entries-read counter and last delivered ID when a new entry is delivered.
+   */
   static void delivered(StreamValue stream, StreamGroup group, StreamId id) {
     if (group.entriesRead != StreamGroup.UNKNOWN
         && group.lastDeliveredId.compareTo(stream.firstId()) >= 0

@@ -10,8 +10,8 @@ import io.vedette.store.command.Execution;
  * @param firstKey the argument index of the first key
  * @param streams the number of keys; as many IDs follow
  * @param count the maximum number of entries per stream; 0 for all
- * @param timeoutMs the blocking timeout; 0 for no limit, {@link #AT_ONCE} not to block
- * @param timeoutWord the argument index of the timeout; 0 for none
+ * @param timeoutMs the blocking timeout; 0 for no limit, {@link #NON_BLOCKING} not to block
+ * @param timeoutIndex the argument index of the timeout; 0 for none
  * @param group the argument index of the group, which the consumer follows; 0 for none
  * @param noAck whether entries are acknowledged on delivery
  * @param claimIdleMs the idle time after which pending entries are claimed; negative for never
@@ -21,27 +21,27 @@ public record ReadOptions(
     int streams,
     long count,
     long timeoutMs,
-    int timeoutWord,
+    int timeoutIndex,
     int group,
     boolean noAck,
     long claimIdleMs) {
-  static final long AT_ONCE = -1;
+  static final long NON_BLOCKING = -1;
 
   /**
    * @param grouped whether the command is XREADGROUP
    */
   public static ReadOptions of(Execution x, boolean grouped) {
     long count = 0;
-    long timeoutMs = AT_ONCE;
-    int timeoutWord = 0;
+    long timeoutMs = NON_BLOCKING;
+    int timeoutIndex = 0;
     int group = 0;
     boolean noAck = false;
     long claimIdleMs = -1;
     for (int i = 1; i < x.argumentCount(); i++) {
       int remaining = x.argumentCount() - i - 1;
       if (x.is(i, "BLOCK") && remaining > 0) {
-        timeoutWord = ++i;
-        timeoutMs = BlockTimeout.ofMillis(x, timeoutWord);
+        timeoutIndex = ++i;
+        timeoutMs = BlockTimeout.ofMillis(x, timeoutIndex);
       } else if (x.is(i, "COUNT") && remaining > 0) {
         count = Math.max(0, x.integer(++i));
       } else if (x.is(i, "STREAMS") && remaining > 0) {
@@ -50,11 +50,11 @@ public record ReadOptions(
           throw new CommandError("ERR Missing GROUP option for XREADGROUP");
         }
         for (int id = i + 1 + remaining / 2; id < x.argumentCount(); id++) {
-          // As in Redis, CLAIM has no effect if one of the streams is read from its history.
+          // As in Redis, CLAIM has no effect if any stream is read with an ID other than ">".
           claimIdleMs = is(x, id, '>') ? claimIdleMs : -1;
         }
         return new ReadOptions(
-            i + 1, remaining / 2, count, timeoutMs, timeoutWord, group, noAck, claimIdleMs);
+            i + 1, remaining / 2, count, timeoutMs, timeoutIndex, group, noAck, claimIdleMs);
       } else if (x.is(i, "GROUP") && remaining > 1) {
         requireGrouped(grouped, "GROUP");
         group = i + 1;

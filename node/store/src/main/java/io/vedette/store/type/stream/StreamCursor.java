@@ -105,7 +105,7 @@ final class StreamCursor {
     return (flags & StreamNode.DELETED) == 0;
   }
 
-  /** Whether the entry lies in the range; ends the visit when it lies beyond. */
+  /** Whether the entry is in the range. Ends the iteration once the cursor has passed the range. */
   private boolean isWithin() {
     boolean aboveFirst = StreamId.compare(ms, seq, first.ms(), first.seq()) >= 0;
     boolean belowLast = StreamId.compare(ms, seq, last.ms(), last.seq()) <= 0;
@@ -166,7 +166,7 @@ final class StreamCursor {
   }
 
   void replyId(ReplyBuffer reply) {
-    byte[] text = new byte[StreamId.LONGEST_TEXT];
+    byte[] text = new byte[StreamId.MAX_TEXT_LENGTH];
     reply.bulk(text, 0, StreamId.write(ms, seq, '-', text, 0));
   }
 
@@ -221,7 +221,6 @@ final class StreamCursor {
 
   // ---- for the stream itself
 
-  /** Index of the entry's node. */
   int nodeIndex() {
     return index;
   }

@@ -13,7 +13,8 @@ final class StreamGroup implements SortedNames.Named {
   /** The value of {@link #entriesRead} when it cannot be determined. */
   static final long UNKNOWN = -1;
 
-  private static final byte[] GIVEN_BACK = "given-back".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] RELEASED_ENTRIES_CONSUMER =
+      "given-back".getBytes(StandardCharsets.US_ASCII);
   private static final int OBJECT_BYTES = 144;
 
   private final byte[] name;
@@ -22,7 +23,10 @@ final class StreamGroup implements SortedNames.Named {
   /** Id of the last entry that was given to a consumer as a new one. */
   StreamId lastDeliveredId;
 
-  /** The entries up to {@link #lastDeliveredId}, including deleted ones, or {@link #UNKNOWN}. */
+  /**
+   * The number of entries up to {@link #lastDeliveredId}, including deleted ones, or {@link
+   * #UNKNOWN}.
+   */
   long entriesRead;
 
   /** No entry that can be claimed was delivered before this time. */
@@ -125,7 +129,7 @@ final class StreamGroup implements SortedNames.Named {
     return consumer;
   }
 
-  /** Removes a consumer together with what is pending for it. */
+  /** Removes a consumer and its pending entries. */
   void delete(StreamConsumer consumer) {
     for (PendingCursor at = consumer.pending.first(); !at.isAtEnd(); at.next()) {
       pending.remove(at.id());
@@ -171,7 +175,8 @@ final class StreamGroup implements SortedNames.Named {
    * every pending entry must have an owner here.
    */
   StreamConsumer releasedEntriesConsumer() {
-    StreamConsumer holder = consumer(GIVEN_BACK, 0, GIVEN_BACK.length);
-    return holder != null ? holder : create(GIVEN_BACK, 0);
+    StreamConsumer holder =
+        consumer(RELEASED_ENTRIES_CONSUMER, 0, RELEASED_ENTRIES_CONSUMER.length);
+    return holder != null ? holder : create(RELEASED_ENTRIES_CONSUMER, 0);
   }
 }

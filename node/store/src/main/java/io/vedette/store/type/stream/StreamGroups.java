@@ -57,7 +57,7 @@ final class StreamGroups {
     return group;
   }
 
-  /** Removes a group with its consumers and all that is pending. */
+  /** Removes a group with its consumers and pending entries. */
   void delete(StreamGroup group) {
     heap.add(-group.memoryBytes());
     groups.remove(group);

@@ -21,7 +21,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
   static final int BYTES = 16;
 
   /** The maximum length of an ID as text. */
-  static final int LONGEST_TEXT = 41;
+  static final int MAX_TEXT_LENGTH = 41;
 
   static int compare(long ms, long seq, long otherMs, long otherSeq) {
     int byTime = Long.compareUnsigned(ms, otherMs);
@@ -83,13 +83,13 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
   }
 
   public byte[] text() {
-    byte[] text = new byte[LONGEST_TEXT];
+    byte[] text = new byte[MAX_TEXT_LENGTH];
     return Arrays.copyOf(text, write(ms, seq, '-', text, 0));
   }
 
   /** Replies with the text as a bulk string. */
   public void reply(ReplyBuffer reply) {
-    byte[] text = new byte[LONGEST_TEXT];
+    byte[] text = new byte[MAX_TEXT_LENGTH];
     reply.bulk(text, 0, write(ms, seq, '-', text, 0));
   }
 

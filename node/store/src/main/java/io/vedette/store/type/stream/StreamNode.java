@@ -67,7 +67,8 @@ sealed class StreamNode permits LargeEntryNode {
 
   /** Creates an empty node with the ID and field names of its first entry. */
   static StreamNode of(int epoch, StreamId id, EntryFields fields) {
-    int room = HEADER_BYTES + 1 + MASTER_ELEMENTS * ELEMENT_OVERHEAD_BYTES + roomFor(fields, false);
+    int room =
+        HEADER_BYTES + 1 + MASTER_ELEMENTS * ELEMENT_OVERHEAD_BYTES + maxEntryBytes(fields, false);
     StreamNode node = new StreamNode(epoch, id.ms(), id.seq(), new byte[room], HEADER_BYTES + 1);
     int count = fields.count();
     int at = PackedElement.write(node.bytes, HEADER_BYTES, 0);
@@ -183,7 +184,7 @@ sealed class StreamNode permits LargeEntryNode {
   /** Appends an entry, whose ID must be greater than all others. */
   void append(StreamId id, EntryFields fields) {
     boolean same = hasFields(fields);
-    reserve(roomFor(fields, same));
+    reserve(maxEntryBytes(fields, same));
     int count = fields.count();
     int at = PackedElement.write(bytes, end(), same ? SAME_FIELDS : 0);
     at = PackedElement.write(bytes, at, id.ms() - ms);
@@ -260,7 +261,7 @@ sealed class StreamNode permits LargeEntryNode {
   // ---- the array
 
   /** Bytes that an entry takes at most. */
-  private static int roomFor(EntryFields fields, boolean valuesOnly) {
+  private static int maxEntryBytes(EntryFields fields, boolean valuesOnly) {
     int step = valuesOnly ? 2 : 1;
     long room = (FIXED_ELEMENTS + 1) * ELEMENT_OVERHEAD_BYTES;
     for (int i = valuesOnly ? 1 : 0; i < 2 * fields.count(); i += step) {
@@ -282,9 +283,9 @@ sealed class StreamNode permits LargeEntryNode {
     size = end + 1;
     writeSize();
     int old = bytes[COUNT_AT] & 0xFF | (bytes[COUNT_AT + 1] & 0xFF) << 8;
-    int now = old == UNKNOWN_COUNT ? old : Math.min(old + elements, UNKNOWN_COUNT);
-    bytes[COUNT_AT] = (byte) now;
-    bytes[COUNT_AT + 1] = (byte) (now >>> 8);
+    int current = old == UNKNOWN_COUNT ? old : Math.min(old + elements, UNKNOWN_COUNT);
+    bytes[COUNT_AT] = (byte) current;
+    bytes[COUNT_AT + 1] = (byte) (current >>> 8);
   }
 
   private void writeSize() {

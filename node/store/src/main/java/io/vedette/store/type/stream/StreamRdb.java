@@ -53,7 +53,7 @@ public final class StreamRdb implements StreamVisitor {
 
   @Override
   public void pending(Id id, long timeMs, long deliveries) throws RdbException {
-    if (group.pending.put(of(id), timeMs, deliveries, PendingTree.NOBODY) != PendingTree.ABSENT) {
+    if (group.pending.put(of(id), timeMs, deliveries, PendingTree.NO_OWNER) != PendingTree.ABSENT) {
       throw new RdbException("Duplicated global PEL entry loading stream consumer group");
     }
     ownerless++;
@@ -75,7 +75,7 @@ public final class StreamRdb implements StreamVisitor {
     if (at.isAtEnd() || !at.id().equals(pending)) {
       throw new RdbException("Consumer entry not found in group global PEL");
     }
-    if (at.consumer() != PendingTree.NOBODY) {
+    if (at.consumer() != PendingTree.NO_OWNER) {
       throw new RdbException("Duplicated consumer PEL entry loading a stream consumer group");
     }
     group.assign(pending, consumer, at.timeMs(), at.deliveries());
@@ -84,7 +84,7 @@ public final class StreamRdb implements StreamVisitor {
 
   /** Assigns a released entry to the placeholder consumer, where XAUTOCLAIM finds it. */
   @Override
-  public void givenBack(Id id) throws RdbException {
+  public void releasedEntry(Id id) throws RdbException {
     consumer = group.releasedEntriesConsumer();
     pendingForConsumer(id);
   }

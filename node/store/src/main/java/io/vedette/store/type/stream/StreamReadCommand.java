@@ -51,7 +51,7 @@ final class StreamReadCommand {
       reply(x, options, after, ready, readyStreams);
       return;
     }
-    if (options.timeoutMs() == ReadOptions.AT_ONCE
+    if (options.timeoutMs() == ReadOptions.NON_BLOCKING
         || !x.waitFor(keyWait(options, hasDollarId ? pinned(x, options, after) : null))) {
       x.reply().nullArray();
     }

@@ -80,7 +80,7 @@ public final class StreamValue implements Value {
   @Override
   public void digestInto(EntryDigest digest) {
     StreamCursor entries = range(StreamId.MIN, StreamId.MAX);
-    byte[] id = new byte[StreamId.LONGEST_TEXT];
+    byte[] id = new byte[StreamId.MAX_TEXT_LENGTH];
     while (entries.next()) {
       digest.mix(id, 0, StreamId.write(entries.ms(), entries.seq(), '.', id, 0));
       entries.forEachText(digest::mix);
@@ -139,7 +139,7 @@ public final class StreamValue implements Value {
     return new StreamCursor(nodes, first, last, true);
   }
 
-  /** The entry of an id; null if there is none. */
+  /** Returns a cursor at the entry with this ID; null if there is none. */
   StreamCursor find(StreamId id) {
     StreamCursor entry = range(id, id);
     return entry.next() ? entry : null;
@@ -295,7 +295,10 @@ public final class StreamValue implements Value {
     this.entriesAdded = entriesAdded;
   }
 
-  /** Adds a node of a snapshot, whose id is above those so far; the listpack is kept. */
+  /**
+   * Adds a node from a snapshot. Its ID must be greater than all earlier ones. The listpack is not
+   * copied.
+   */
   void restoreNode(StreamId id, byte[] listpack) {
     StreamNode node = StreamNode.of(nodes.epoch(), id, listpack);
     nodes.addLast(LargeEntryNode.ifLarge(node));

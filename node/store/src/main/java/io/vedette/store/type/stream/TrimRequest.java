@@ -36,8 +36,8 @@ record TrimRequest(
       boolean isWhole = isWhole(stream, node);
       int nodes = stream.nodes().size();
       for (StreamId id : idsOf(stream, node)) {
-        boolean isBeyond = minId == null ? stream.length() > maxLength : id.compareTo(minId) < 0;
-        if (isBeyond && removal.release(id)) {
+        boolean shouldTrim = minId == null ? stream.length() > maxLength : id.compareTo(minId) < 0;
+        if (shouldTrim && removal.release(id)) {
           removal.trim(id);
         }
       }

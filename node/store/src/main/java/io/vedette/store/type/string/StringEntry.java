@@ -127,7 +127,7 @@ final class StringEntry {
     }
   }
 
-  /** Refuses a string that would become longer than a client may receive. */
+  /** Throws if a string of this length would exceed {@code proto-max-bulk-len}. */
   static void requireLength(Execution x, long bytes) {
     if (bytes > x.maxStringBytes()) {
       throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len)");

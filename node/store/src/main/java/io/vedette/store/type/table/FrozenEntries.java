@@ -32,8 +32,8 @@ public final class FrozenEntries implements FrozenValue {
   }
 
   /**
-   * @param size how many entries there are
-   * @param entries gives the next one each time, null after the last
+   * @param size the number of entries
+   * @param entries supplies the next entry, or null after the last
    * @param form writes an entry
    */
   public FrozenEntries(

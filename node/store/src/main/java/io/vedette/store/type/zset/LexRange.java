@@ -9,10 +9,10 @@ record LexRange(Limit min, Limit max) implements ElementRange {
       new CommandError("ERR min or max not valid string range item");
 
   /**
-   * One end.
+   * One bound of the range.
    *
-   * @param open {@code -1} for the lowest possible, {@code 1} for the highest, 0 for a string
-   * @param excluded whether the string itself does not belong to the range
+   * @param open {@code -1} for negative infinity, {@code 1} for positive infinity, 0 for a string
+   * @param excluded whether the bound is exclusive
    */
   record Limit(int open, byte[] bytes, int offset, int length, boolean excluded) {
     static Limit parse(Execution x, int argument) {

@@ -9,7 +9,9 @@ package io.vedette.store.type.zset;
 record RankRange(int from, int until) {
   static final RankRange NOTHING = new RankRange(0, 0);
 
-  /** From a rank to another, both included; negative ones count from the end, -1 the last. */
+  /**
+   * Resolves an inclusive range of ranks. Negative ranks count from the end, where -1 is the last.
+   */
   static RankRange ofRanks(long start, long end, int size) {
     long first = Math.max(0, start < 0 ? size + start : start);
     long last = Math.min(size - 1, end < 0 ? size + end : end);

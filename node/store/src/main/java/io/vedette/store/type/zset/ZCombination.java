@@ -55,7 +55,7 @@ final class ZCombination {
         };
     if (operation == Operation.INTER) {
       intersect(keep);
-    } else if (subtractsLittle()) {
+    } else if (prefersRemovalAlgorithm()) {
       inputs[0].source().forEach(keep);
       removeOthers(result);
     } else {
@@ -105,7 +105,7 @@ final class ZCombination {
   }
 
   /** Whether the other sources are so small that removing their members is faster. */
-  private boolean subtractsLittle() {
+  private boolean prefersRemovalAlgorithm() {
     long members = 0;
     for (int i = 1; i < inputs.length; i++) {
       members += inputs[i].source().elements();

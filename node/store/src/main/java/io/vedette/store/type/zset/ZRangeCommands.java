@@ -126,7 +126,10 @@ final class ZRangeCommands {
     reply(x.reply(), set.cursor(ranks, request.reverse), ranks.size(), request.withScores);
   }
 
-  /** Replies with members, and scores: in RESP2 one after the other, in RESP3 as pairs. */
+  /**
+   * Replies with members and optionally their scores, which alternate in RESP2 and form pairs in
+   * RESP3.
+   */
   static void reply(ReplyBuffer reply, ZSetCursor cursor, int size, boolean withScores) {
     boolean pairs = withScores && reply.protocol() == 3;
     reply.array(withScores && !pairs ? 2 * size : size);

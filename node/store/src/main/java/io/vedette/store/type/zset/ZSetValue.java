@@ -97,13 +97,13 @@ public final class ZSetValue extends PackableValue {
   public double score(byte[] member, int offset, int length) {
     if (isPacked()) {
       int at = findPacked(member, offset, length);
-      return at == PackedList.NONE ? NONE : scoreBehind(at);
+      return at == PackedList.NONE ? NONE : scoreAfter(at);
     }
     byte[] element = table.get(member, offset, length);
     return element == null ? NONE : ScoredMember.score(element);
   }
 
-  private double scoreBehind(int place) {
+  private double scoreAfter(int place) {
     return PackedScores.at(bytes(), PackedList.next(bytes(), place));
   }
 
@@ -111,7 +111,7 @@ public final class ZSetValue extends PackableValue {
   public double locate(byte[] member, int offset, int length) {
     if (isPacked()) {
       locatedPlace = findPacked(member, offset, length);
-      return locatedPlace == PackedList.NONE ? NONE : scoreBehind(locatedPlace);
+      return locatedPlace == PackedList.NONE ? NONE : scoreAfter(locatedPlace);
     }
     locatedElement = table.locate(member, offset, length);
     return locatedElement == null ? NONE : ScoredMember.score(locatedElement);
@@ -263,7 +263,7 @@ public final class ZSetValue extends PackableValue {
         : ZSetCursor.large(tree, range, down);
   }
 
-  /** Gets an element; the member is a range of an array, valid during the call. */
+  /** Receives an element. The member is a range of an array that is valid only during the call. */
   @FunctionalInterface
   public interface ElementTest {
     /** Returns whether to continue. */

@@ -14,7 +14,7 @@ class BitFieldTest {
   private final Random random = new Random(seed);
 
   @RepeatedTest(100)
-  void readsBackWhatItWroteAndTouchesNothingElse() {
+  void aWrittenFieldRoundTripsAndLeavesOtherBitsUnchanged() {
     boolean signed = random.nextBoolean();
     BitField field = new BitField(signed, 1 + random.nextInt(signed ? 64 : 63));
     int offset = random.nextInt(5);
@@ -61,7 +61,7 @@ class BitFieldTest {
   }
 
   @Test
-  void zerosFollowTheEnd() {
+  void bitsPastTheEndReadAsZero() {
     byte[] bytes = {(byte) 0xff, (byte) 0xff};
     assertThat(new BitField(false, 16).read(bytes, 0, 1, 0)).isEqualTo(0xff00);
     assertThat(new BitField(true, 64).read(bytes, 0, 2, 3)).isEqualTo(-1L << 51);

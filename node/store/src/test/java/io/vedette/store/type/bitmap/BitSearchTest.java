@@ -12,7 +12,7 @@ class BitSearchTest {
   private final Random random = new Random(seed);
 
   @RepeatedTest(50)
-  void countsAndFindsWhatIsThere() {
+  void countAndFindMatchANaiveImplementation() {
     int offset = random.nextInt(10);
     int length = 1 + random.nextInt(100);
     byte[] bytes = sparse(offset + length + random.nextInt(5));

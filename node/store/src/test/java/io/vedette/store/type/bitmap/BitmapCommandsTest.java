@@ -65,7 +65,7 @@ class BitmapCommandsTest {
   }
 
   @Test
-  void aSearchForZerosHasNoEndUnlessOneIsGiven() {
+  void bitposFindsAZeroPastTheEndUnlessAnEndIsGiven() {
     redis.runArguments("SET", "b", "ÿÿ");
     assertThat(redis.run("BITPOS b 0")).isEqualTo(":16");
     assertThat(redis.run("BITPOS b 0 1")).isEqualTo(":16");
@@ -88,7 +88,7 @@ class BitmapCommandsTest {
   }
 
   @Test
-  void combiningNothingDeletesTheTarget() {
+  void bitopOnMissingKeysDeletesTheDestination() {
     redis.run("SET b x EX 100");
     assertThat(redis.run("BITOP AND b none nothing")).isEqualTo(":0");
     assertThat(redis.effects()).isEqualTo("BITOP AND b none nothing");
@@ -98,7 +98,7 @@ class BitmapCommandsTest {
   }
 
   @Test
-  void whatBecomesANumberCounts() {
+  void incrWorksOnANumberChangedBySetbit() {
     redis.run("SET b 12");
     assertThat(redis.run("SETBIT b 6 1")).isEqualTo(":0");
     assertThat(redis.run("INCR b")).isEqualTo(":33");

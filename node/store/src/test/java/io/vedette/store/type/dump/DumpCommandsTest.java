@@ -33,7 +33,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void valuesComeBackWithTheirType() {
+  void dumpAndRestoreRoundTripStringsAndHashes() {
     redis.run("SET s value");
     redis.run("HSET h field one other two");
     for (String key : new String[] {"s", "h"}) {

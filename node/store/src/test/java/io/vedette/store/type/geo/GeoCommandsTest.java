@@ -19,7 +19,7 @@ class GeoCommandsTest {
   }
 
   @Test
-  void keepsPositionsAsScoresWhichReplicasGet() {
+  void geoaddStoresPositionsAsScoresAndReplicatesAsZadd() {
     assertThat(redis.effects())
         .isEqualTo("ZADD s 3479099956230698 Palermo 3479447370796909 Catania");
     assertThat(redis.run("ZSCORE s Palermo")).isEqualTo("$16 3479099956230698");
@@ -45,7 +45,7 @@ class GeoCommandsTest {
   }
 
   @Test
-  void findsWhatIsInACircleOrBox() {
+  void searchesByRadiusAndByBox() {
     redis.run("GEOADD s 12.758489 38.788135 edge1 17.241510 38.788135 edge2");
     assertThat(redis.run("GEOSEARCH s FROMLONLAT 15 37 BYRADIUS 200 km ASC"))
         .isEqualTo("*2 $7 Catania $7 Palermo");
@@ -78,7 +78,7 @@ class GeoCommandsTest {
             + " WITHDIST, WITHHASH and WITHCOORD options",
         "GEOSEARCH s FROMLONLAT 1 1 BYBOX 1 x km|need numeric height",
       })
-  void refusesWhatMakesNoSense(String command, String error) {
+  void rejectsInvalidArguments(String command, String error) {
     assertThat(redis.run(command)).isEqualTo("-ERR " + error);
   }
 

@@ -33,7 +33,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void fieldsExpireAtTheirTimesAndTheLastTakesTheKeyAlong() {
+  void fieldsExpireOnTimeAndTheLastExpiryDeletesTheKey() {
     run("HSET h a 1 b 2 c 3");
     assertThat(run("HEXPIRE h 10 FIELDS 3 a b none")).isEqualTo("*3 :1 :1 :-2");
     assertThat(redis.effects()).isEqualTo("HPEXPIREAT h " + (NOW + 10_000) + " FIELDS 2 a b");
@@ -60,7 +60,7 @@ class ExpiringFieldsTest {
     "GT, :0, :0",
     "LT, :1, :1"
   })
-  void conditionsDecideForEachField(String condition, String timed, String untimed) {
+  void expiryConditionsApplyPerField(String condition, String timed, String untimed) {
     run("HSET h a 1 b 2");
     run("HEXPIRE h 100 FIELDS 1 a");
     assertThat(run("HEXPIRE h 50 " + condition + " FIELDS 2 a b"))
@@ -90,7 +90,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void writesForgetTheTimeOrKeepIt() {
+  void writesClearOrKeepTheFieldTtl() {
     run("HSETEX h EX 10 FIELDS 4 a 1 b 2 c 3 d 4.5");
     assertThat(redis.effects())
         .isEqualTo("HSETEX h PXAT " + (NOW + 10_000) + " FIELDS 4 a 1 b 2 c 3 d 4.5");
@@ -123,7 +123,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void readingMaySetTimesOrDelete() {
+  void hgetexSetsTtlsAndHgetdelDeletesFields() {
     run("HSET h a 1 b 2 c 3");
     assertThat(run("HGETEX h FIELDS 2 a none")).isEqualTo("*2 $1 1 $-1");
     assertThat(redis.effects()).isEmpty();
@@ -181,7 +181,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void timesGoWhereTheHashGoes() {
+  void fieldTtlsSurviveCopyRenameAndMove() {
     run("HSETEX h EX 10 FIELDS 1 a 1");
     run("HSET h b 2");
     run("COPY h copy");
@@ -198,7 +198,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void aReplicaHidesWhatItMustNotDelete() {
+  void aReplicaHidesExpiredFieldsWithoutDeletingThem() {
     run("HSETEX h EX 10 FIELDS 2 a 1 b 2");
     run("HSET h c 3");
     run("HSETEX gone EX 10 FIELDS 1 a 1");
@@ -218,7 +218,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void aWritableReplicaWritesNoFileThatNeedsTimes() {
+  void aWritableReplicaSavesAPlainHashOnceItsTtlFieldsAreGone() {
     run("HSETEX h EX 10 FIELDS 1 a 1");
     run("HSET h b 2");
     redis.passMs(10_000);
@@ -253,7 +253,7 @@ class ExpiringFieldsTest {
   }
 
   @Test
-  void onlyHashesWithTimesCostMore() {
+  void onlyHashesWithFieldTtlsUseExtraMemory() {
     for (int i = 0; i < 1_000; i++) {
       run("HSET h field" + i + " value");
     }

@@ -39,7 +39,7 @@ class HashCommandsTest {
   }
 
   @Test
-  void becomesATableAtTheLimitsAndStaysOne() {
+  void convertsToAHashtableAtTheLimitsAndNeverBack() {
     fill("entries", 512);
     assertThat(encoding("entries")).isEqualTo("$8 listpack");
     redis.run("HSET entries f512 v");
@@ -60,7 +60,7 @@ class HashCommandsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {128, 0})
-  void answersTheSameWhicheverWayItIsKept(long limit) {
+  void repliesTheSameInEveryEncoding(long limit) {
     redis.keyspace().limits().hashMaxListpackEntries = limit;
     assertThat(redis.run("HSET h a 1 b two a 3")).isEqualTo(":2");
     assertThat(redis.effects()).isEqualTo("HSET h a 1 b two a 3");
@@ -84,7 +84,7 @@ class HashCommandsTest {
   }
 
   @Test
-  void countersAreExactAndReplicateAsWhatTheyBecame() {
+  void incrementsAreExactAndFloatsReplicateAsTheirResult() {
     redis.run("HSET h n 9223372036854775806 t text f 10.50 odd 007");
     assertThat(redis.run("HINCRBY h n 1")).isEqualTo(":9223372036854775807");
     assertThat(redis.run("HINCRBY h n 1")).isEqualTo("-ERR increment or decrement would overflow");
@@ -120,7 +120,7 @@ class HashCommandsTest {
         "HRANDFIELD none; $-1",
         "HMGET none a; *1 $-1",
       })
-  void answersErrorsAndAbsenceAsRedisDoes(String command, String reply) {
+  void repliesToErrorsAndMissingKeysAsRedisDoes(String command, String reply) {
     redis.run("HSET h a 1");
     assertThat(redis.run(command)).isEqualTo(reply);
     assertThat(redis.effects()).isEmpty();
@@ -199,7 +199,7 @@ class HashCommandsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 1_000})
-  void copiesShareNoChange(int fields) {
+  void copiesAreIndependent(int fields) {
     fill("one", fields);
     redis.run("EXPIRE one 50");
     redis.run("COPY one two");
@@ -236,7 +236,7 @@ class HashCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"20, 5", "20, 19", "20, 100", "2000, 30", "2000, 1900", "2000, 5000"})
-  void randomFieldsAreDistinctOnesOfTheHash(int fields, int count) {
+  void hrandfieldReturnsDistinctFieldsUnlessTheCountIsNegative(int fields, int count) {
     fill("h", fields);
     String[] reply = redis.run("HRANDFIELD h " + count + " WITHVALUES").split(" ");
     Set<String> drawn = new HashSet<>();

@@ -86,7 +86,7 @@ class HashRdbTest {
   }
 
   @Test
-  void skipsAnEmptyHashAndRefusesWhatIsNone() throws Exception {
+  void skipsAnEmptyHashAndRejectsAMalformedOne() throws Exception {
     assertThat(load(OneValueRdb.of(4, out -> out.length(0)), 100)).isNull();
     Consumer<RdbWriter> twice =
         out -> {
@@ -111,7 +111,7 @@ class HashRdbTest {
   }
 
   @Test
-  void writesInPartsWhatItWasWhenItWasFrozen() throws Exception {
+  void aFrozenViewIsWrittenInPartsAndIgnoresLaterWrites() throws Exception {
     PackedLimits limits = new PackedLimits();
     HashValue hash = new HashValue();
     for (int i = 0; i < 5_000; i++) {
@@ -153,7 +153,8 @@ class HashRdbTest {
     "REDIS0014, 25, 0000000000000000 18" + TRIPLETS,
     "VALKEY080, 22, 02 0161 0162 e803000000000000 0163 0164 ffffffffffffffff",
   })
-  void readsWhenFieldsExpireOfBothServers(String header, int type, String hex) throws Exception {
+  void readsFieldExpiriesInRedisAndValkeyFormats(String header, int type, String hex)
+      throws Exception {
     byte[] value = HexFormat.of().parseHex(hex.replace(" ", ""));
     byte[] rdb = OneValueRdb.of(type, out -> out.writeRaw(value, 0, value.length));
     System.arraycopy(header.getBytes(ISO_8859_1), 0, rdb, 0, header.length());

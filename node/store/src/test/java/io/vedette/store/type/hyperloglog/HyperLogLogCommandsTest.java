@@ -19,7 +19,7 @@ class HyperLogLogCommandsTest {
           });
 
   @Test
-  void countsWhatWasAdded() {
+  void countsDistinctAddedElements() {
     assertThat(redis.run("PFADD h")).isEqualTo(":1");
     assertThat(redis.run("PFADD h")).isEqualTo(":0");
     assertThat(redis.effects()).isEmpty();
@@ -77,7 +77,7 @@ class HyperLogLogCommandsTest {
   }
 
   @Test
-  void expiryStaysAndStringsBehindTheEndAreZero() {
+  void pfaddKeepsTheTtlAndSetrangePadsWithZeros() {
     redis.run("PFADD h a b c d e f g h i j k l m n o p q r s t");
     redis.run("EXPIRE h 100");
     redis.run("PFADD h u v w x y z");

@@ -13,7 +13,7 @@ class SparseRegistersTest {
   private final Random random = new Random(seed);
 
   @RepeatedTest(20)
-  void holdWhatWasRaised() {
+  void registersMatchTheModelInSparseAndDenseEncoding() {
     HyperLogLog registers = HyperLogLog.empty();
     byte[] model = new byte[HyperLogLog.REGISTERS];
     int spread = 1 + random.nextInt(HyperLogLog.REGISTERS);
@@ -52,7 +52,7 @@ class SparseRegistersTest {
   }
 
   @Test
-  void becomeDenseWhenTooLongOrTooHigh() {
+  void becomeDenseWhenTheSizeOrAValueExceedsItsLimit() {
     HyperLogLog high = HyperLogLog.empty();
     high.raise(5, 32, 3000);
     assertThat(high.isDense()).isFalse();

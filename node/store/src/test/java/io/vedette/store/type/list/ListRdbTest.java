@@ -28,7 +28,7 @@ class ListRdbTest {
   private final Keyspace keyspace = new Keyspace(16, new Random(5), (database, key) -> {});
 
   @Test
-  void readsOneElementAfterTheOther() throws Exception {
+  void readsThePlainListEncoding() throws Exception {
     List<String> elements = new ArrayList<>();
     for (int i = 0; i < 3000; i++) {
       elements.add(i % 3 == 0 ? "" + i : "element " + i);
@@ -89,7 +89,7 @@ class ListRdbTest {
   }
 
   @Test
-  void becomesAQuicklistByTheLimitOfTheMoment() throws Exception {
+  void choosesTheEncodingByTheCurrentListpackLimit() throws Exception {
     byte[] rdb =
         OneValueRdb.of(
             18,

@@ -46,7 +46,7 @@ class PackedListTest {
   }
 
   @Test
-  void doesWhatAListOfTextsDoes() throws Exception {
+  void matchesAListModelUnderRandomEdits() throws Exception {
     long seed = Seeds.one();
     Random random = new Random(seed);
     for (int step = 0; step < 20_000; step++) {
@@ -153,7 +153,7 @@ class PackedListTest {
   }
 
   @Test
-  void findsOnlyAmongTheElementsThatItLooksAt() {
+  void findIgnoresSkippedElements() {
     for (String text : new String[] {"a", "b", "b", "a"}) {
       list = PackedList.append(list, BASE, bytes(text), 0, 1);
     }
@@ -164,7 +164,7 @@ class PackedListTest {
   }
 
   @Test
-  void countsWhatTheHeaderCannotHold() {
+  void countsElementsBeyondTheLimitOfTheHeaderField() {
     byte[] many = PackedList.empty();
     int elements = 66_000;
     byte[] grown = new byte[many.length + 2 * elements];

@@ -34,7 +34,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void changesItsFormAtTheLimits() {
+  void changesItsEncodingAtTheLimits() {
     fill("numbers", "", 512);
     assertThat(encoding("numbers")).isEqualTo("$6 intset");
     redis.run("SADD numbers 512");
@@ -58,7 +58,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void manyMembersOfOneCommandGetTheFormThatTheyNeed() {
+  void aSaddOfManyMembersChoosesTheRightEncoding() {
     redis.run("SADD numbers " + range(0, 512));
     assertThat(encoding("numbers")).isEqualTo("$6 intset");
     redis.run("SADD more " + range(0, 513));
@@ -70,7 +70,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void unionOfASetThatLostMembersGetsTheFormOfWhatIsLeft() {
+  void sunionstoreChoosesTheEncodingByTheRemainingMembers() {
     redis.run("SADD source " + range(0, 600));
     redis.run("SREM source " + range(0, 400));
     assertThat(redis.run("SUNIONSTORE union source")).isEqualTo(":200");
@@ -114,7 +114,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void whatIsLeftOfALargeSetIsSmallAgainIfMostWasPoppedAtOnce() {
+  void poppingMostOfALargeSetConvertsItToAListpack() {
     fill("texts", "m", 1_000);
     redis.run("EXPIRE texts 100");
     redis.run("SPOP texts 800");
@@ -176,7 +176,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void manySmallSetsAreTakenFromALargeOne() {
+  void sdiffSubtractsManySmallSetsFromALargeOne() {
     fill("big", "m", 1_000);
     StringBuilder others = new StringBuilder();
     for (int i = 0; i < 300; i++) {

@@ -84,7 +84,7 @@ class SetRdbTest {
         "02 00 00 00 ff ff ff ff 07 00",
         "02 00",
       })
-  void refusesWhatIsNoSetOfIntegers(String hex) {
+  void rejectsAMalformedIntset(String hex) {
     assertThatThrownBy(() -> load(packed(11, hex), 1_000))
         .isInstanceOf(RdbException.class)
         .hasMessageContaining("Intset integrity check failed");
@@ -108,7 +108,7 @@ class SetRdbTest {
 
   @ParameterizedTest
   @CsvSource({"10, n", "10, ''", "3000, n", "600, ''"})
-  void aFrozenViewStaysAsItWas(int members, String prefix) throws Exception {
+  void aFrozenViewIgnoresLaterWrites(int members, String prefix) throws Exception {
     SetValue set = new SetValue();
     for (int i = 0; i < members; i++) {
       add(set, prefix + i);

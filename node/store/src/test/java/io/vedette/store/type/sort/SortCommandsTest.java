@@ -37,7 +37,7 @@ class SortCommandsTest {
   }
 
   @Test
-  void limitsMayBeAnything() {
+  void limitAcceptsNegativeAndOutOfRangeValues() {
     redis.run("RPUSH l 3 1 2");
     assertThat(redis.run("SORT l LIMIT -5 2")).isEqualTo("*2 $1 1 $1 2");
     assertThat(redis.run("SORT l LIMIT 1 -7")).isEqualTo("*2 $1 2 $1 3");
@@ -65,7 +65,7 @@ class SortCommandsTest {
   }
 
   @Test
-  void listsAndSortedSetsKeepTheirOrderWhereNoneIsAskedFor() {
+  void byNosortKeepsTheOrderOfListsAndSortedSets() {
     redis.run("RPUSH l c a b d");
     assertThat(redis.run("SORT l BY nosort")).isEqualTo("*4 $1 c $1 a $1 b $1 d");
     assertThat(redis.run("SORT l BY nosort DESC LIMIT 1 2")).isEqualTo("*2 $1 b $1 a");
@@ -95,7 +95,7 @@ class SortCommandsTest {
   }
 
   @Test
-  void whatIsStoredIsTheSameEverywhere() {
+  void sortStoreOfASetIsDeterministic() {
     redis.run("SADD s c a b");
     assertThat(redis.run("SORT s BY nosort STORE l")).isEqualTo(":3");
     assertThat(redis.run("LRANGE l 0 -1")).isEqualTo("*3 $1 a $1 b $1 c");
@@ -117,7 +117,7 @@ class SortCommandsTest {
   }
 
   @Test
-  void starAndArrowCountInFrontOfAZeroByteOnly() {
+  void patternsIgnoreStarAndArrowAfterAZeroByte() {
     redis.run("RPUSH l 1 2");
     redis.runArguments("SET", "w1\0*", "7");
     redis.runArguments("HSET", "h2", "f\0g", "8");

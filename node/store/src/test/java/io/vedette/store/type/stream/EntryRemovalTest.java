@@ -31,7 +31,7 @@ class EntryRemovalTest {
     "XADD s DELREF 6 a b, $3 6-0, XADD s 6-0 a b",
     "XNACK s g SILENT IDS 2 1 2, :1, XCLAIM s g given-back 0 2-0 TIME 0 RETRYCOUNT 0 FORCE JUSTID LASTID 4-0"
   })
-  void groupsDecideWhatGoes(String command, String reply, String effects) {
+  void removalHonoursKeeprefDelrefAndAcked(String command, String reply, String effects) {
     for (int id = 1; id <= 5; id++) {
       redis.run("XADD s " + id + " a b");
     }
@@ -46,7 +46,7 @@ class EntryRemovalTest {
   }
 
   @Test
-  void onlyAMasterMayNameProducers() {
+  void acceptsProducerIdsOnlyFromAMaster() {
     assertThat(redis.run("XADD s IDMP p i * a b")).contains("not supported");
     List<String> warnings = new ArrayList<>();
     redis.keyspace().dropped().reportTo(warnings::add);

@@ -60,7 +60,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void withoutAcknowledgementOnlyThePlaceIsRemembered() {
+  void noackOnlyAdvancesTheLastDeliveredId() {
     assertThat(client.run("XREADGROUP GROUP g c NOACK COUNT 3 STREAMS s >")).startsWith("*1 ");
     assertThat(client.effects())
         .isEqualTo("XGROUP CREATECONSUMER s g c XGROUP SETID s g 3-0 ENTRIESREAD 3");
@@ -70,7 +70,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aConsumerThatGetsNothingTakesMemory() {
+  void anEmptyReadCreatesAConsumerWhoseMemoryIsCounted() {
     client.run("XREADGROUP GROUP g a STREAMS s >");
     long before = client.keyspace().memoryBytes();
     assertThat(client.run("XREADGROUP GROUP g b STREAMS s >")).isEqualTo("*-1");
@@ -92,7 +92,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void tellsWhatIsPendingByConsumerRangeAndIdleTime() {
+  void xpendingFiltersByConsumerRangeAndIdleTime() {
     client.run("XREADGROUP GROUP g b COUNT 1 STREAMS s >");
     client.passMs(1_000);
     client.run("XREADGROUP GROUP g a COUNT 2 STREAMS s >");
@@ -114,7 +114,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void claimsWhatIsIdle() {
+  void xclaimClaimsIdleEntries() {
     client.run("XREADGROUP GROUP g a COUNT 3 STREAMS s >");
     client.passMs(1_000);
     assertThat(client.run("XCLAIM s g b 1001 1-0")).isEqualTo("*0");
@@ -141,7 +141,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void claimsOnAndOnFromAnId() {
+  void xautoclaimContinuesFromItsCursor() {
     client.run("XREADGROUP GROUP g a STREAMS s >");
     client.run("XDEL s 2-0");
     client.passMs(10);
@@ -162,7 +162,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aDeletedConsumerTakesWhatWasPendingWithIt() {
+  void deletingAConsumerDeletesItsPendingEntries() {
     client.run("XREADGROUP GROUP g a COUNT 3 STREAMS s >");
     client.run("XREADGROUP GROUP g b STREAMS s >");
     assertThat(client.run("XGROUP DELCONSUMER s g a")).isEqualTo(":3");
@@ -179,7 +179,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void countsWhatWasReadUnlessDeletionsHideIt() {
+  void reportsEntriesReadAndLagUnlessDeletionsMakeThemUnknown() {
     client.run("XREADGROUP GROUP g a COUNT 2 STREAMS s >");
     String head = "*1 *12 $4 name $1 g $9 consumers :1 $7 pending :2 $17 last-delivered-id $3 2-0 ";
     assertThat(client.run("XINFO GROUPS s")).isEqualTo(head + "$12 entries-read :2 $3 lag :2");
@@ -196,7 +196,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void whatWasTrimmedBeforeItWasReadIsNotStillToCome() {
+  void trimmedUnreadEntriesDoNotCountAsLag() {
     client.run("XREADGROUP GROUP g a COUNT 1 STREAMS s >");
     client.run("XTRIM s MAXLEN 1");
     assertThat(client.run("XINFO GROUPS s")).endsWith("$3 lag :1");
@@ -209,7 +209,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void refusesWhatIsMissing() {
+  void rejectsMissingKeysGroupsAndArguments() {
     assertThat(client.run("XGROUP CREATE none g $"))
         .startsWith("-ERR The XGROUP subcommand requires the key to exist.");
     assertThat(client.run("XGROUP CREATE s g $"))

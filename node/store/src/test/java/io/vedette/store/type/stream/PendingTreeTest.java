@@ -74,7 +74,7 @@ class PendingTreeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {9, 5, 2})
-  void agreesWithASortedMapWhateverIsShared(int additionsOfTen) {
+  void matchesASortedMapWhileNodesAreSharedWithCopies(int additionsOfTen) {
     List<View> views = new ArrayList<>();
     for (int i = 0; i < STEPS; i++) {
       step(i < STEPS / 2 ? 9 : additionsOfTen);
@@ -98,7 +98,7 @@ class PendingTreeTest {
   }
 
   @Test
-  void aCopyChangesByItself() {
+  void aCopyIsIndependent() {
     for (int i = 0; i < 5_000; i++) {
       tree.put(new StreamId(i, 0), i, 1, 0);
     }
@@ -117,7 +117,7 @@ class PendingTreeTest {
   }
 
   @Test
-  void whatComesInOrderLeavesFullNodes() {
+  void sequentialInsertsFillNodesCompletely() {
     for (int i = 0; i < 64_000; i++) {
       tree.put(new StreamId(1, i), i, 1, 0);
     }

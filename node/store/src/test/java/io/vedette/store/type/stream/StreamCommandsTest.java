@@ -26,7 +26,7 @@ class StreamCommandsTest {
   // ---- XADD
 
   @Test
-  void choosesIdsAndLogsThem() {
+  void generatesIdsAndPropagatesThem() {
     assertThat(runner.run("XADD s * f v")).isEqualTo(bulk(NOW + "-0"));
     assertThat(runner.effects()).isEqualTo("XADD s " + NOW + "-0 f v");
     assertThat(runner.run("XADD s * f v")).isEqualTo(bulk(NOW + "-1"));
@@ -74,7 +74,7 @@ class StreamCommandsTest {
         "XINFO STREAM none | no such key",
         "XINFO STREAM s ALL | unknown subcommand or wrong number of arguments for 'STREAM'",
       })
-  void refuses(String command, String error) {
+  void rejectsInvalidCommandsWithoutChangingTheStream(String command, String error) {
     add(5, 5);
     assertThat(runner.run(command)).startsWith("-ERR ").contains(error);
     assertThat(runner.effects()).isEmpty();
@@ -90,7 +90,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void endsWithTheLastId() {
+  void xaddFailsAfterTheLastPossibleId() {
     runner.run("XADD s 18446744073709551615-18446744073709551614 f v");
     assertThat(runner.run("XADD s * f v"))
         .isEqualTo(bulk("18446744073709551615-18446744073709551615"));
@@ -101,7 +101,7 @@ class StreamCommandsTest {
   // ---- trimming
 
   @Test
-  void logsWhatAnApproximateTrimDidAsAnExactOne() {
+  void propagatesAnApproximateTrimAsAnExactOne() {
     runner.keyspace().limits().streamNodeMaxEntries = 10;
     add(1, 35);
     assertThat(runner.run("XTRIM s MAXLEN ~ 12 LIMIT 100")).isEqualTo(":20");
@@ -120,7 +120,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void logsThatNothingIsLeft() {
+  void propagatesATrimOfAllEntriesWithTheMaximumId() {
     runner.keyspace().limits().streamNodeMaxEntries = 10;
     add(1, 20);
     assertThat(runner.run("XTRIM s MINID ~ 21")).isEqualTo(":20");
@@ -131,7 +131,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void trimsNoMoreThanTheUsualLimit() {
+  void anApproximateTrimStopsAtTheDefaultLimit() {
     runner.keyspace().limits().streamNodeMaxEntries = 1;
     add(1, 250);
     assertThat(runner.run("XTRIM s MAXLEN ~ 10")).isEqualTo(":100");
@@ -142,7 +142,7 @@ class StreamCommandsTest {
   // ---- reading
 
   @Test
-  void answersRanges() {
+  void xrangeAndXrevrangeReturnTheRequestedEntries() {
     add(1, 3);
     assertThat(runner.run("XRANGE s (1-0 + COUNT 1")).isEqualTo("*1 *2 $3 2-0 *2 $1 f $1 v");
     assertThat(runner.run("XREVRANGE s + 2"))
@@ -153,14 +153,14 @@ class StreamCommandsTest {
   }
 
   @Test
-  void answersManyEntriesWithTheirNumber() {
+  void longRepliesHaveTheCorrectArrayLength() {
     add(1, 123);
     assertThat(runner.run("XRANGE s - +")).startsWith("*123 *2 $3 1-0 ").endsWith("$1 f $1 v");
     assertThat(runner.run("XREAD COUNT 100 STREAMS s 10")).startsWith("*1 *2 $1 s *100 *2 $4 11-0");
   }
 
   @Test
-  void readsStreamsThatHaveMore() {
+  void xreadReturnsOnlyStreamsWithNewEntries() {
     add(1, 2);
     runner.run("XADD other 7-7 f v");
     assertThat(runner.run("XREAD STREAMS s none other 1 0 7-7"))
@@ -233,14 +233,14 @@ class StreamCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"01-02", " 1-+2", "+1-2", "1--18446744073709551614"})
-  void takesForAnIdWhatRedisTakes(String id) {
+  void acceptsTheIdFormatsThatRedisAccepts(String id) {
     runner.runArguments("XADD", "s", id, "f", "v");
     assertThat(runner.run("XRANGE s - +")).startsWith("*1 *2 $3 1-2 ");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1-", "-1", "", "1-2-3", "1 -2", "18446744073709551616-0", "1--2", "0x1"})
-  void takesForNoIdWhatRedisDoesNot(String id) {
+  void rejectsTheIdFormatsThatRedisRejects(String id) {
     assertThat(runner.runArguments("XADD", "s", id, "f", "v")).contains("Invalid stream ID");
   }
 }

@@ -140,7 +140,7 @@ class StreamRdbFormatTest {
   }
 
   @Test
-  void refusesWhatDoesNotFitTogether() {
+  void rejectsInconsistentConsumerGroups() {
     assertRefused(
         "Duplicated consumer group",
         out -> {

@@ -89,7 +89,7 @@ class StreamRdbTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 1_000, 1_000_000})
-  void readsWhatItWritesWhereverItIsCut(int step) throws Exception {
+  void roundTripsAtAnyChunkSize(int step) throws Exception {
     StreamValue stream = stream(300, 130);
     assertThat(content(load(written(stream.freeze(), step), step))).isEqualTo(content(stream));
     StreamValue empty = new StreamValue();
@@ -97,7 +97,7 @@ class StreamRdbTest {
   }
 
   @Test
-  void writesInPartsWhatItWasWhenItWasFrozen() throws Exception {
+  void aFrozenViewIsWrittenInPartsAndIgnoresLaterWrites() throws Exception {
     StreamValue stream = stream(6_000, 5_000);
     String then = content(stream);
     FrozenValue frozen = stream.freeze();
@@ -145,7 +145,7 @@ class StreamRdbTest {
 
   /** RESTORE must either reject a corrupt payload or produce a usable stream. */
   @Test
-  void brokenBytesAreRefusedOrMakeAStream() {
+  void aCorruptPayloadIsRejectedOrLoadsAsAValidStream() {
     long seed = Seeds.one();
     Random random = new Random(seed);
     StreamValue stream = stream(12, 9);

@@ -21,7 +21,7 @@ class SetCommandTest {
   }
 
   @Test
-  void conditionsDecide() {
+  void honoursNxAndXx() {
     assertThat(redis.run("SET k v XX")).isEqualTo("$-1");
     assertThat(redis.effects()).isEmpty();
     assertThat(redis.run("SET k v NX")).isEqualTo("+OK");
@@ -86,7 +86,7 @@ class SetCommandTest {
         "SET k v PERSIST",
         "SET k v FOO"
       })
-  void refusesContradictions(String command) {
+  void rejectsConflictingOptions(String command) {
     assertThat(redis.run(command)).isEqualTo("-ERR syntax error");
   }
 
@@ -104,7 +104,7 @@ class SetCommandTest {
   }
 
   @Test
-  void absenceHasItsOwnTypeInResp3() {
+  void nilRepliesUseTheNullTypeInResp3() {
     redis.session().protocol(3);
     assertThat(redis.run("GET k")).isEqualTo("_");
     assertThat(redis.run("SET k v XX")).isEqualTo("_");
@@ -112,7 +112,7 @@ class SetCommandTest {
   }
 
   @Test
-  void manyAtOnce() {
+  void msetMsetnxAndMgetHandleSeveralKeys() {
     assertThat(redis.run("MSET a 1 b 2")).isEqualTo("+OK");
     assertThat(redis.run("MSETNX b 3 c 4")).isEqualTo(":0");
     assertThat(redis.run("MSETNX c 3 d 4")).isEqualTo(":1");
@@ -122,7 +122,7 @@ class SetCommandTest {
   }
 
   @Test
-  void readingThatDeletesOrExpiresIsPropagatedAsThat() {
+  void getexAndGetdelArePropagatedAsTheirEffects() {
     redis.run("SET k v");
     assertThat(redis.run("GETEX k EX 10")).isEqualTo("$1 v");
     assertThat(redis.effects()).isEqualTo("PEXPIREAT k " + (START_MS + 10_000));
@@ -140,7 +140,7 @@ class SetCommandTest {
   }
 
   @Test
-  void changesOrDeletesOnlyWhatIsAsExpected() {
+  void ifeqChangesOrDeletesOnlyAMatchingValue() {
     assertThat(redis.run("SET lock me IFEQ me")).isEqualTo("$-1");
     redis.run("SET lock 17 PX 100");
     assertThat(redis.run("SET lock 18 IFEQ 1")).isEqualTo("$-1");

@@ -79,7 +79,7 @@ class StringCommandsTest {
     "-Infinity, infinite",
     "1e4932, infinite"
   })
-  void otherFloatsAreRefused(String amount, String kind) {
+  void incrbyfloatRejectsInvalidAndNonFiniteValues(String amount, String kind) {
     redis.run("SET f 1e4932");
     String expected =
         kind.equals("not")
@@ -108,7 +108,7 @@ class StringCommandsTest {
   }
 
   @Test
-  void rangesOfNumbersAndGrownStrings() {
+  void getrangeAndStrlenWorkOnIntegersAndAppendedStrings() {
     redis.run("SET n -1234");
     assertThat(redis.run("GETRANGE n 1 2")).isEqualTo("$2 12");
     redis.run("APPEND g hello");
@@ -120,7 +120,7 @@ class StringCommandsTest {
   }
 
   @Test
-  void writesInsideAndBehindStrings() {
+  void setrangeOverwritesAndExtendsStringsUpToTheSizeLimit() {
     redis.run("SET k hello EX 10");
     assertThat(redis.run("SETRANGE k 1 uu")).isEqualTo(":5");
     assertThat(redis.run("SETRANGE k 7 x")).isEqualTo(":8");
@@ -153,7 +153,7 @@ class StringCommandsTest {
   }
 
   @Test
-  void longestCommonSubsequence() {
+  void lcsReturnsTheSubsequenceItsLengthOrItsIndexes() {
     redis.run("MSET a ohmytext b mynewtext");
     assertThat(redis.run("LCS a b")).isEqualTo("$6 mytext");
     assertThat(redis.run("LCS a b LEN")).isEqualTo(":6");

@@ -49,7 +49,7 @@ class MemberTableTest {
 
   @ParameterizedTest
   @EnumSource(MemberLayout.class)
-  void doesWhatAMapDoesAndFrozenViewsAndCopiesStay(MemberLayout layout) {
+  void matchesAMapAndLeavesFrozenViewsUnchanged(MemberLayout layout) {
     MemberTable table = new MemberTable(layout);
     Map<String, String> model = new HashMap<>();
     List<Map<String, String>> expected = new ArrayList<>();
@@ -83,7 +83,7 @@ class MemberTableTest {
   }
 
   @Test
-  void copiesGoTheirOwnWays() {
+  void copiesAreIndependent() {
     MemberTable one = new MemberTable(MemberLayout.WHOLE);
     for (int i = 0; i < 3_000; i++) {
       one.put(bytes("m" + i));
@@ -104,7 +104,7 @@ class MemberTableTest {
   }
 
   @Test
-  void accountsItsMemoryAndGivesItBack() {
+  void tracksItsMemoryAndShrinksAfterRemovals() {
     MemberTable table = new MemberTable(MemberLayout.WHOLE);
     long empty = table.memoryBytes();
     for (int i = 0; i < 100_000; i++) {
@@ -122,7 +122,7 @@ class MemberTableTest {
   }
 
   @Test
-  void roomMadeInAdvanceChangesNothingElse() {
+  void aPresizedTableHoldsAllMembersWithLittleGrowth() {
     MemberTable table = new MemberTable(MemberLayout.WHOLE, 50_000);
     int before = table.segmentCount();
     for (int i = 0; i < 50_000; i++) {
@@ -134,7 +134,7 @@ class MemberTableTest {
   }
 
   @Test
-  void scanVisitsWhateverStaysWhileTheTableGrowsAndShrinks() {
+  void scanVisitsAllStableMembersWhileTheTableGrowsAndShrinks() {
     for (int round = 0; round < 200; round++) {
       MemberTable table = new MemberTable(MemberLayout.WHOLE);
       int staying = 1 + random.nextInt(1_500);
@@ -171,7 +171,7 @@ class MemberTableTest {
   }
 
   @Test
-  void anyCursorThatAClientInventsIsTaken() {
+  void scanAcceptsAnyCursorValue() {
     MemberTable table = new MemberTable(MemberLayout.WHOLE);
     for (int i = 0; i < 2_000; i++) {
       table.put(bytes("m" + i));
@@ -198,7 +198,7 @@ class MemberTableTest {
   }
 
   @Test
-  void drawsWhatIsLeftOfManyAboutEquallyOften() {
+  void randomMembersStayUniformAfterMassRemoval() {
     MemberTable table = new MemberTable(MemberLayout.WHOLE);
     for (int i = 0; i < 100_000; i++) {
       table.put(bytes("m" + i));

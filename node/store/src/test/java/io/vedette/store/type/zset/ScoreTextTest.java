@@ -47,7 +47,7 @@ class ScoreTextTest {
     "+7, 7",
     "1e-310, 9.9999999999999694e-311",
   })
-  void readsAndShowsNumbersAsCDoes(String text, String shown) {
+  void parsesAndFormatsNumbersAsCDoes(String text, String shown) {
     assertThat(ScoreText.inFull(parse(text))).isEqualTo(shown);
   }
 
@@ -57,7 +57,7 @@ class ScoreTextTest {
         "", " 1", "1 ", "nan", "-nan", "abc", "1e400", "-1e400", "1e-400", "0x", "0xg", ".", "+",
         "-", "1e", "1e+", "--1", "1.5.2", "infinit", "1f", "1d", "0x1p", "1_0"
       })
-  void refusesWhatIsNoScore(String text) {
+  void rejectsInvalidScores(String text) {
     assertThat(parse(text)).isNaN();
   }
 
@@ -74,7 +74,7 @@ class ScoreTextTest {
   }
 
   @Test
-  void whatIsShownIsReadBack() {
+  void formattedScoresRoundTrip() {
     long seed = Seeds.one();
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {

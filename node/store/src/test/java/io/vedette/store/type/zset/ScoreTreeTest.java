@@ -80,7 +80,7 @@ class ScoreTreeTest {
   }
 
   @Test
-  void doesWhatASortedMapDoesAndFrozenViewsAndCopiesStay() {
+  void matchesASortedMapAndLeavesFrozenViewsAndCopiesUnchanged() {
     List<ScoreCursor> frozen = new ArrayList<>();
     List<ScoreTree> copies = new ArrayList<>();
     List<List<byte[]>> expected = new ArrayList<>();
@@ -102,7 +102,7 @@ class ScoreTreeTest {
   }
 
   @Test
-  void aCopyChangesAlone() {
+  void aCopyIsIndependent() {
     for (int i = 0; i < 1_000; i++) {
       tree.add(element(i, "m"));
     }
@@ -128,7 +128,7 @@ class ScoreTreeTest {
   }
 
   @Test
-  void memoryFollowsTheNodesBothWays() {
+  void releasesNodeMemoryWhenElementsAreRemoved() {
     long empty = tree.memoryBytes();
     List<byte[]> all = new ArrayList<>();
     for (int i = 0; i < 30_000; i++) {

@@ -24,7 +24,7 @@ class ZSetCommandsTest {
   }
 
   @Test
-  void becomesLargeAtTheLimitsAndStaysSo() {
+  void convertsToASkiplistAtTheLimitsAndNeverBack() {
     for (int i = 0; i < 128; i++) {
       redis.run("ZADD entries " + i + " m" + i);
     }
@@ -44,7 +44,7 @@ class ZSetCommandsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {128, 0})
-  void answersTheSameWhicheverWayItIsKept(long limit) {
+  void repliesTheSameInEveryEncoding(long limit) {
     redis.keyspace().limits().zsetMaxListpackEntries = limit;
     assertThat(redis.run("ZADD z 1 a 2 b 2.5 c 1 a")).isEqualTo(":3");
     assertThat(redis.effects()).isEqualTo("ZADD z 1 a 2 b 2.5 c 1 a");
@@ -72,7 +72,7 @@ class ZSetCommandsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {128, 0})
-  void knowsRangesOfMembers(long limit) {
+  void supportsLexicographicRanges(long limit) {
     redis.keyspace().limits().zsetMaxListpackEntries = limit;
     redis.run("ZADD z 0 a 0 b 0 c 0 ca 0 d");
     assertThat(redis.run("ZLEXCOUNT z - +")).isEqualTo(":5");
@@ -87,7 +87,7 @@ class ZSetCommandsTest {
   }
 
   @Test
-  void manySmallSetsAreTakenFromALargeOne() {
+  void zdiffSubtractsManySmallSetsFromALargeOne() {
     StringBuilder others = new StringBuilder();
     for (int i = 0; i < 300; i++) {
       redis.run("ZADD big " + i + " m" + i);
@@ -100,7 +100,7 @@ class ZSetCommandsTest {
   }
 
   @Test
-  void combinesScoresByWeightAndRule() {
+  void combinesScoresByWeightsAndAggregate() {
     redis.run("ZADD a 1 x 2 y inf z");
     redis.run("ZADD b 10 y -inf z 5 w");
     assertThat(redis.run("ZUNION 2 a b WITHSCORES"))
@@ -120,7 +120,7 @@ class ZSetCommandsTest {
   }
 
   @Test
-  void popsReplicateAsWhatTheyTook() {
+  void multiKeyAndBlockingPopsReplicateAsZpopminOrZpopmax() {
     redis.run("ZADD b 1 x 2 y 3 z");
     assertThat(redis.run("ZMPOP 2 a b MAX COUNT 10"))
         .isEqualTo("*2 $1 b *3 *2 $1 z $1 3 *2 $1 y $1 2 *2 $1 x $1 1");
@@ -135,7 +135,7 @@ class ZSetCommandsTest {
   }
 
   @Test
-  void sampleIsDistinctOrAsLongAsAskedFor() {
+  void zrandmemberReturnsDistinctMembersUnlessTheCountIsNegative() {
     for (int i = 0; i < 500; i++) {
       redis.run("ZADD z " + i + " m" + i);
     }

@@ -72,7 +72,7 @@ class ZSetRdbTest {
   }
 
   @Test
-  void membersDifferHoweverManyThereAre() {
+  void detectsADuplicateAmongManyMembers() {
     MemberHashes members = new MemberHashes();
     for (int i = 0; i < 100; i++) {
       members.add(i);
@@ -129,7 +129,7 @@ class ZSetRdbTest {
   }
 
   @Test
-  void aLargeSetKeepsTheSignOfZeroWhereverItComes() throws Exception {
+  void aSkiplistKeepsANegativeZeroLoadedBeforeTheConversion() throws Exception {
     byte[] rdb =
         OneValueRdb.of(
             5,
@@ -147,7 +147,7 @@ class ZSetRdbTest {
   }
 
   @Test
-  void skipsAnEmptySetAndRefusesWhatIsNone() throws Exception {
+  void skipsAnEmptySetAndRejectsAMalformedOne() throws Exception {
     assertThat(load(OneValueRdb.of(5, out -> out.length(0)), 100)).isNull();
     Consumer<RdbWriter> twice =
         out -> {
@@ -173,7 +173,7 @@ class ZSetRdbTest {
   }
 
   @Test
-  void writesInPartsWhatItWasWhenItWasFrozen() throws Exception {
+  void aFrozenViewIsWrittenInPartsAndIgnoresLaterWrites() throws Exception {
     PackedLimits limits = new PackedLimits();
     ZSetValue set = new ZSetValue();
     for (int i = 0; i < 5_000; i++) {

@@ -68,7 +68,7 @@ class ZSetValueTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1_000, 50, 0})
-  void doesWhatASortedMapDoes(long limit) {
+  void matchesASortedMapModel(long limit) {
     limits.zsetMaxListpackEntries = limit;
     for (int i = 0; i < 4_000; i++) {
       step();

@@ -82,8 +82,9 @@ public final class ArchiveRetention {
   }
 
   /**
-   * If a backup started at {@code keepFromMs}, the kept period begins with its snapshot a moment
-   * later. That moment would otherwise keep the previous base and its whole stream.
+   * Returns the offset of the oldest base snapshot to keep. If a backup started at {@code
+   * keepFromMs}, the kept period begins with its snapshot a moment later. Covering that short
+   * interval would require the previous base and its whole stream.
    */
   private long oldestBaseOffset(String history, LongSummaryStatistics range) {
     Long floor = timelines.basesOf(history, bases).floorKey(range.getMin());

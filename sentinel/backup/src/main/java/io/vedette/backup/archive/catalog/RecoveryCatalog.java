@@ -90,7 +90,10 @@ public final class RecoveryCatalog {
     classifier.finish();
   }
 
-  /** Why a cut is not restorable. Only lost data is a gap regardless of its duration. */
+  /**
+   * Why a cut is not restorable. Lost data always counts as a gap; other reasons count only after
+   * {@code MAX_CUT_DISTANCE_MS}.
+   */
   private record Obstacle(String reason, boolean isLoss) {}
 
   /** Builds the ranges, gaps and flushes in one pass over the cuts. */
@@ -209,7 +212,7 @@ public final class RecoveryCatalog {
       flushes.set(
           flushes.size() - 1, new Flush(last.command, last.timeMs, shards, last.lastBeforeMs));
     } else {
-      long lastBeforeMs = lastTimeWithout(flush, cut);
+      long lastBeforeMs = lastTimeBeforeFlush(flush, cut);
       if (lastBeforeMs != 0) {
         flushes.add(new Flush(flush.command(), cut.timeMs(), List.of(flush.shard()), lastBeforeMs));
       }
@@ -217,7 +220,7 @@ public final class RecoveryCatalog {
   }
 
   /** Compares positions, because a cut of another archiver can already contain the flush. */
-  private long lastTimeWithout(ArchivedFlush flush, ArchivedCut flushed) {
+  private long lastTimeBeforeFlush(ArchivedFlush flush, ArchivedCut flushed) {
     StreamPosition at = flush.position();
     long limitMs = flushed.timeMs() - 1;
     for (ArchivedCut cut : recent.descendingMap().values()) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class Timelines {
-  /** The shared bytes of histories that are not related. */
+  /** The shared byte count that marks two histories as unrelated. */
   public static final long UNRELATED = -1;
 
   private final List<HistoryBranch> branches;
@@ -34,7 +34,10 @@ public final class Timelines {
     return new Timelines(Stream.concat(branches.stream(), Stream.of(branch)).toList());
   }
 
-  /** Returns the members of a history's family, each with the bytes that it shares with it. */
+  /**
+   * Returns the members of a history's family, each with the number of bytes that it shares with
+   * that history.
+   */
   public Map<String, Long> family(String history) {
     return families.computeIfAbsent(history, this::findFamily);
   }
@@ -72,7 +75,10 @@ public final class Timelines {
     return cut.positions().stream().anyMatch(this::isDiscarded);
   }
 
-  /** Timestamps only break ties between histories that have no recorded successor. */
+  /**
+   * Returns the family's surviving history, which has no recorded successor. Timestamps only break
+   * ties between such histories.
+   */
   private String findSurvivor(String history) {
     Set<String> left = branches.stream().map(HistoryBranch::from).collect(Collectors.toSet());
     return branches.stream()
