@@ -145,14 +145,11 @@ final class SentinelSubcommands {
     view(
         session,
         args[2],
-        (views, out) -> {
-          String verdict = views.checkQuorum(args[2]).orElse(ViewReply.UNKNOWN_MASTER);
-          if (verdict.startsWith("OK")) {
-            out.simple(verdict);
-          } else {
-            out.error(verdict);
-          }
-        });
+        (views, out) ->
+            views
+                .checkQuorum(args[2])
+                .ifPresentOrElse(
+                    check -> check.writeTo(out), () -> out.error(ViewReply.UNKNOWN_MASTER)));
   }
 
   private void failover(SentinelSession session, String[] args, ReplyBuffer out) {

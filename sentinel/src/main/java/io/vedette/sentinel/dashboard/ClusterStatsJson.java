@@ -4,6 +4,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.metrics.SentinelMetrics;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
@@ -92,7 +93,9 @@ public final class ClusterStatsJson {
     json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
     views
         .checkQuorum(shard.name())
-        .filter(text -> text.startsWith("NOQUORUM") && !problemReasons.contains(text))
+        .filter(check -> !check.isOk())
+        .map(QuorumCheck::text)
+        .filter(text -> !problemReasons.contains(text))
         .ifPresent(problemReasons::add);
     return json;
   }

@@ -2,6 +2,7 @@ package io.vedette.sentinel.metrics;
 
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ZoneReport;
@@ -154,7 +155,7 @@ public final class SentinelMetrics {
     out.gauge(
         "redis_sentinel_master_ckquorum_status",
         "1 if enough sentinels are reachable to fail over the master",
-        views.checkQuorum(name).filter(text -> text.startsWith("OK")).isPresent() ? 1 : 0,
+        views.checkQuorum(name).filter(QuorumCheck::isOk).isPresent() ? 1 : 0,
         labels);
     out.gauge(
         "vedette_shard_epoch",

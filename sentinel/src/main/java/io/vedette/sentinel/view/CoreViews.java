@@ -25,6 +25,7 @@ import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.monitor.Tilt;
 import java.util.ArrayList;
 import java.util.List;
@@ -231,28 +232,16 @@ public final class CoreViews implements SentinelViews {
   }
 
   @Override
-  public Optional<String> checkQuorum(String name) {
+  public Optional<QuorumCheck> checkQuorum(String name) {
     if (!isKnown(name)) {
       return Optional.empty();
     }
     Electorate electorate = monitor.electorate();
     long usable =
         electorate.voters().stream().filter(it -> monitor.sentinels().isRunning(it, nowMs)).count();
-    boolean quorum = usable >= electorate.quorum();
-    boolean majority = usable >= electorate.majority();
-    if (quorum && majority) {
-      return Optional.of(
-          "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached");
-    }
-    StringBuilder text = new StringBuilder("NOQUORUM " + usable + " usable Sentinels. ");
-    if (!quorum) {
-      text.append("Not enough available Sentinels to reach the specified quorum for this master");
-    }
-    if (!majority) {
-      text.append(quorum ? "" : ". ")
-          .append("Not enough available Sentinels to reach the majority and authorize a failover");
-    }
-    return Optional.of(text.toString());
+    return Optional.of(
+        new QuorumCheck(
+            (int) usable, usable >= electorate.quorum(), usable >= electorate.majority()));
   }
 
   @Override

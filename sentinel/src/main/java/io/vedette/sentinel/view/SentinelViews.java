@@ -5,6 +5,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -43,8 +44,8 @@ public interface SentinelViews {
   /** The other sentinels; empty optional for an unknown name. */
   Optional<List<SequencedMap<String, String>>> sentinels(String name);
 
-  /** Text of CKQUORUM's reply without the type byte: {@code OK ...} or {@code NOQUORUM ...}. */
-  Optional<String> checkQuorum(String name);
+  /** The result of CKQUORUM; empty for an unknown name. */
+  Optional<QuorumCheck> checkQuorum(String name);
 
   /** {@code name=shard-0,status=ok,address=ip:port,slaves=2,sentinels=3} for each master. */
   List<String> infoLines();

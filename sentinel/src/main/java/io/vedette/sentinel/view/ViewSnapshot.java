@@ -4,6 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public record ViewSnapshot(
       Optional<SequencedMap<String, String>> state,
       Optional<List<SequencedMap<String, String>>> replicas,
       Optional<List<SequencedMap<String, String>>> sentinels,
-      Optional<String> quorum,
+      Optional<QuorumCheck> quorum,
       List<CopyView> copies) {}
 
   /** Copies the general views and those of the named masters. Other names appear as unknown. */
@@ -102,7 +103,7 @@ public record ViewSnapshot(
   }
 
   @Override
-  public Optional<String> checkQuorum(String name) {
+  public Optional<QuorumCheck> checkQuorum(String name) {
     return named(name).flatMap(MasterView::quorum);
   }
 }

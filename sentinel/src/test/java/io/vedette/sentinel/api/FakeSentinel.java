@@ -15,6 +15,7 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.monitor.KnownMember;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
@@ -222,9 +223,8 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public Optional<String> checkQuorum(String name) {
-    return master(name)
-        .map(found -> "OK 3 usable Sentinels. Quorum and failover authorization can be reached");
+  public Optional<QuorumCheck> checkQuorum(String name) {
+    return master(name).map(found -> new QuorumCheck(3, true, true));
   }
 
   @Override

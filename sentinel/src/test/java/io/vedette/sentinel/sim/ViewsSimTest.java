@@ -84,7 +84,8 @@ class ViewsSimTest {
     assertThat(views().sentinels("shard-0").orElseThrow())
         .hasSize(2)
         .allSatisfy(peer -> assertThat(peer).containsKeys("last-hello-message", "voted-leader"));
-    assertThat(views().checkQuorum("shard-0").orElseThrow()).startsWith("OK 3 usable Sentinels.");
+    assertThat(views().checkQuorum("shard-0").orElseThrow().text())
+        .startsWith("OK 3 usable Sentinels.");
     assertThat(views().infoLines().getFirst())
         .isEqualTo("name=shard-0,status=ok,address=node:10100,slaves=2,sentinels=3");
     assertThat(views().master("nobody")).isEmpty();
@@ -220,7 +221,7 @@ class ViewsSimTest {
     start();
     cluster.sentinels.values().stream().skip(1).forEach(Process::crash);
     cluster.world.runFor(2_000);
-    assertThat(views().checkQuorum("shard-0").orElseThrow())
+    assertThat(views().checkQuorum("shard-0").orElseThrow().text())
         .startsWith("NOQUORUM 1 usable Sentinels.");
     cluster.masterNode("shard-0").crash();
     cluster.world.runFor(3_000);

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -392,23 +393,9 @@ final class MasterMonitor {
     }
   }
 
-  /** Returns the reply to SENTINEL CKQUORUM. */
-  String checkQuorum() {
+  QuorumCheck checkQuorum() {
     int usable = 1 + (int) master.peers.values().stream().filter(peer -> !peer.isDown()).count();
-    boolean isQuorum = usable >= master.settings.quorum;
-    boolean isMajority = usable > master.sentinels() / 2;
-    if (isQuorum && isMajority) {
-      return "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached";
-    }
-    return "NOQUORUM "
-        + usable
-        + " usable Sentinels. "
-        + (isQuorum
-            ? ""
-            : "Not enough available Sentinels to reach the specified quorum for this master")
-        + (isMajority
-            ? ""
-            : (isQuorum ? "" : ". ")
-                + "Not enough available Sentinels to reach the majority and authorize a failover");
+    return new QuorumCheck(
+        usable, usable >= master.settings.quorum, usable > master.sentinels() / 2);
   }
 }

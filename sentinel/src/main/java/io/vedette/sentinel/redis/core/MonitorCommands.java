@@ -1,15 +1,16 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Implements SENTINEL MONITOR, REMOVE, FAILOVER and SET. Each command returns its reply line:
- * {@code OK} or an error.
+ * Implements SENTINEL MONITOR, REMOVE, FAILOVER and SET. Each command returns why it is refused, or
+ * null.
  */
 final class MonitorCommands {
-  private static final String OK = "OK";
 
   /** The options whose change requires a new handshake with the servers. */
   private static final Set<String> GREETINGS = Set.of("auth-pass", "auth-user", "rename-command");
@@ -25,87 +26,90 @@ final class MonitorCommands {
     this.sentinelCore = sentinelCore;
   }
 
-  String monitor(List<String> args) {
+  Refusal monitor(List<String> args) {
     String name = args.get(2);
     int quorum;
     try {
       quorum = Integer.parseInt(args.get(5));
     } catch (NumberFormatException e) {
-      return "ERR Invalid quorum";
+      return Refusal.of(ErrorCode.ERR, "Invalid quorum");
     }
     try {
       Integer.parseInt(args.get(4));
     } catch (NumberFormatException e) {
-      return "ERR Invalid port";
+      return Refusal.of(ErrorCode.ERR, "Invalid port");
     }
     if (quorum < 1) {
-      return "ERR Quorum must be 1 or greater.";
+      return Refusal.of(ErrorCode.ERR, "Quorum must be 1 or greater.");
     }
     if (sentinelCore.masterMonitors.containsKey(name)) {
-      return "ERR Duplicate master name.";
+      return Refusal.of(ErrorCode.ERR, "Duplicate master name.");
     }
     Endpoint endpoint = ReplicationStatus.endpoint(args.get(3), args.get(4));
     if (endpoint == null && !args.get(3).isEmpty()) {
-      return "ERR Invalid port number.";
+      return Refusal.of(ErrorCode.ERR, "Invalid port number.");
     }
     if (endpoint == null || !sentinelCore.context.names.isKnown(endpoint)) {
-      return "ERR Invalid IP address or hostname specified";
+      return Refusal.of(ErrorCode.ERR, "Invalid IP address or hostname specified");
     }
     sentinelCore.monitor(name, endpoint, new MasterSettings(quorum, sentinelCore.context));
     sentinelCore.context.save();
-    return OK;
+    return null;
   }
 
-  String remove(MasterMonitor masterMonitor) {
+  Refusal remove(MasterMonitor masterMonitor) {
     sentinelCore.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
     sentinelCore.remove(masterMonitor);
     sentinelCore.context.save();
-    return OK;
+    return null;
   }
 
-  String failover(MasterMonitor masterMonitor) {
+  Refusal failover(MasterMonitor masterMonitor) {
     if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
-      return "INPROG Failover already in progress";
+      return Refusal.of(ErrorCode.INPROG, "Failover already in progress");
     }
     if (RedisReplicaSelector.best(masterMonitor.master, sentinelCore.context, true).isEmpty()) {
-      return "NOGOODSLAVE No suitable replica to promote";
+      return Refusal.of(ErrorCode.NOGOODSLAVE, "No suitable replica to promote");
     }
     masterMonitor.failover.force();
-    return OK;
+    return null;
   }
 
-  String set(MasterMonitor masterMonitor, List<String> args) {
+  Refusal set(MasterMonitor masterMonitor, List<String> args) {
     int at = FIRST_OPTION;
     while (at < args.size()) {
       String option = StateLine.option(args.get(at));
       int next = at + 1 + MasterSettings.arguments(option);
       if (!MasterSettings.has(option) || next > args.size()) {
-        return "ERR Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'";
+        return Refusal.of(
+            ErrorCode.ERR,
+            "Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'");
       }
       if (SCRIPTS.contains(option) && sentinelCore.context.settings.deniesScripts) {
-        return "ERR Reconfiguration of scripts path is denied for security reasons. Check the"
-            + " deny-scripts-reconfig configuration directive in your Sentinel configuration";
+        return Refusal.of(
+            ErrorCode.ERR,
+            "Reconfiguration of scripts path is denied for security reasons. Check the"
+                + " deny-scripts-reconfig configuration directive in your Sentinel configuration");
       }
       List<String> values = args.subList(at + 1, next);
       if (SCRIPTS.contains(option) && !isProgramOrNone(values.getFirst())) {
-        return (option.equals(MasterSettings.NOTIFICATION_SCRIPT)
-                ? "ERR Notification"
-                : "ERR Client reconfiguration")
-            + " script seems non existing or non executable";
+        String kind =
+            option.equals(MasterSettings.NOTIFICATION_SCRIPT)
+                ? "Notification"
+                : "Client reconfiguration";
+        return Refusal.of(ErrorCode.ERR, kind + " script seems non existing or non executable");
       }
       try {
         masterMonitor.master.settings.set(option, values);
       } catch (IllegalArgumentException e) {
-        return "ERR Invalid argument '"
-            + values.getFirst()
-            + "' for SENTINEL SET '"
-            + args.get(at)
-            + "'";
+        return Refusal.of(
+            ErrorCode.ERR,
+            "Invalid argument '" + values.getFirst() + "' for SENTINEL SET '" + args.get(at) + "'");
       }
       changed(masterMonitor, option, values);
       at = next;
     }
-    return OK;
+    return null;
   }
 
   private boolean isProgramOrNone(String path) {

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,28 +43,28 @@ final class RedisSentinelConfigCommands {
   }
 
   /** Applies all of the settings or none. */
-  private String set(List<String> words) {
+  private Refusal set(List<String> words) {
     Map<String, String> wanted = new LinkedHashMap<>();
     for (int i = 0; i < words.size(); i += 2) {
       String optionName = words.get(i);
       String option = optionName.toLowerCase(Locale.ROOT);
       if (!settings.has(option)) {
-        return "ERR Invalid argument '" + optionName + "' to SENTINEL CONFIG SET";
+        return Refusal.of(
+            ErrorCode.ERR, "Invalid argument '" + optionName + "' to SENTINEL CONFIG SET");
       }
       if (wanted.containsKey(option)) {
-        return "ERR Duplicate argument '" + optionName + "' to SENTINEL CONFIG SET";
+        return Refusal.of(
+            ErrorCode.ERR, "Duplicate argument '" + optionName + "' to SENTINEL CONFIG SET");
       }
       if (i + 1 == words.size()) {
-        return "ERR Missing argument '" + optionName + "' value";
+        return Refusal.of(ErrorCode.ERR, "Missing argument '" + optionName + "' value");
       }
       try {
         wanted.put(option, LocalSentinelSettings.checked(option, words.get(i + 1)));
       } catch (IllegalArgumentException e) {
-        return "ERR Invalid value '"
-            + words.get(i + 1)
-            + "' to SENTINEL CONFIG SET '"
-            + optionName
-            + "'";
+        return Refusal.of(
+            ErrorCode.ERR,
+            "Invalid value '" + words.get(i + 1) + "' to SENTINEL CONFIG SET '" + optionName + "'");
       }
     }
     wanted.forEach(settings::set);
@@ -76,6 +78,6 @@ final class RedisSentinelConfigCommands {
       sentinelCore.masterMonitors.values().forEach(MasterMonitor::reconnectPeers);
     }
     sentinelCore.context.save();
-    return "OK";
+    return null;
   }
 }

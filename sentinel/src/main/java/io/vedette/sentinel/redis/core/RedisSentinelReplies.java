@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.glob.Glob;
@@ -82,7 +83,7 @@ final class RedisSentinelReplies {
                   .map(peer -> fields(masterMonitor, peer))
                   .toList(),
               out);
-      case "ckquorum" -> result(masterMonitor.checkQuorum(), out);
+      case "ckquorum" -> masterMonitor.checkQuorum().writeTo(out);
       case "failover" -> result(commands.failover(masterMonitor), out);
       case "remove" -> result(commands.remove(masterMonitor), out);
       case "set" -> result(commands.set(masterMonitor, args), out);
@@ -90,11 +91,12 @@ final class RedisSentinelReplies {
     }
   }
 
-  static void result(String line, ReplyBuffer out) {
-    if (line.startsWith("OK")) {
-      out.simple(line);
+  /** Writes the refusal, or OK if it is null. */
+  static void result(Refusal refusal, ReplyBuffer out) {
+    if (refusal == null) {
+      out.ok();
     } else {
-      out.error(line);
+      out.error(refusal);
     }
   }
 
