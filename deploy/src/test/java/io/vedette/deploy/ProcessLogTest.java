@@ -19,12 +19,12 @@ class ProcessLogTest {
   }
 
   @Test
-  void anEventIsALine() {
+  void formatsALogEventAsOneLine() {
     assertThat(line(Level.INFO, null)).isEqualTo("2026-11-22 02:09:47.012 INFO  Proxy - 7%\n");
   }
 
   @Test
-  void aCauseFollowsWithItsStack() {
+  void printsTheStackTraceAfterTheLogLine() {
     assertThat(line(Level.ERROR, new IllegalStateException("why")))
         .startsWith(
             "2026-11-22 02:09:47.012 ERROR Proxy - 7%\njava.lang.IllegalStateException: why\n\tat ")

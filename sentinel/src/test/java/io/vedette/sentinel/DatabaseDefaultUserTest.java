@@ -53,7 +53,7 @@ class DatabaseDefaultUserTest {
   }
 
   @Test
-  void oneProcessWithAPasswordIsEnoughAndSurvivesARestart() {
+  void aPasswordReportedByOneProcessAppliesAndSurvivesARestart() {
     DatabaseDefaultUser user = start("");
     user.onReport(A, proxy("secret"), BOTH);
     user.onReport(B, proxy(""), BOTH);
@@ -124,7 +124,7 @@ class DatabaseDefaultUserTest {
   }
 
   @Test
-  void aSentinelKeepsAPasswordOfItsOwn() {
+  void aSentinelWithASeparatePasswordIgnoresDatabasePasswordChanges() {
     DatabaseDefaultUser user = new DatabaseDefaultUser("", LwwStore.NONE);
     user.subscribeIfShared(new SentinelPassword("own", store), now -> current = now);
     user.onReport(A, proxy("old"), BOTH);

@@ -181,7 +181,7 @@ class SentinelActorTest {
 
   /** The first message starts a disk write, and the others arrive during it. */
   @Test
-  void thousandsOfMessagesDuringAWriteAreSurvived() throws Exception {
+  void stillVotesAfterThousandsOfMessagesDuringAJournalWrite() throws Exception {
     stop();
     start(List.of(CONTROL, PEER));
     recovered();

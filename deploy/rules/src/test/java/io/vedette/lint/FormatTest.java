@@ -44,7 +44,7 @@ class FormatTest {
   }
 
   @Test
-  void theCheckSeesADifference() throws FormatterException {
+  void theFormatterChangesBadlyFormattedCode() throws FormatterException {
     assertThat(format("class  A{int x ;}\n")).isEqualTo("class A {\n  int x;\n}\n");
   }
 

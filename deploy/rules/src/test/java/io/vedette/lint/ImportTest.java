@@ -41,12 +41,12 @@ class ImportTest {
   }
 
   @Test
-  void onlyTheShellKnowsAkka() {
+  void onlyAllowedClassesUseAkka() {
     assertThat(linesWith(source -> !mayUseAkka(source) && !mayUseNetty(source), AKKA)).isEmpty();
   }
 
   @Test
-  void socketClassesOnlyTellActors() {
+  void socketClassesUseNoAkkaTypeExceptActorRef() {
     assertThat(
             linesWith(
                 source -> mayUseNetty(source) && !mayUseAkka(source),
@@ -55,7 +55,7 @@ class ImportTest {
   }
 
   @Test
-  void onlySocketClassesKnowNetty() {
+  void onlySocketClassesUseNetty() {
     assertThat(linesWith(source -> !mayUseNetty(source), NETTY)).isEmpty();
   }
 

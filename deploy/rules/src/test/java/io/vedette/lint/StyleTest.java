@@ -102,7 +102,7 @@ class StyleTest {
   }
 
   @Test
-  void namesSayWhatAClassIs() {
+  void classNamesAreNotGeneric() {
     assertThat(
             SOURCES.stream()
                 .filter(source -> SHAPELESS_NAME.matcher(source.simpleName()).matches())

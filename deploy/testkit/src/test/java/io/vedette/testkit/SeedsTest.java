@@ -29,7 +29,7 @@ class SeedsTest {
   }
 
   @Test
-  void aChosenSeedRunsAlone() {
+  void theSeedPropertyReplacesTheFixedSeeds() {
     System.setProperty("vedette.seed", "900");
     assertThat(Seeds.one()).isEqualTo(900);
     assertThat(Seeds.range(50)).containsExactly(900);

@@ -49,7 +49,7 @@ class HostTest {
   }
 
   @Test
-  void otherExceptionsPassEveryPcall() {
+  void pcallDoesNotCatchUnexpectedJavaExceptions() {
     define(
         "stop",
         _ -> {

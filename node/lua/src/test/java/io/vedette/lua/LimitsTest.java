@@ -47,7 +47,7 @@ class LimitsTest {
         "return string.rep('x', 1e9)",
         "return string.rep('x', 2^31 - 1)"
       })
-  void aScriptThatGrowsGetsAnError(String script) {
+  void aScriptThatExceedsItsMemoryLimitGetsAnError(String script) {
     TestEnvironment lua = new TestEnvironment();
     assertThatThrownBy(() -> lua.run(script)).hasMessage("not enough memory");
     assertThat(lua.run("return (pcall(function() " + script + " end))")).containsExactly(false);

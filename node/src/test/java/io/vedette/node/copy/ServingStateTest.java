@@ -105,7 +105,7 @@ class ServingStateTest {
   }
 
   @Test
-  void aShutdownWaitsUntilProxiesHaveTheirMessages() {
+  void aShutdownWaitsUntilPendingMessagesAreSentToProxies() {
     hasUnsentMessages = true;
     shutdown.begin(ShutdownRequest.DEFAULT, _ -> {});
     assertThat(shutdown.holdsWrites()).isTrue();

@@ -17,7 +17,7 @@ class BatchClockTest {
   }
 
   @Test
-  void aDeadlineCountsFromItsCommand() {
+  void aTtlCountsFromItsCommandNotFromTheStartOfTheBatch() {
     assertThat(client.sendRaw("SORT list\r\nSET lock me NX PX 200\r\n")).isEqualTo("*0 +OK");
     assertThat(client.send("PTTL lock")).isEqualTo(":200");
   }

@@ -54,7 +54,7 @@ class FailingCommandsTest {
   }
 
   @Test
-  void aBlockedClientAlsoGetsAReply() {
+  void aBlockedClientGetsAnErrorIfItsCommandRunsOutOfMemory() {
     AtomicBoolean fails = new AtomicBoolean();
     rig.commands.after(
         "xread",
@@ -84,7 +84,7 @@ class FailingCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SRANDMEMBER s", "HRANDFIELD h", "ZRANDMEMBER z"})
-  void moreRandomMembersThanAReplyHoldsAreRefused(String command) {
+  void aRandomMemberCountTooLargeForOneReplyIsRefused(String command) {
     client.sendRaw("SADD s a\r\nHSET h a 1\r\nZADD z 1 a\r\n");
     assertThat(client.send(command + " -400000000")).isEqualTo("-ERR value is out of range");
     assertThat(client.send(command + " -2")).isEqualTo("*2 $1 a $1 a");

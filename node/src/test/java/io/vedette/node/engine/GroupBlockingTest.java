@@ -53,7 +53,7 @@ class GroupBlockingTest {
   }
 
   @Test
-  void isWokenByEntriesAlone() {
+  void aBlockedConsumerIsWokenByNewEntriesNotByGroupChanges() {
     first.send("XREADGROUP GROUP g a BLOCK 0 STREAMS s >");
     writer.send("XGROUP CREATE s other $");
     writer.send("XGROUP SETID s g 0");

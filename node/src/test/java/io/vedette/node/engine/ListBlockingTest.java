@@ -63,7 +63,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void isNotWokenByAnotherType() {
+  void aBlockedPopIsNotWokenByAKeyOfTheWrongType() {
     first.send("BLPOP k 0");
     writer.send("SET k v");
     writer.send("DEL k");
@@ -91,7 +91,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void answersAnErrorWhereTheTargetIsNoList() {
+  void blmoveReturnsWrongtypeIfTheDestinationIsNotAList() {
     first.send("BLMOVE a s LEFT RIGHT 0");
     writer.send("SET s v");
     writer.send("RPUSH a v");
@@ -145,7 +145,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void oneTimerIsEnoughHoweverManyWaitsEnd() {
+  void allBlockedClientsShareOneTimer() {
     first.send("BLPOP k 1000");
     for (int i = 0; i < 5; i++) {
       second.send("BLPOP k 0.1");
@@ -162,7 +162,7 @@ class ListBlockingTest {
   }
 
   @Test
-  void unblocksOnDemand() {
+  void clientUnblockEndsABlockedPop() {
     first.send("BLPOP k 0");
     long id = first.client.session().id();
     assertThat(writer.send("CLIENT UNBLOCK " + id)).isEqualTo(":1");

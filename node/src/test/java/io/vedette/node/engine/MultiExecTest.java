@@ -23,7 +23,7 @@ class MultiExecTest {
   }
 
   @Test
-  void anErrorWhileExecutingStopsNothing() {
+  void anErrorDuringExecDoesNotStopLaterCommands() {
     client.send("MULTI");
     client.send("SET k abc");
     client.send("INCR k");
@@ -50,7 +50,7 @@ class MultiExecTest {
   }
 
   @Test
-  void nestingAndWatchInsideAreRefusedWithoutAborting() {
+  void multiAndWatchAreRefusedInsideATransaction() {
     client.send("MULTI");
     assertThat(client.send("MULTI")).isEqualTo("-ERR MULTI calls can not be nested");
     assertThat(client.send("WATCH k")).isEqualTo("-ERR WATCH inside MULTI is not allowed");

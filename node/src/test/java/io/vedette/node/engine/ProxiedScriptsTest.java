@@ -50,7 +50,7 @@ class ProxiedScriptsTest {
         "MASTERDOWN x",
         "EXECABORT Transaction discarded because of: READONLY x"
       })
-  void aScriptsOwnErrorNeverLooksLikeARefusal(String error) {
+  void anErrorReturnedByAScriptIsNotMistakenForARefusal(String error) {
     String script = "EVAL \"return redis.error_reply('" + error + "')\" 0";
 
     assertThat(proxy.send(script + "\r\nPING")).isEqualTo("-ERR " + error + " +PONG");
@@ -85,7 +85,7 @@ class ProxiedScriptsTest {
   }
 
   @Test
-  void aRefusalIsRecognizedAfterTheScriptHasReadMore() {
+  void aRefusalIsRecognizedEvenIfTheScriptReadsBeforeReturningIt() {
     rig.state.admittedWriteRefusal = Refusal.parse("READONLY No lease.");
 
     assertThat(
@@ -149,7 +149,7 @@ class ProxiedScriptsTest {
    * has not seen start.
    */
   @Test
-  void theStartOfAWaitIsSentBeforeAScriptRuns() {
+  void aWaitingReplyIsFlushedBeforeAPipelinedScriptRuns() {
     rig.commands.register("vedette|wait", x -> x.reply().simple("WAITING"));
 
     assertThat(proxy.send("VEDETTE WAIT 1 1 100\r\n" + ENDLESS)).isEqualTo("+WAITING");

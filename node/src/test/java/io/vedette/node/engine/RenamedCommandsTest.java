@@ -13,7 +13,7 @@ class RenamedCommandsTest {
   private final ShardRig.Connection client = rig.connect();
 
   @Test
-  void clientsAndScriptsUseTheNewNamesAndTheLogTheOld() {
+  void clientsAndScriptsUseNewNamesButReplicationUsesTheOriginals() {
     rig.commands.rename(
         List.of(
             new CommandRename("set", "put"),

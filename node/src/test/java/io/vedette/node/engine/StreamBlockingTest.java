@@ -26,7 +26,7 @@ class StreamBlockingTest {
   }
 
   @Test
-  void reportsTheIdsOfDollarSignsToAProxy() {
+  void reportsResolvedDollarIdsToAProxy() {
     ProxySocket proxy = new ProxySocket("p");
     first.client.session().proxy(proxy);
     writer.send("XADD s 5-0 f v");
@@ -51,7 +51,7 @@ class StreamBlockingTest {
   }
 
   @Test
-  void isNotWokenByAnotherTypeOrAnEntryThatIsGone() {
+  void xreadIsNotWokenByAKeyOfTheWrongTypeOrADeletedEntry() {
     first.send("XREAD BLOCK 0 STREAMS s 10");
     writer.send("SET s v");
     writer.send("DEL s");
@@ -85,7 +85,7 @@ class StreamBlockingTest {
   }
 
   @Test
-  void plusBlocksOnAnEmptyStreamAndThenReturnsOnlyTheLastEntry() {
+  void xreadWithPlusBlocksOnAnEmptyStreamThenReturnsTheLastEntry() {
     assertThat(first.send("XREAD BLOCK 0 STREAMS s +")).isEmpty();
     assertThat(second.send("XREAD BLOCK 0 COUNT 5 STREAMS other s $ +")).isEmpty();
     writer.send("MULTI");

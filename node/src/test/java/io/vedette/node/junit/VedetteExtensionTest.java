@@ -18,7 +18,7 @@ class VedetteExtensionTest {
   private static final int PORT = SMALL.port();
 
   @RepeatedTest(2)
-  void isEmptyAtFirst(Vedette redis) {
+  void eachTestStartsWithAnEmptyDatabase(Vedette redis) {
     try (Jedis client = client(redis)) {
       assertThat(client.dbSize()).isZero();
       client.set("key", "value");
@@ -28,7 +28,7 @@ class VedetteExtensionTest {
   @Nested
   class Inner {
     @Test
-    void hasTheServerOfTheOuterClass(Vedette redis) {
+    void aNestedTestUsesTheServerOfTheOuterClass(Vedette redis) {
       assertThat(redis.port()).isEqualTo(PORT);
       try (Jedis client = client(redis)) {
         assertThat(client.configGet("maxmemory")).containsEntry("maxmemory", "10485760");

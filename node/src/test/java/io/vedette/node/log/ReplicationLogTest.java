@@ -65,7 +65,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void wrapsTransactionsThatWrote() {
+  void wrapsOnlyTransactionsWithWritesInMultiExec() {
     LogReader reader = log.read(0);
     log.beginTransaction();
     log.endTransaction();
@@ -152,7 +152,7 @@ class ReplicationLogTest {
   }
 
   @Test
-  void aReaderLimitIsHardAtOnceAndSoftAfterItsTime() {
+  void theHardLimitAppliesAtOnceAndTheSoftLimitAfterItsDuration() {
     OutputBufferLimit limit = new OutputBufferLimit(1000, 100, 60_000);
     OutputBufferLimit.Watch watch = new OutputBufferLimit.Watch();
     assertThat(watch.exceeded(limit, 1000, 10, 0)).isFalse();

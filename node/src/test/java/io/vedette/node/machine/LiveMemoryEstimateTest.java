@@ -22,7 +22,7 @@ class LiveMemoryEstimateTest {
   }
 
   @Test
-  void dataThatWasDeletedDuringACollectionIsNotUncounted() {
+  void dataDeletedDuringAGcIsNotTreatedAsUntrackedMemory() {
     estimate.onCounted(1_000);
     estimate.onCounted(-1_000);
     estimate.onFullCollection(1_000, 1, 0);
@@ -32,7 +32,7 @@ class LiveMemoryEstimateTest {
   }
 
   @Test
-  void dataThatIsBeingLoadedIsNotUncounted() {
+  void dataBeingLoadedIsNotTreatedAsUntrackedMemory() {
     estimate.onLoading(true);
     estimate.onFullCollection(1_000, 1, 0);
     estimate.onCounted(2_000);

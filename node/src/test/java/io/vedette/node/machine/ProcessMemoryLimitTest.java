@@ -40,7 +40,7 @@ class ProcessMemoryLimitTest {
   }
 
   @Test
-  void neitherTheHeapOfAnyCollectorNorMappedFilesCountAsOtherMemory() {
+  void offHeapMemoryExcludesMappedFilesAndTheHeapUnderZgcAndG1() {
     String zgc = "RssAnon:\t  102400 kB\nRssFile:\t  51200 kB\nRssShmem:\t  307200 kB\n";
     String g1 = "RssAnon:\t  409600 kB\nRssFile:\t  51200 kB\nRssShmem:\t  0 kB\n";
     assertThat(ProcessMemoryLimit.bytesOutsideHeap(zgc, 300 * MIB)).isEqualTo(100 * MIB);

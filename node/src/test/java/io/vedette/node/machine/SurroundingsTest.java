@@ -102,7 +102,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void findsTheManagerInTheEnvironment() {
+  void detectsSystemdOrUpstartFromEnvironmentVariables() {
     Map<String, String> systemd = Map.of("NOTIFY_SOCKET", "@x");
     assertThat(Supervision.AUTO.in(systemd)).isEqualTo(Supervision.SYSTEMD);
     assertThat(Supervision.UPSTART.in(systemd)).isEqualTo(Supervision.NO);

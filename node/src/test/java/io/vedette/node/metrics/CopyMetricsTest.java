@@ -59,7 +59,7 @@ class CopyMetricsTest {
   }
 
   @Test
-  void copiesOfOneProcessAreToldApart() {
+  void metricsOfEachCopyHaveAShardLabel() {
     CopyStatsSnapshot first = copy("shard-0", "master");
     first.count("master_repl_offset", 100).count("evicted_keys", 4);
     first.replica(0, new ReplicaPosition("10.0.0.2", 7000, "online", 80, 1500));

@@ -23,7 +23,7 @@ class CopyReadinessTest {
   private final CopyReadiness readiness = new CopyReadiness("node-0");
 
   @Test
-  void aNodeWithoutACopyIsReadyOnceItKnowsThatItHasNone() {
+  void aNodeWithoutCopiesIsReadyOnceItHasATopology() {
     CopyReadiness spare = new CopyReadiness("spare");
     assertThat(spare.ofNode(Topology.none(), List.of())).isNotEmpty();
     assertThat(spare.ofNode(TOPOLOGY, List.of())).isEmpty();
@@ -49,7 +49,7 @@ class CopyReadinessTest {
   }
 
   @Test
-  void aFailedDiskDelaysTheFirstReadinessButDoesNotEndIt() {
+  void aFailedDiskBlocksReadinessOnlyAtStartup() {
     List<CopyStatsSnapshot> failed = List.of(replica("shard-0", "up").count("disk_failed", 1));
     assertThat(readiness.ofNode(TOPOLOGY, failed))
         .containsExactly("shard-0 has a disk that hangs or fails");

@@ -33,7 +33,7 @@ class GracefulShutdownTest {
           });
 
   @Test
-  void noSaveReplacesAShutdownThatWaitsToSave() {
+  void shutdownNosaveOverridesAPendingShutdownThatSaves() {
     shutdown.addCopy(received::add);
     int saving = shutdown.request(ShutdownRequest.DEFAULT);
     int forced = shutdown.request(ShutdownRequest.NOTHING_TO_SAVE);

@@ -12,7 +12,7 @@ class HeapOptionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"512m", "1G", "2147483648", "64g"})
-  void atLeastHalfOfALimitHoldsData(String limit) {
+  void atLeastHalfOfTheMemoryLimitIsAvailableForData(String limit) {
     long limitBytes = HeapOptions.jvmSizeBytes(limit);
     long heapBytes = heapBytes(limitBytes, 0);
     assertThat(limitBytes).isBetween(512 * MIB, 65_536 * MIB);
@@ -21,7 +21,7 @@ class HeapOptionsTest {
   }
 
   @Test
-  void theSmallerOfLimitAndMaxmemoryDecides() {
+  void theHeapIsSizedByTheSmallerOfMemoryLimitAndMaxmemory() {
     assertThat(heapBytes(0, 800 * MIB)).isEqualTo(980 * MIB);
     assertThat(heapBytes(2048 * MIB, 800 * MIB)).isEqualTo(980 * MIB);
     assertThat(heapBytes(512 * MIB, 800 * MIB)).isEqualTo(heapBytes(512 * MIB, 0));

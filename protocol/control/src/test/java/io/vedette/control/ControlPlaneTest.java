@@ -29,7 +29,7 @@ class ControlPlaneTest {
           .get();
 
   @Test
-  void namesTheProcess() {
+  void akkaConfigContainsTheAddressesAndRolesOfTheProcess() {
     assertThat(membership.getString("akka.remote.artery.canonical.hostname")).isEqualTo("10.0.0.1");
     assertThat(membership.getInt("akka.remote.artery.canonical.port")).isEqualTo(7001);
     assertThat(membership.getString("akka.remote.artery.bind.hostname")).isEqualTo("127.0.0.2");
@@ -57,7 +57,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void joiningProcessesCompareFewSettings() {
+  void theJoinCompatibilityCheckComparesFewerThan50Settings() {
     List<String> kept =
         membership.getStringList(
             "akka.cluster.configuration-compatibility-check.sensitive-config-paths.vedette");
@@ -77,7 +77,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void localActorsLoadNothingOfTheCluster() {
+  void theLocalActorSystemLoadsNoClusterSerializersOrExtensions() {
     Config local =
         BootstrapAdapter.setup(ConfigFactory.empty())
             .get(BootstrapSetup.class)

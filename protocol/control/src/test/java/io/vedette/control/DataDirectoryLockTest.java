@@ -21,7 +21,7 @@ class DataDirectoryLockTest {
   }
 
   @Test
-  void anotherOwnerIsRefused() throws IOException {
+  void refusesADirectoryThatBelongsToADifferentNode() throws IOException {
     DataDirectoryLock.claim(parent, "node node-1").close();
     assertThatThrownBy(() -> DataDirectoryLock.claim(parent, "node node-2"))
         .isInstanceOf(IOException.class)

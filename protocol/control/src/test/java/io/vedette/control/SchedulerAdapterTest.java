@@ -42,7 +42,7 @@ class SchedulerAdapterTest {
   }
 
   @Test
-  void aTimerNeverFiresEarlyAndCannotBeCancelledAfterwards() throws Exception {
+  void aTimerNeverFiresEarlyAndCannotBeCancelledOnceFired() throws Exception {
     long setNs = System.nanoTime();
     Cancellable timer = pass(SOON);
     assertThat(System.nanoTime() - setNs).isGreaterThanOrEqualTo(SOON.toNanos());

@@ -99,7 +99,7 @@ class WebClientsTest {
   }
 
   @Test
-  void othersLogInAsAUserWithAPassword() throws AccessRuleException {
+  void remoteClientsMustLogInUnlessHttpOpenIsSet() throws AccessRuleException {
     EmbeddedChannel client = connect(THERE);
     assertThat(ask(client, "GET /well HTTP/1.1")).contains("200 OK");
     assertThat(ask(client, "GET /who HTTP/1.1")).contains("401").contains("http-open");

@@ -58,7 +58,7 @@ class AofAnnotationTest {
   }
 
   @Test
-  void historiesAreChecked() {
+  void rejectsAHistoryAnnotationWithInvalidFields() {
     assertThatThrownBy(() -> new AofAnnotation.History("short", 0, AofAnnotation.NO_ID, -1, 0, 0))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new AofAnnotation.History(ID, 0, AofAnnotation.NO_ID, -1, 0, 65536))

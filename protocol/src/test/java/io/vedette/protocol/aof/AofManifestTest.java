@@ -74,7 +74,7 @@ class AofManifestTest {
   }
 
   @Test
-  void keysInAnyOrderAndUnknownOnesAreFine() throws AofException {
+  void acceptsKeysInAnyOrderAndIgnoresUnknownKeys() throws AofException {
     assertThat(parse("# a comment\nTYPE b extra 1 SEQ 3 file x\n").base())
         .contains(new AofFile("x", 3, AofFile.Kind.BASE));
   }

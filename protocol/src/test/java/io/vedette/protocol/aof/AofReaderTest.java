@@ -60,7 +60,7 @@ class AofReaderTest {
   }
 
   @Test
-  void aTailOfZerosIsTornToo() throws IOException {
+  void aZeroFilledTailIsReportedAsATornWrite() throws IOException {
     TestIncrAof increment = TestIncrAof.random(new Random(3), 3, 200);
     byte[] file = increment.file();
     int last = increment.blockEnds.lowerKey(file.length);
@@ -76,7 +76,7 @@ class AofReaderTest {
 
   /** All earlier blocks survive, whichever sectors of the last block reached the disk. */
   @Test
-  void aPowerCutTakesTheLastBlockOnly() throws IOException {
+  void aPowerFailureLosesAtMostTheLastBlock() throws IOException {
     long seed = Seeds.one();
     Random random = new Random(seed);
     int torn = 0;

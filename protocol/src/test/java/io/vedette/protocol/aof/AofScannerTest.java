@@ -92,7 +92,7 @@ class AofScannerTest {
   }
 
   @Test
-  void aTransactionAcrossBlocksComesWhole() {
+  void aTransactionSpanningBlocksIsReturnedCompletelyOrNotAtAll() {
     TestIncrAof increment =
         TestIncrAof.checksummed(5)
             .command("MULTI")
@@ -113,7 +113,7 @@ class AofScannerTest {
   }
 
   @Test
-  void blocksInTheMiddleOfDamageAreNoTornTail() {
+  void aCorruptLengthBeforeValidBlocksIsNotTreatedAsATornTail() {
     TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", PAYLOAD).close();
     increment.command("SET", "b", PAYLOAD).close();
     byte[] file = increment.file();

@@ -83,7 +83,7 @@ class RedisWrittenTest {
   }
 
   @Test
-  void otherAnnotationsAreSkipped() {
+  void unknownAnnotationsAreSkipped() {
     byte[] file =
         "#hello\r\n*1\r\n$4\r\nPING\r\n#\r\n# bye\n".getBytes(StandardCharsets.ISO_8859_1);
     Scan scan = Scan.of(file, file.length, 3);

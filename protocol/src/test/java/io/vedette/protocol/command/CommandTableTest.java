@@ -29,7 +29,7 @@ class CommandTableTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "ge", "gett", "get\0", "\0get", "getrangee", "g@t", "client|id"})
-  void otherNamesAreNotFound(String name) {
+  void unknownCommandNamesAreNotFound(String name) {
     assertThat(find(null, "", name, "")).isNull();
     assertThat(find(null, "set", name, "get")).isNull();
   }

@@ -33,7 +33,7 @@ class PsyncLinesTest {
   }
 
   @Test
-  void writesLinesThatItReads() {
+  void fullResyncAndContinueLinesRoundTrip() {
     assertThat(PsyncReply.parse(PsyncReply.fullResyncLine(ID, 7).trim()))
         .isEqualTo(new PsyncReply.FullResync(ID, 7));
     assertThat(PsyncReply.parse(PsyncReply.continueLine(ID).trim()))

@@ -38,7 +38,7 @@ class LzfTest {
   }
 
   @Test
-  void refusesWhatDoesNotExpandExactly() {
+  void rejectsAnInvalidBackReferenceOrAWrongDecompressedLength() {
     byte[] backBeforeTheStart = {(byte) 0x20, 5};
     assertThatThrownBy(() -> Lzf.expand(backBeforeTheStart, 0, 2, new byte[3]))
         .isInstanceOf(RdbException.class);

@@ -144,7 +144,7 @@ class RdbReaderTest {
   }
 
   @Test
-  void refusesOtherTypesByName() throws IOException {
+  void refusesAnUnsupportedTypeWithTheKeyAndTypeInTheError() throws IOException {
     byte[] dump = resource("redis-7.0-list.rdb");
     assertThatThrownBy(() -> read(dump, 64))
         .isInstanceOf(RdbException.class)
@@ -187,7 +187,7 @@ class RdbReaderTest {
   }
 
   @Test
-  void refusesForeignFiles() {
+  void refusesAWrongSignatureOrAnInvalidVersion() {
     assertThatThrownBy(() -> read(bytes("MYSQL0001"), 9)).hasMessageContaining("Wrong signature");
     assertThatThrownBy(() -> read(bytes("REDIS0000"), 9))
         .hasMessage("Invalid version number: not an RDB file");

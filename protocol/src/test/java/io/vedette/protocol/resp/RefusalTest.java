@@ -16,7 +16,8 @@ class RefusalTest {
     "READONLYISH is another prefix, NONE",
     "UNKNOWN The command was executed, NONE"
   })
-  void aReplyOfAnotherProcessKeepsItsTextAndKnowsItsRetry(String reply, ErrorCode.Retry retry) {
+  void parsingAnErrorReplyKeepsItsTextAndDerivesItsRetryPolicy(
+      String reply, ErrorCode.Retry retry) {
     assertThat(Refusal.parse(reply).reply()).isEqualTo(reply);
     assertThat(Refusal.parse(reply).retry()).isEqualTo(retry);
   }

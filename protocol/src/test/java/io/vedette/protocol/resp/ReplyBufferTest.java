@@ -19,7 +19,7 @@ class ReplyBufferTest {
   }
 
   @Test
-  void bulkStringsFollowEachOtherWhileTheBufferGrows() {
+  void bulkStringsStayIntactWhileTheBufferGrows() {
     ReplyBuffer reply = new ReplyBuffer();
     StringBuilder expected = new StringBuilder();
     for (int i = 0; i < 20_000; i++) {

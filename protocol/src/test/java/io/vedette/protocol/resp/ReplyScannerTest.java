@@ -59,7 +59,7 @@ class ReplyScannerTest {
   }
 
   @Test
-  void theBytesMayMoveBetweenCalls() throws ProtocolException {
+  void aPartialScanResumesAfterTheBufferIsRelocated() throws ProtocolException {
     byte[] reply = ascii("*2\r\n$3\r\nfoo\r\n$3\r\nbar\r\n");
     ReplyScanner scanner = new ReplyScanner();
     assertThat(scanner.scan(reply, 0, 15)).isEqualTo(ReplyScanner.INCOMPLETE);

@@ -130,7 +130,7 @@ class RequestParserTest {
   }
 
   @Test
-  void announcedLengthCostsNothingBeforeItArrives() throws ProtocolException {
+  void aHugeDeclaredLengthAllocatesNoMemoryBeforeTheDataArrives() throws ProtocolException {
     var batch = new CommandBatch();
     String bytes = "*2147483647\r\n$536870912\r\nabc";
     batch.append(ascii(bytes), 0, bytes.length());

@@ -33,7 +33,7 @@ class TopologyTest {
   }
 
   @Test
-  void gapsAndForeignMastersAreRefused() {
+  void refusesUnassignedSlotsAndAMasterOutsideItsShard() {
     assertThatThrownBy(() -> new Topology(new TopologyVersion(1, 1), List.of(shard(0, 2))))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> shard(0, 1).withMaster("node-9", 1, 2))

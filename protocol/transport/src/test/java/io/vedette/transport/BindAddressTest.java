@@ -49,7 +49,7 @@ class BindAddressTest {
   }
 
   @Test
-  void anOptionalAddressWhosePortIsTakenIsAFailureInEveryLanguage() {
+  void aPortInUseFailsAnOptionalAddressInEveryLocale() {
     BindAddress.Opener taken =
         _ -> {
           throw new BindException("Die Adresse wird bereits verwendet");

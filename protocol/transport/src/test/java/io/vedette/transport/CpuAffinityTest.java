@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 class CpuAffinityTest {
 
   @Test
-  void aLoopStaysOnItsProcessors() throws Exception {
+  void anEventLoopIsPinnedToItsConfiguredCpus() throws Exception {
     BitSet first = new BitSet();
     first.set(allowed().nextSetBit(0));
     var loops = Transport.NIO.newEventLoops(1, "test", new CpuList("first", first));

@@ -35,7 +35,7 @@ class RequestCoalescingTest {
   }
 
   @Test
-  void fewRequestsAreNotWorthAPause() {
+  void doesNotPauseAtALowRequestRate() {
     assertThat(pauseUs(100, request -> request % 1000)).isZero();
   }
 

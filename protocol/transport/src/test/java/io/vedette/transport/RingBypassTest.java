@@ -29,7 +29,7 @@ class RingBypassTest {
   private record Received(PagedBytes value, boolean wasCopied) {}
 
   @Test
-  void leavesTheRingForLargeValuesAndReturnsForSmallRequests() throws Exception {
+  void bypassesTheReceiveRingForLargeValuesButNotForSmallRequests() throws Exception {
     assumeTrue(Transport.IO_URING.isAvailable() && ReceiveRing.isAvailable());
     IoEventLoopGroup loops = Transport.IO_URING.newEventLoops(1, "test");
     try {

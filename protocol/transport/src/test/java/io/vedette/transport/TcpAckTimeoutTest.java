@@ -8,7 +8,7 @@ class TcpAckTimeoutTest {
   private final TcpAckTimeout path = new TcpAckTimeout(0);
 
   @Test
-  void growsWhileNothingIsAcknowledged() {
+  void theStallTimeGrowsWhileNoDataIsAcknowledged() {
     assertThat(path.check(1, 480, 500)).isZero();
     assertThat(path.check(2, 980, 1_000)).isEqualTo(500);
     assertThat(path.check(2, 1_480, 1_500)).isEqualTo(1_000);
@@ -16,7 +16,7 @@ class TcpAckTimeoutTest {
   }
 
   @Test
-  void aPathThatWasIdleForLongIsNotCut() {
+  void idleTimeDoesNotCountTowardTheAckTimeout() {
     assertThat(path.check(0, 600_000, 500)).isZero();
     assertThat(path.check(1, 600_500, 1_000)).isEqualTo(500);
     assertThat(path.check(0, 499, 1_500)).isZero();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class TransportTest {
   @Test
-  void bestIsTheFirstAvailable() {
+  void selectsTheFirstAvailableTransport() {
     Transport best = Transport.best();
     assertThat(best.isAvailable()).isTrue();
     for (Transport transport : Transport.values()) {

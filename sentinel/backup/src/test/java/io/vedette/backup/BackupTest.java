@@ -155,7 +155,7 @@ class BackupTest {
   }
 
   @Test
-  void aManifestNamesNoFileElsewhere() {
+  void rejectsAManifestPathOutsideTheBackupDirectory() {
     BackupManifest manifest =
         new BackupManifest(
             Optional.empty(),

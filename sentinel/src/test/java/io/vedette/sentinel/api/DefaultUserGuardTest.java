@@ -38,7 +38,7 @@ class DefaultUserGuardTest {
   }
 
   @Test
-  void aLoginBeforeThePasswordWasSetDoesNotCount() throws IOException {
+  void aClientMustAuthenticateAgainAfterAPasswordIsSet() throws IOException {
     start("on nopass ~* &* +@all");
     assertThat(client.call("AUTH default anything")).contains("OK");
     setRules("on >secret ~* &* +@all");

@@ -267,7 +267,7 @@ class SentinelApiTest {
   }
 
   @Test
-  void brokenInputIsAnsweredAndClosed() throws IOException {
+  void aProtocolErrorIsReportedAndClosesTheConnection() throws IOException {
     client.raw("*1\r\n$-5\r\n");
     assertThat(client.read()).isEqualTo("-ERR Protocol error: invalid bulk length");
     assertThat(client.read()).isEqualTo("closed");

@@ -78,7 +78,7 @@ class WriteAheadTest {
   }
 
   @Test
-  void aRepeatedPromiseIsHeldOnce() {
+  void aVoteRepeatedBeforeItIsPersistedIsSentOnlyOnce() {
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     for (int i = 0; i < 100; i++) {
       assertThat(writeAhead.pass(List.of(vote(1)), i)).isEmpty();

@@ -21,13 +21,13 @@ class CandidateOrderTest {
   }
 
   @Test
-  void theSentinelBesideAFailedMasterComesLast() {
+  void theSentinelOnTheHostOfAFailedMasterRanksLast() {
     assertThat(ranks(Set.of("10.0.0.1"))).containsExactly(2, 0, 1);
     assertThat(ranks(Set.of("10.0.0.2"))).containsExactly(0, 2, 1);
   }
 
   @Test
-  void sentinelsInTheZoneOfAFailedMasterComeLate() {
+  void sentinelsInTheZoneOfAFailedMasterRankLower() {
     assertThat(ranks(Set.of("10.0.0.9"), A)).containsExactly(2, 0, 1);
     assertThat(ranks(Set.of("10.0.0.1"), A, B)).containsExactly(2, 1, 0);
   }

@@ -33,7 +33,7 @@ class ClusterStatusSenderTest {
   private final Outbox out = new Outbox();
 
   @Test
-  void aNodeOfAnEarlierReleaseGetsNothing() {
+  void sendsNoClusterStatusToANodeOfAnEarlierRelease() {
     assertThat(announce("old", null, 0)).isEmpty();
     assertThat(announce("a", PUBLIC, 0))
         .containsExactly(

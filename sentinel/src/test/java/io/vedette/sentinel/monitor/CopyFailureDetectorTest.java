@@ -66,7 +66,7 @@ class CopyFailureDetectorTest {
   }
 
   @Test
-  void theWeightInALateReportCounts() {
+  void theCopyWeightIsUpdatedEvenFromAnOutOfOrderReport() {
     long asksForWeight = copy.nextSeq(10);
     report(20);
     Optional<CopyWeight> weight = Optional.of(new CopyWeight(7, 0, List.of()));

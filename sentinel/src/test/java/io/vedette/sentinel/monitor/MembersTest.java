@@ -122,7 +122,7 @@ class MembersTest {
   }
 
   @Test
-  void theTimeOfAStateSurvivesRepeatedEventsButNotAReset() {
+  void aRepeatedEventKeepsTheStateTimestampAndAResetClearsMembership() {
     event(1, 7, 10L, MEMBER);
     nowMs = 5;
     event(1, 7, 10L, MEMBER);
@@ -146,7 +146,7 @@ class MembersTest {
   }
 
   @Test
-  void clientsMoveAsSoonAsTheAdvertisedProxyLeaves() {
+  void publishesSwitchMasterAsSoonAsTheAdvertisedProxyLeaves() {
     AdvertisedProxy advertised = new AdvertisedProxy("db");
     Outbox out = new Outbox();
     heartbeat(1, 10);

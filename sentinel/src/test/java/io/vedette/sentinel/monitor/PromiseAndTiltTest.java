@@ -35,7 +35,7 @@ class PromiseAndTiltTest {
   }
 
   @Test
-  void aRestartedSentinelHonoursWhatItMayHavePromised() {
+  void aRestartedSentinelBlocksFailoverForOneLeaseDuration() {
     LeaseGrants promises = new LeaseGrants(10_000, 1_000);
     assertThat(promises.blocksFailover(SHARD, false, 10_999)).isTrue();
     assertThat(promises.blocksFailover(SHARD, false, 11_000)).isFalse();

@@ -32,7 +32,7 @@ class TickSchedulerTest {
   }
 
   @Test
-  void onlyPlannedSleepCountsAsSilence() {
+  void theAwakeClockCountsPlannedSleepButNotProcessPauses() {
     AwakeClock awake = new AwakeClock(0);
     awake.expectSleep(200);
     assertThat(awake.at(150)).isEqualTo(150);

@@ -151,7 +151,7 @@ class CopySpreadTest {
   }
 
   @Test
-  void equalZonesStartBalanced() {
+  void theInitialPlacementOnEqualZonesNeedsNoRebalancing() {
     for (int nodesPerZone = 1; nodesPerZone <= 4; nodesPerZone++) {
       for (int shards = 1; shards <= 24; shards++) {
         List<Announce> nodes = equalZones(nodesPerZone);
@@ -212,7 +212,7 @@ class CopySpreadTest {
   }
 
   @Test
-  void mastersLeaveAZoneEvenIfTheHostsAreEven() {
+  void mastersAreSpreadAcrossZonesEvenIfHostsAreBalanced() {
     Topology topology = InitialPlacement.place(VERSION, equalZones(3), 3, 2);
     for (Shard shard : topology.shards()) {
       CopyLocation first = Collections.min(shard.copies(), (a, b) -> a.zone().compareTo(b.zone()));

@@ -75,7 +75,7 @@ class SlotPlanTest {
   }
 
   @Test
-  void aSlotLargerThanAPartLeavesNoEmptyMove() {
+  void anOversizedSlotProducesNoEmptyMigration() {
     Topology topology = topology(2, 2);
     bytes[SlotRange.SLOTS / 2] = 100_000 * MB;
     assertThat(new SlotPlan(topology, weights(topology), 1).moves(7))

@@ -132,7 +132,7 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void aMajorityInTheirOwnFilesGivesNewSentinelsNoVote() {
+  void newSentinelsCannotFormAMajorityFromTheirConfigFilesAlone() {
     start(1, 3);
     List<SimSentinel> added =
         Stream.of("a", "b", "c", "d")
@@ -154,7 +154,7 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void aSecondChangeWaitsUntilTheMastersKnowTheFirst() {
+  void aSecondGroupChangeWaitsUntilTheMastersConfirmTheFirst() {
     start(1, 3);
     cluster.masterNode("shard-0").missesTopologies = true;
     add("sentinel-4", 2);
@@ -196,7 +196,7 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void theOperatorCanGiveUpALostMajority() {
+  void theOperatorCanForceANewGroupAfterLosingTheMajority() {
     start(1, 3);
     sentinel(1).crash();
     sentinel(2).crash();
@@ -211,7 +211,7 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void theFilesOfAMajorityDecideTheNumberOfReplicas() {
+  void theReplicaCountFollowsTheConfigOfAMajorityOfSentinels() {
     start(1, 3);
     restartWithReplicas(1, 1);
     assertThat(cluster.topology().copies()).hasSize(6);

@@ -131,7 +131,7 @@ class GrowthSimTest {
 
   /** The new copy is still empty during the failover, so it must not be promoted. */
   @Test
-  void aMasterThatDiesMeanwhileIsReplacedWithoutLoss() {
+  void aMasterCrashWhileReplicasAreAddedLosesNoWrites() {
     for (long seed : Seeds.range(3 * SEEDS)) {
       Cluster cluster = ready(seed, 3, SHARDS);
       SimNode added = cluster.addNode();

@@ -68,7 +68,7 @@ class LargeClusterSimTest {
   }
 
   @Test
-  void everyShardHasAMasterAgainWhateverIsLost() {
+  void everyShardRegainsAMasterAfterAHostRackOrProcessFailure() {
     cluster = new LargeCluster(1, NODES, SHARDS, 1);
     print("%d nodes, %d shards with a replica each", NODES, SHARDS);
     awaitMasters("first start", 10_000);

@@ -74,7 +74,7 @@ class LostLedgerSimTest {
   }
 
   @Test
-  void allSentinelsAreEmptyAndAllNodesRestart() {
+  void recoversWhenAllSentinelsLoseTheirStateAndAllNodesRestart() {
     for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);
@@ -84,7 +84,7 @@ class LostLedgerSimTest {
   }
 
   @Test
-  void allSentinelsReturnWithOlderDirectories() {
+  void recoversWhenAllSentinelsRestartWithStaleState() {
     for (long seed : Seeds.range(SEEDS)) {
       start(seed);
       cluster.nodes.values().forEach(Process::crash);

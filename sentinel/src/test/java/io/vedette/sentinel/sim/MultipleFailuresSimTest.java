@@ -112,7 +112,8 @@ class MultipleFailuresSimTest {
     "CACHE, restarted restarted silent, AFTER_TIMEOUT",
     "CACHE, silent silent intact, NEVER",
   })
-  void aShardWaitsForEveryCopyThatMayHoldMore(Retention retention, String states, String when) {
+  void failoverWaitsForEveryCopyThatMayHaveNewerWrites(
+      Retention retention, String states, String when) {
     int copies = states.split(" ").length;
     Cluster cluster = ready(1, copies, copies, retention, 0);
     assertThat(shard(cluster).retention()).isEqualTo(retention);
@@ -274,7 +275,7 @@ class MultipleFailuresSimTest {
   }
 
   @Test
-  void aForgottenCopyIsOfferedWhenTheLoneMasterIsLost() {
+  void theOperatorCanPromoteAForgottenCopyAfterTheOnlyMasterIsLost() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       fail(cluster, "intact stopped stopped");

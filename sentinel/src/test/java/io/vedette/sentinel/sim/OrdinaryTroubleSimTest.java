@@ -48,7 +48,7 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
-  void aBusyMasterKeepsItsPlaceAndItsLease() {
+  void aBusyMasterKeepsItsLeaseAndIsNotFailedOver() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       Topology before = cluster.topology();
@@ -82,7 +82,7 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
-  void aSentinelWithAFullDiskLeavesTheVoteToTheOthersAndReturns() {
+  void aSentinelWithAFullDiskBlocksNoFailoverAndVotesAfterRecovery() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       List<SimSentinel> sentinels = List.copyOf(cluster.sentinels.values());
@@ -106,7 +106,7 @@ class OrdinaryTroubleSimTest {
   }
 
   @Test
-  void disksThatTakeHalfASecondDelayAFailoverAndNoMore() {
+  void slowSentinelDisksDelayButDoNotPreventAFailover() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed);
       cluster.sentinels.values().forEach(sentinel -> sentinel.slowDisk(500));

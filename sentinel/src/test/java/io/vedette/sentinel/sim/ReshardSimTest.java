@@ -97,7 +97,7 @@ class ReshardSimTest {
   }
 
   @Test
-  void nothingIsLostWhateverFails() {
+  void reshardingLosesNoDataUnderRandomFaults() {
     for (long seed : Seeds.range(SEEDS)) {
       run(seed);
     }

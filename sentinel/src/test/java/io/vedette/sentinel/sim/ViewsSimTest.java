@@ -35,7 +35,7 @@ class ViewsSimTest {
   }
 
   @Test
-  void everyReleaseIsKnownWithoutTheMembership() {
+  void everyProcessReportsItsVersionEvenIfMembershipIsUnavailable() {
     cluster.membership.isBlocked = true;
     start();
     assertThat(views().processes())
@@ -150,7 +150,7 @@ class ViewsSimTest {
   }
 
   @Test
-  void clientsOfTheDatabaseMoveWhenTheirProxyHasDied() {
+  void theAdvertisedAddressSwitchesToALiveProxyWhenAProxyDies() {
     start();
     announceProxy("proxy-2", 6002);
     cluster.world.runFor(500);

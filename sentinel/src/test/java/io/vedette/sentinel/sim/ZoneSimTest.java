@@ -102,7 +102,7 @@ class ZoneSimTest {
   }
 
   @Test
-  void aLostZoneIsReplacedAndGetsItsCopiesBack() {
+  void copiesOfALostZoneAreReplacedAndMoveBackWhenItRecovers() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = start(seed, true);
       node(cluster, 0).crash();

@@ -60,7 +60,7 @@ class StopCheckTest {
   }
 
   @Test
-  void aMemberThatFailsDuringARolloutStopsIt() {
+  void aRolloutPausesWhileAMemberIsUnhealthy() {
     assertThat(mayStop(2, "+++", 0)).isTrue();
     assertThat(mayStop(1, "-++", StopCheck.WINDOW_MS + 1)).isFalse();
     assertThat(mayStop(1, "+++", 600_000)).isTrue();
@@ -73,7 +73,7 @@ class StopCheckTest {
   }
 
   @Test
-  void restartingAnUnhealthyMemberDoesNotReleaseTheLastCopy() {
+  void theLastHealthyCopyMayNotStopWhenAnUnhealthyMemberRestarts() {
     assertThat(mayStop(2, "--+", 0)).isFalse();
     assertThat(mayStop(0, "--+", 100)).isTrue();
     assertThat(mayStop(2, "--+", 200)).isFalse();
@@ -88,7 +88,7 @@ class StopCheckTest {
   }
 
   @Test
-  void aRollbackDoesNotReleaseTheMemberThatARolloutLeftWaiting() {
+  void aMemberBlockedDuringARolloutStaysBlockedDuringTheRollback() {
     for (long nowMs = 0; nowMs < 100_000; nowMs += 1_000) {
       assertThat(mayStop(1, "-++", nowMs)).isFalse();
       if (nowMs > 20_000) {
@@ -98,7 +98,7 @@ class StopCheckTest {
   }
 
   @Test
-  void anEarlierEvictionDoesNotReleaseTheLastCopy() {
+  void theLastHealthyCopyMayNotStopAfterAnEarlierMemberEviction() {
     assertThat(mayStop(0, "++", 0)).isTrue();
     assertThat(mayStop(1, "-+", StopCheck.WINDOW_MS + 1)).isFalse();
   }

@@ -75,7 +75,7 @@ class ZoneReportTest {
   }
 
   @Test
-  void processesThatAreDownDoNotCount() {
+  void zoneWarningsCountOnlyRunningProcesses() {
     assertThat(warnings("Abc", "abc")).hasSize(2).noneMatch(text -> text.contains("zone a"));
     assertThat(warnings("abc", "Abc")).hasSize(2).allMatch(text -> text.contains("quorum"));
   }

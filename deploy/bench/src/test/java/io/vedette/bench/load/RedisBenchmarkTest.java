@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RedisBenchmarkTest {
   @Test
-  void readsRedisBenchmark() {
+  void parsesTheCsvOutputOfRedisBenchmark() {
     String csv =
         """
         "test","rps","avg_latency_ms","min_latency_ms","max_latency_ms"

@@ -116,7 +116,7 @@ class AofCheckTest {
   }
 
   @Test
-  void anUnfinishedTransactionGetsItsChecksumWhenItIsCut() throws IOException {
+  void truncatingAnUnfinishedTransactionLeavesAValidChecksum() throws IOException {
     Path file = file("t.aof", increment(0, SET + MULTI + SET));
     assertThat(check(file, false, 0, "")).isFalse();
     assertThat(check(file, true, 0, "y")).isTrue();
@@ -138,7 +138,7 @@ class AofCheckTest {
   }
 
   @Test
-  void everyFileOfAManifestMustBeginWhereTheOneBeforeEnds() throws IOException {
+  void rejectsAManifestWhoseFilesHaveNonContiguousOffsets() throws IOException {
     AofManifest manifest = AofManifest.empty().withNextIncrement("x").withNextIncrement("x");
     Path file = file("x.manifest", manifest.toBytes());
     file("x.1.incr.aof", increment(1000, SET, SET));
@@ -168,7 +168,7 @@ class AofCheckTest {
   }
 
   @Test
-  void onlyTheLastFileIsCut() throws IOException {
+  void refusesToTruncateAFileThatIsNotTheLastOfItsManifest() throws IOException {
     AofManifest manifest = AofManifest.empty().withNextIncrement("x").withNextIncrement("x");
     Path file = file("x.manifest", manifest.toBytes());
     Path first = file("x.1.incr.aof", bytes(SET + "*"));

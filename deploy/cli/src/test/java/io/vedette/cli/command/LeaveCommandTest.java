@@ -34,7 +34,7 @@ class LeaveCommandTest {
 
   /** The third request is the first that comes too late for a refusal to be ignored. */
   @Test
-  void aSentinelThatIsRemovedJustBeforeARepeatedRequestHasLeft() {
+  void succeedsIfTheSentinelIsRemovedJustBeforeARetry() {
     sentinel.answerAsSentinel(
         command -> {
           if (command.startsWith("SENTINEL LEAVE")) {
@@ -69,7 +69,7 @@ class LeaveCommandTest {
   }
 
   @Test
-  void aRefusalWithoutARemovalIsReported() {
+  void failsIfTheRequestIsRefusedAndTheSentinelIsStillAMember() {
     sentinel.answerAsSentinel(
         command ->
             command.startsWith("SENTINEL LEAVE")
@@ -79,7 +79,7 @@ class LeaveCommandTest {
   }
 
   @Test
-  void aLostNodeThatIsRemovedJustBeforeTheRequestHasLeft() {
+  void succeedsIfALostNodeIsRemovedJustBeforeTheRequest() {
     List<Object> self = sentinel.entry("sentinel", "sentinel-1", true);
     List<Object> lost = node.entry("node", "node-2", false);
     sentinel.answerAsSentinel(

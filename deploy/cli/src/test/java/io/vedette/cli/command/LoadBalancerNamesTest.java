@@ -63,7 +63,7 @@ class LoadBalancerNamesTest {
   }
 
   @Test
-  void aNewClusterCanHaveTheNameFromTheStart() throws Exception {
+  void initAddsTheLoadBalancerNameToEveryHostCertificate() throws Exception {
     assertThat(init("--load-balancer", "redis.example")).as("without --tls").isEqualTo(2);
     assertThat(init("--tls", "--load-balancer", "redis.example")).isZero();
     assertThat(certificates("db2")).isZero();

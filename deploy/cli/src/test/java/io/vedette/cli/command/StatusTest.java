@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class StatusTest {
   /** An unreachable sentinel may still be starting, but a refusal is permanent. */
   @Test
-  void waitsForSentinelsButNotForAnotherRefusal() throws Exception {
+  void waitRetriesUnavailableSentinelsButFailsOnOtherErrors() throws Exception {
     try (ServerSocket sentinel = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> asked = CompletableFuture.runAsync(() -> leaveThenRefuse(sentinel));
       String address = "127.0.0.1:" + sentinel.getLocalPort();

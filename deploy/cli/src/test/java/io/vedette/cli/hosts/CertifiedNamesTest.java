@@ -21,7 +21,7 @@ class CertifiedNamesTest {
   }
 
   @Test
-  void otherwiseTheFirstNameOfThisMachineIsChosen() {
+  void fallsBackToTheFirstCertificateNameOfThisMachine() {
     assertThat(choose("10.0.0.4", "db4", "floating")).isEqualTo("db4");
     assertThat(choose("10.0.0.4", "db3", "db4")).isEqualTo("db4");
   }
@@ -33,7 +33,7 @@ class CertifiedNamesTest {
   }
 
   @Test
-  void theOperatorChoosesIfNoNameFits() {
+  void asksForTheHostOptionIfNoCertificateNameMatches() {
     assertThatThrownBy(() -> choose("10.0.0.4", "db3", "*.example"))
         .hasMessageContainingAll("db3, *.example", "--host", "10.0.0.4");
   }

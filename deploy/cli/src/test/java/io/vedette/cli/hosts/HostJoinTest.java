@@ -24,7 +24,7 @@ class HostJoinTest {
   }
 
   @Test
-  void anUnusedExampleMayBeReplaced() {
+  void anUnusedExampleConfigurationMayBeReplaced() {
     assertThatCode(() -> HostJoin.requireUnused(configuration, examples))
         .doesNotThrowAnyException();
   }
@@ -37,7 +37,7 @@ class HostJoinTest {
   }
 
   @Test
-  void anExampleThatHasStoredDataIsKept() throws IOException {
+  void anExampleConfigurationIsKeptIfItsDataDirectoryIsNotEmpty() throws IOException {
     Files.createDirectory(data.resolve("shard-0"));
     assertThatThrownBy(() -> HostJoin.requireUnused(configuration, examples))
         .hasMessageContaining(data + " contains data");

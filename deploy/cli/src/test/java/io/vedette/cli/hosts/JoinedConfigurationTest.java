@@ -20,7 +20,7 @@ class JoinedConfigurationTest {
   }
 
   @Test
-  void theOtherHostsZoneIsNotCopied() {
+  void theZoneOfTheExistingHostIsNotCopied() {
     SharedConfiguration theirs =
         new SharedConfiguration("10.0.0.1", DIRECTORY, List.of("availability-zone a"));
     assertThat(
@@ -53,13 +53,13 @@ class JoinedConfigurationTest {
   }
 
   @Test
-  void theOtherHostsExternalAddressIsNotCopied() {
+  void theClusterAnnounceIpOfTheExistingHostIsNotCopied() {
     assertThat(joined("10.0.0.4", "10.0.0.1", "cluster-announce-ip 192.0.2.1", "maxmemory 4gb"))
         .containsExactly("# cluster-announce-ip 192.0.2.1", "maxmemory 4gb");
   }
 
   @Test
-  void aNameIsAnnounced() {
+  void aHostThatJoinsByNameSetsAnnounceHostToThatName() {
     assertThat(joined("db4", "db1", "bind * -::*", "announce-host db1"))
         .containsExactly("bind * -::*", "announce-host db4");
     assertThat(joined("db4", "10.0.0.1", "bind 10.0.0.1"))

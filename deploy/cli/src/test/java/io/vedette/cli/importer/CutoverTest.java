@@ -110,7 +110,7 @@ class CutoverTest {
   }
 
   @Test
-  void aLagIsAwaitedForAsLongAsItShrinks() {
+  void waitsWhileTheReplicationLagShrinks() {
     long[] lagMs = {600_000};
     Cutover.awaitShortLag(() -> lagMs[0] = lagMs[0] * 9 / 10);
     assertThat(lagMs[0]).isBetween(1_800L, 2_000L);
@@ -124,7 +124,7 @@ class CutoverTest {
   }
 
   @Test
-  void aMismatchIsUndone() {
+  void aFailedVerificationRollsBackTheCutover() {
     assertThat(cutover.run(() -> false, () -> {}, TARGET)).isFalse();
     assertSourceUnchanged();
   }
@@ -159,7 +159,7 @@ class CutoverTest {
   }
 
   @Test
-  void nothingIsChangedAfterASignal() {
+  void anInterruptedCutoverLeavesTheSourceUnchanged() {
     BooleanSupplier interrupted =
         () -> {
           cutover.abort();

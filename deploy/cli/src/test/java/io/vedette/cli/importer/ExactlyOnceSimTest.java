@@ -235,7 +235,7 @@ class ExactlyOnceSimTest {
   }
 
   @Test
-  void copyingEndsWhileWritesKeepLinkingKeys() throws Exception {
+  void recopyingStaleKeysConvergesUnderContinuousMultiKeyWrites() throws Exception {
     Simulation sim = new Simulation(Seeds.one(0));
     Runnable load =
         () -> {

@@ -43,7 +43,7 @@ class ImportConfirmationTest {
   }
 
   @Test
-  void otherErrorsCauseNoFallback() {
+  void aPermissionErrorCausesNoPolicyFallback() {
     Reply denied = new Reply.Failure("NOPERM No permissions to access a key");
     receive(denied, 0);
     receive(denied, 2 * MAX_UNCONFIRMED_MS);

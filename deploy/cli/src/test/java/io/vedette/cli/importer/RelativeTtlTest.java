@@ -34,7 +34,7 @@ class RelativeTtlTest {
   }
 
   @Test
-  void otherCommandsNeedNoAge() {
+  void commandsWithoutARelativeTtlAreUnchanged() {
     for (String command :
         List.of(
             "SET k ex",

@@ -41,7 +41,7 @@ class SourceUrlTest {
   }
 
   @Test
-  void aMalformedPasswordIsNotQuoted() {
+  void theErrorForAMalformedPasswordDoesNotRevealIt() {
     assertThatThrownBy(() -> SourceUrl.parse("redis://:100%secret@db1"))
         .isInstanceOf(ClusterException.class)
         .hasMessage("invalid percent-encoding in a user name or password; write % as %25")

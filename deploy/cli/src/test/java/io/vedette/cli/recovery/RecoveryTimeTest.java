@@ -21,14 +21,14 @@ class RecoveryTimeTest {
         "1798308000.25",
         "1798308000250"
       })
-  void readsEachForm(String text) {
+  void parsesEverySupportedTimeFormat(String text) {
     assertThat(RecoveryTime.format(RecoveryTime.parse(text, BERLIN).orElseThrow()))
         .isEqualTo("2026-12-26T18:00:00.250Z");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "yesterday", "2026-12-26", "20261226", "2026-02-30T10:00:00Z"})
-  void rejectsOtherText(String text) {
+  void rejectsTextThatIsNotATime(String text) {
     assertThatThrownBy(() -> RecoveryTime.parse(text, BERLIN))
         .hasMessageContaining("is not a time");
   }

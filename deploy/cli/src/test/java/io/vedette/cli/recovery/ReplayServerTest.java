@@ -30,7 +30,7 @@ class ReplayServerTest {
   }
 
   @Test
-  void aShardThatDoesNotFitIsRefused() throws BackupException {
+  void aShardThatDoesNotFitInMemoryIsRefused() throws BackupException {
     ReplayMemory memory = new ReplayMemory(4L << 30, 1L << 30);
     memory.require("shard-0", 600L << 20);
     assertThat(memory.isExhausted()).isFalse();

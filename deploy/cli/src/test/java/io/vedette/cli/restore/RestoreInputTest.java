@@ -39,7 +39,7 @@ class RestoreInputTest {
   }
 
   @Test
-  void aScheduledDestinationYieldsItsNewestCompleteBackupOrTheUnfinishedOne() throws Exception {
+  void choosesTheNewestCompleteBackupUnlessResumingARestore() throws Exception {
     String older = backup("backups/20260101T000000.000Z").toString();
     String newer = backup("backups/20260102T000000.000Z").toString();
     write("backups/20260103T000000.000Z/shard-0.rdb", new byte[0]);
@@ -52,7 +52,7 @@ class RestoreInputTest {
   }
 
   @Test
-  void aScheduledDestinationFallsBackFromEveryKindOfDamageAndSaysSo() throws Exception {
+  void skipsDamagedScheduledBackupsWithAWarning() throws Exception {
     String good = backup("backups/20260101T000000.000Z").toString();
     String corrupt = backup("backups/20260102T000000.000Z").toString();
     byte[] withUsers =
@@ -150,7 +150,7 @@ class RestoreInputTest {
   }
 
   @Test
-  void aSnapshotBesideAnAppendOnlyFileIsRestoredOnlyByName() throws Exception {
+  void aDirectoryWithAnAofIsRejectedButItsRdbFileIsAccepted() throws Exception {
     Path snapshot = write("redis/dump.rdb", new byte[0]);
     write("redis/appendonlydir/appendonly.aof.1.incr.aof", new byte[0]);
     write("redis6/dump.rdb", new byte[0]);

@@ -128,7 +128,7 @@ class RestorePlanTest {
   }
 
   @Test
-  void aCopyIsLimitedToItsShareOfTheNode() {
+  void aShardCopyIsLimitedToItsShareOfTheNodesMemory() {
     RestoreTarget.Copy copy = new RestoreTarget.Copy("copy", "node", null, LOW, 2);
     Map<String, String> info = Map.of("maxmemory", "32768", "used_memory", "1");
     MemoryBudget budget = MemoryBudget.of(copy, info, 0);

@@ -147,7 +147,7 @@ class CertificateDirectoriesTest {
   }
 
   @Test
-  void theInstalledDirectoryCanNameTheHost() throws Exception {
+  void theHostPlaceholderInTheInstallPathIsExpanded() throws Exception {
     new CertificateDirectories(directory, Path.of("/srv/{host}"), Duration.ofDays(1))
         .make(List.of("db1,10.0.0.1"));
     assertThat(directory.resolve("db1/closed.conf")).content().contains("/srv/db1/host.key");

@@ -17,7 +17,7 @@ class ClusterOptionsTest {
   private static final Setting PLACED = new Setting("server_cpulist", "7");
 
   @Test
-  void refusesMoreReplicasThanOtherNodes() {
+  void refusesMoreCopiesPerShardThanNodes() {
     assertThatThrownBy(() -> new ClusterOptions(2, 1, 2, 3, 6379, false, List.of()))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
@@ -83,7 +83,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void nodesAndProxyShareOneOfTwoProcessors() {
+  void nodesAndProxyArePinnedToOneCpuOnATwoCpuMachine() {
     assertThat(EventLoopPlacement.of("0-1")).contains(new Setting("server_cpulist", "0"));
     assertThat(EventLoopPlacement.of("5,9")).contains(new Setting("server_cpulist", "5"));
     assertThat(EventLoopPlacement.of("0")).isEmpty();

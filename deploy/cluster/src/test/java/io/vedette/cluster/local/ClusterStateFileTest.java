@@ -41,7 +41,7 @@ class ClusterStateFileTest {
   }
 
   @Test
-  void aDamagedFileIsNamed() throws IOException {
+  void theErrorForADamagedStateFileNamesTheFile() throws IOException {
     Files.writeString(dir.resolve("cluster.state"), "version 1\nprocess node\n");
     assertThatThrownBy(() -> ClusterStateFile.load(dir))
         .isInstanceOf(ClusterException.class)

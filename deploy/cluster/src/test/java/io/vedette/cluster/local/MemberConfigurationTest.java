@@ -25,7 +25,7 @@ class MemberConfigurationTest {
   }
 
   @Test
-  void theSharedSecretComesBeforeThePassword() throws IOException {
+  void theControlSecretIsTriedBeforeThePassword() throws IOException {
     Path secret = directory.resolve("geheim-ä");
     PrivateFile.writeSecret(secret);
     ClientAccess access =

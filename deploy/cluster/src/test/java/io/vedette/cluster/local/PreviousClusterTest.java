@@ -66,7 +66,7 @@ class PreviousClusterTest {
 
   @ParameterizedTest
   @CsvSource({"appendonly, yes", "confirm-writes, majority"})
-  void aDurabilitySettingIsRememberedWithoutTheOther(String directive, String value) {
+  void eachDurabilitySettingIsRememberedIndependently(String directive, String value) {
     Map<String, Map<String, String>> written = new HashMap<>(WRITTEN);
     written.put("node-2", Map.of(directive, value));
     assertThat(PreviousCluster.of(written, true).orElseThrow().durability())

@@ -24,7 +24,7 @@ class ClusterProcessesTest {
   }
 
   @Test
-  void otherProgramsAreNotOurs() {
+  void unrelatedProgramsAreNotRecognizedAsClusterProcesses() {
     assertThat(read("vi", NODE)).isNull();
     assertThat(read("nginx", "--config", NODE)).isNull();
     assertThat(read("java", "node", "--config")).isNull();

@@ -33,7 +33,7 @@ class ProgressDetectorTest {
   }
 
   @Test
-  void timersOfAnIdleProcessDoNotCount() {
+  void theCpuTimeOfAnIdleProcessDoesNotCountAsProgress() {
     for (int second = 0; second <= 60; second++) {
       movement.recordCpuTime(7, second * 10 * MS, second * 1000);
     }

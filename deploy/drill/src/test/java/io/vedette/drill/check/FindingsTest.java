@@ -24,7 +24,7 @@ class FindingsTest {
   }
 
   @Test
-  void aViolationFailsACheckThatWasSkippedElsewhere() {
+  void aViolationFailsACheckEvenIfItWasSkippedOnOneShard() {
     findings.skip(Check.LOCK_TABLES, "shard-0 runs an earlier release");
     assertThat(result(Check.LOCK_TABLES).status()).isEqualTo(Status.NOT_CHECKED);
     findings.add(new Violation(Check.LOCK_TABLES, "shard-1 has a lock"));

@@ -22,7 +22,7 @@ class LockTablesTest {
   }
 
   @Test
-  void recognizesAMasterThatDoesNotReportThem() {
+  void infoWithoutLockTableFieldsIsIncomplete() {
     assertThat(LockTables.parse("# Cluster\r\ncluster_enabled:0\r\n").isComplete()).isFalse();
   }
 }

@@ -108,7 +108,7 @@ class WriteLogTest {
   }
 
   @Test
-  void keysLiveOnTheShardTheyAreMadeFor() {
+  void generatedKeysHashToTheRequestedShard() {
     List<String> ranges = List.of("0-5460", "5461-10922", "10923-16383");
     ShardKeys keys = ShardKeys.of(ranges);
     for (int shard = 0; shard < 3; shard++) {

@@ -70,7 +70,7 @@ class ChaosReportTest {
   }
 
   @Test
-  void theDefaultPolicyIsAtLeastAsStrongAsTheDatabases() {
+  void theDefaultPolicyIsNoWeakerThanTheDatabasePolicy() {
     assertThat(OPTIONS.policy("no")).isEqualTo("majority");
     assertThat(OPTIONS.policy("disk")).isEqualTo("majority-disk");
     assertThat(OPTIONS.policy("majority-disk")).isEqualTo("majority-disk");

@@ -30,7 +30,7 @@ class ExplorationTest {
   }
 
   @Test
-  void otherTestsContinueAfterFailures() {
+  void aTestStopsAtItsFailureLimitWhileTheRemainingTestsContinue() {
     run(30, new SeedResult.Passed(1), new SeedResult.Failed("lost a write"));
     assertThat(exploration.hasFailures()).isTrue();
     assertThat(exploration.summary())

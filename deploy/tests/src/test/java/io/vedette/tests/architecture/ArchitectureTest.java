@@ -261,7 +261,7 @@ class ArchitectureTest {
 
   /** Covers each field whose type is named like a state and declared in the same package. */
   @Test
-  void everyProtocolStateHasOneTransitionGate() {
+  void everyProtocolStateIsSetByOneMethodThatChecksTheTransition() {
     Map<String, List<String>> gates = new TreeMap<>();
     for (JavaClass owner : CLASSES) {
       for (JavaField field : owner.getFields()) {

@@ -40,7 +40,7 @@ class LocaleTest {
               "java/time/format/DateTimeFormatterBuilder\\.toFormatter \\(\\).*"));
 
   @Test
-  void nothingFollowsTheLocaleOfTheProcess() throws IOException {
+  void noClassCallsAMethodThatUsesTheDefaultLocale() throws IOException {
     TreeSet<String> found = new TreeSet<>();
     for (Path directory : classDirectories()) {
       try (Stream<Path> files = Files.walk(directory)) {

@@ -54,7 +54,7 @@ class ReferencePagesTest {
   }
 
   @Test
-  void thePageOfEventsNamesExactlyThoseOfTheSentinels() throws IOException {
+  void theEventsPageListsExactlyTheEventsThatSentinelsPublish() throws IOException {
     String event = "([+-][a-z][a-z-]{2,})";
     Set<String> published =
         find("\"" + event + "\"", String.join("", sources("io/vedette/sentinel").values()));
@@ -65,7 +65,7 @@ class ReferencePagesTest {
   }
 
   @Test
-  void thePageOfStatusNamesExactlyItsJsonFields() throws IOException {
+  void theStatusPageListsExactlyTheJsonFieldsOfStatus() throws IOException {
     Map<String, String> sources = sources("");
     String writers = sources.get("StatusReport.java") + sources.get("BackupStatus.java");
     String firstColumn =

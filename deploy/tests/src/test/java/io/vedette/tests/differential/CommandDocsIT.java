@@ -78,7 +78,7 @@ class CommandDocsIT {
   }
 
   @Test
-  void ownSubcommandsAreDescribedOnlyWhenAskedForByName() throws IOException {
+  void vedetteSubcommandsAreDescribedOnlyWhenRequestedByName() throws IOException {
     try (RespConnection client = new RespConnection(vedette.address())) {
       String[] own = {"client|confirm", "client|maint_notifications"};
       assertThat(commands(client.call("COMMAND", "DOCS", own[0], own[1]))).containsOnlyKeys(own);

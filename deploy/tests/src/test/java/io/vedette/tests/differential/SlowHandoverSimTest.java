@@ -52,7 +52,7 @@ class SlowHandoverSimTest {
   }
 
   @Test
-  void aShardThatIsAddedAgainDoesNotHideTheLossOfItsPredecessorsMessages() {
+  void aSubscriberThatMissedMessagesOfARecreatedShardIsDisconnected() {
     Run run = new Run();
     run.start();
     run.subscriberProxy.freeze();
@@ -72,7 +72,7 @@ class SlowHandoverSimTest {
 
   @ParameterizedTest
   @ValueSource(ints = {800, 3_000})
-  void aLateProxyGetsTheMessagesOfAMasterThatIsReplacedAtOnce(int delayMs) {
+  void aProxyWithAStaleTopologyLosesNoMessageInTwoQuickHandovers(int delayMs) {
     Run run = new Run();
     run.start();
     run.delayTopologies(delayMs);
@@ -84,7 +84,7 @@ class SlowHandoverSimTest {
   }
 
   @Test
-  void aLateProxyGetsTheFirstMessagesOfANewShard() {
+  void aProxyWithAStaleTopologyGetsTheFirstMessagesOfANewShard() {
     Run run = new Run();
     run.start();
     run.delayTopologies(2_500);
@@ -95,7 +95,7 @@ class SlowHandoverSimTest {
   }
 
   @Test
-  void aLateProxyGetsNoMessageTwiceFromAMasterThatKeepsItsClusterClients() {
+  void aProxyWithAStaleTopologyGetsNoDuplicateWithClusterClientsOn() {
     Run run = new Run("cluster-clients yes");
     run.start();
     run.delayTopologies(800);
@@ -114,7 +114,7 @@ class SlowHandoverSimTest {
   }
 
   @Test
-  void theNewOwnerOfASlotDoesNotOvertakeThePreviousOne() {
+  void messagesStayInOrderWhenASlotMovesFromASlowShard() {
     Run run = new Run();
     run.start();
     SimNode source = run.cluster.node(run.cluster.topology().shards().getLast().master());

@@ -39,7 +39,7 @@ class SlowProxySimTest {
   }
 
   @Test
-  void waitCountsReplicasIfTheTopologyOvertakesTheOldMaster() {
+  void waitCountsReplicasIfTheNewTopologyArrivesBeforeTheOldMastersReply() {
     Run run = new Run(new Scheduler(1), new ArrayList<>(), "no");
     run.application.connectWriterToProxy();
     run.application.writer.call("SET bar 1");

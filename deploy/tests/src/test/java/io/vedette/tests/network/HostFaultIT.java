@@ -150,7 +150,7 @@ class HostFaultIT {
    */
   @Test
   @Order(5)
-  void theNextHostMayFailRightAfterwards() throws IOException {
+  void writesResumeAfterASecondMasterHostFailsWhileDnsIsDown() throws IOException {
     int master = hosts.masterBySentinel(1);
     int other = master % TestHosts.COUNT + 1;
     hosts.silenceNames(true);

@@ -62,7 +62,7 @@ abstract class BackupStorageContract {
   }
 
   @Test
-  void aClosedUploadLeavesNothing() throws IOException {
+  void anUploadClosedWithoutACommitLeavesNoFile() throws IOException {
     BackupStorage storage = storage("closed");
     try (BackupStorage.Upload upload = storage.create("file")) {
       upload.write(content(PART_BYTES + 1));

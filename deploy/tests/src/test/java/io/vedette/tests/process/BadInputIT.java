@@ -87,7 +87,7 @@ class BadInputIT {
   }
 
   @Test
-  void impossibleLengthsGetRedissErrors() throws IOException {
+  void invalidLengthsGetTheSameProtocolErrorsAsInRedis() throws IOException {
     refused("*2147483648\r\n", "invalid multibulk length");
     refused("*abc\r\n", "invalid multibulk length");
     refused("*1\r\n$2147483647\r\n", "invalid bulk length");
@@ -121,7 +121,7 @@ class BadInputIT {
   }
 
   @Test
-  void idleConnectionsAreCheapAndOneTooManyIsRefused() throws IOException {
+  void idleConnectionsUseLittleMemoryAndMaxclientsIsEnforced() throws IOException {
     int maximum = Math.min(10_000, openFilesAllowed() - OTHER_FILES);
     try (RespClient client = server.connect()) {
       client.call("CONFIG", "SET", "maxclients", Integer.toString(maximum));
@@ -195,7 +195,7 @@ class BadInputIT {
   }
 
   @Test
-  void limitsHoldUntilAClientHasAuthenticated() throws IOException {
+  void unauthenticatedClientsHaveRequestSizeAndAuthRateLimits() throws IOException {
     try (RespClient client = server.connect()) {
       client.call("CONFIG", "SET", "requirepass", "a-long-password");
     }

@@ -172,7 +172,7 @@ class ClusterRestartIT {
 
   @Test
   @Order(3)
-  void aClusterOfWhichAllNodesWereKilledComesBackWithWhatWasDurable() throws Exception {
+  void durableWritesSurviveKillingAllNodes() throws Exception {
     writeDurably("third");
     for (int round = 0; round < 2; round++) {
       List<Running> nodes = List.copyOf(cluster.state().members(ProcessRole.NODE));

@@ -36,7 +36,7 @@ class ConfirmedWritesIT {
   }
 
   @Test
-  void aRealRedisHasWhatItsMasterAcknowledges() throws IOException {
+  void aRedisReplicaHasEveryAcknowledgedWrite() throws IOException {
     try (RealRedis replica = RealRedis.start("confirmed-redis")) {
       follow(replica.address(), master.address());
       set("confirm-writes", "replica");

@@ -92,7 +92,7 @@ class FailoverDrillIT {
 
   /** The old master resumes after the failover, with a lease that its clock considers valid. */
   @Test
-  void aMasterWhoseMachineSleptConfirmsNothingThatIsLost() {
+  void aSuspendedMasterLosesNoAcknowledgedWrite() {
     DrillOptions options =
         new DrillOptions(MasterFault.SUSPEND_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));

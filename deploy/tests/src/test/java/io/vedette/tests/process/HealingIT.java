@@ -53,7 +53,7 @@ class HealingIT {
   }
 
   @Test
-  void aMasterCrashesAndRestartsWhileAnotherNodeIsDown() {
+  void aMasterCrashLosesNoWriteWhileAReplicaNodeIsDown() {
     Running master = cluster.nodeOfMaster(0);
     Running dead = nodes().stream().filter(it -> !it.equals(master)).findFirst().orElseThrow();
     cluster.kill(dead);
@@ -76,7 +76,7 @@ class HealingIT {
   }
 
   @Test
-  void twoOfThreeNodesReturnAfterACleanShutdown() {
+  void twoOfThreeNodesRecoverWithoutLossAfterACleanShutdown() {
     write("shutdown");
     List<Running> nodes = nodes();
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
@@ -94,7 +94,7 @@ class HealingIT {
   }
 
   @Test
-  void twoOfThreeNodesReturnAfterACrash() throws IOException {
+  void twoOfThreeNodesRecoverAfterACrashAndReportAPossibleLoss() throws IOException {
     try (RespClient client = cluster.connect()) {
       KEYS.forEach(key -> awaitFsyncs(client, key));
     }

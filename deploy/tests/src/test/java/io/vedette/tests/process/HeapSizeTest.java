@@ -20,7 +20,7 @@ class HeapSizeTest {
   @TempDir private Path directory;
 
   @Test
-  void theLastMaxmemoryCountsInAnyFile() throws Exception {
+  void theLastMaxmemoryWinsAcrossIncludedFiles() throws Exception {
     write("conf.d/10-first.conf", "maxmemory 1gb");
     write("conf.d/20-second.conf", "MaxMemory '800MB'\r\n#maxmemory 2gb");
     write("node.conf", "include missing*.conf\nINCLUDE \"conf.d/*.conf\"");
@@ -65,7 +65,7 @@ class HeapSizeTest {
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1g",
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Dvedette.max-ram=1g, 1g"
   })
-  void theLimitIsThatOfTheOwnCgroup(
+  void theMemoryLimitIsReadFromTheCgroupOfTheProcess(
       String cgroups, String file, String value, String environment, String limit)
       throws Exception {
     write("proc/self/cgroup", cgroups.replace('|', '\n') + "\n");

@@ -137,14 +137,14 @@ class ImportFaultIT {
   }
 
   @Test
-  void replicationToAServerSurvivesCuts() throws Exception {
+  void replicationToAServerSurvivesDroppedConnections() throws Exception {
     try (RespClient target = server.connect()) {
       replicateWithCuts("import-cut-server-source", server.address(), target);
     }
   }
 
   @Test
-  void replicationToAProxySurvivesCuts() throws Exception {
+  void replicationToAProxySurvivesDroppedConnections() throws Exception {
     try (TestDeployment cluster = TestDeployment.startSmall("import-cut-proxy", 2);
         RespClient target = cluster.connect()) {
       replicateWithCuts("import-cut-proxy-source", cluster.proxy(), target);
@@ -152,7 +152,7 @@ class ImportFaultIT {
   }
 
   @Test
-  void scanningSurvivesCutsAndAnInfoWithoutKeyspace() throws Exception {
+  void scanningSurvivesDroppedConnectionsAndAnInfoWithoutKeyspace() throws Exception {
     try (RealRedis redis = startSource("import-cut-scan-source");
         FaultyRelay from = new FaultyRelay(redis.address());
         FaultyRelay to = new FaultyRelay(server.address());
@@ -241,7 +241,7 @@ class ImportFaultIT {
   }
 
   @Test
-  void obstaclesAreReportedBeforeAnythingIsCopied() throws Exception {
+  void failedPreconditionsAreReportedBeforeAnyKeyIsCopied() throws Exception {
     try (RealRedis redis = startSource("import-obstacles-source");
         RealRedis other = startSource("import-obstacles");
         RespClient source = redis.connect();

@@ -88,7 +88,7 @@ class LocalClusterIT {
 
   /** Without an append-only file, a client that requests disk confirmation gets an error. */
   @Test
-  void clientsOfTheProxyMayHavePoliciesOfTheirOwn() throws IOException {
+  void theProxyAppliesPerClientAndPerUserConfirmPolicies() throws IOException {
     try (RespClient client = cluster.connect();
         RespClient user = cluster.connect()) {
       assertThat(client.call("CLIENT", "CONFIRM", "majority").is("OK")).isTrue();
@@ -125,7 +125,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void aPipelineMayBeWrittenBeforeItIsRead() throws IOException {
+  void aClientCanSendALongPipelineBeforeReadingAnyReply() throws IOException {
     try (RespClient client = cluster.connect()) {
       LongPipeline.run(client);
     }

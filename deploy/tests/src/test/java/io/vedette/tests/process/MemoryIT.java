@@ -112,7 +112,7 @@ class MemoryIT {
   }
 
   @Test
-  void aRealRedisFollowsEvictions() throws IOException {
+  void evictionsReplicateToARedisReplica() throws IOException {
     follow(redis.address(), vedette.address());
     try (RespClient client = vedette.connect()) {
       for (int i = 0; i < 500; i++) {

@@ -35,7 +35,7 @@ class MixedReleasesIT {
   private long transfers;
 
   @Test
-  void aClusterIsReplacedProcessByProcess() throws Exception {
+  void aClusterKeepsServingDuringARollingUpgrade() throws Exception {
     Path dir = TestDirectory.of("mixed-releases");
     ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
     assertThat(up.status()).as(up.text()).isZero();

@@ -93,7 +93,7 @@ class MultiShardBlockingIT {
   }
 
   @Test
-  void eachJobIsDoneOnceWhateverHappensToTheMasters() throws Exception {
+  void noJobIsPoppedTwiceOrSilentlyLostWhenMastersChange() throws Exception {
     assertThat(QUEUES.stream().map(MultiShardBlockingIT::shardOf).distinct()).hasSize(SHARDS);
     List<Worker> workers = new ArrayList<>();
     for (int i = 0; i < WORKERS; i++) {

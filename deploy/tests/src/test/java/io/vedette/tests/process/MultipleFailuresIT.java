@@ -87,7 +87,7 @@ class MultipleFailuresIT {
   }
 
   @Test
-  void theLastDirectoryWithDataIsEnough() throws IOException {
+  void theClusterRecoversFromASingleSurvivingDataDirectory() throws IOException {
     Running survivor = cluster.nodeOfMaster(0);
     List<Running> emptied = new ArrayList<>(cluster.state().members(ProcessRole.SENTINEL));
     emptied.addAll(nodesOtherThan(survivor));
@@ -104,7 +104,7 @@ class MultipleFailuresIT {
   }
 
   @Test
-  void anOperatorContinuesWithTheOnlySurvivor() throws IOException {
+  void anOperatorCanPromoteTheOnlySurvivingCopy() throws IOException {
     Running master = cluster.nodeOfMaster(0);
     Running survivor = nodesOtherThan(master).getFirst();
     List<Running> lost = List.of(nodesOtherThan(master).getLast(), master);

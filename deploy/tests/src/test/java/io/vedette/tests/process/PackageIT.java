@@ -86,7 +86,7 @@ class PackageIT {
     "corrupt, caches/*, cp \"$1\" \"$2\"; yes | head -c 8M | dd of=\"$2\" bs=1M seek=4 conv=notrunc",
     "touched, lib/*.jar, cp \"$1\" \"$2\""
   })
-  void aCacheThatDoesNotFitIsIgnored(String name, String files, String change) throws Exception {
+  void aMismatchedAotCacheIsIgnored(String name, String files, String change) throws Exception {
     Path copy = directory.resolve(name);
     bash(
         "change() { %s; }; cp -al '%s' '%s' && cd '%3$s' && chmod u+w . caches lib"
@@ -163,7 +163,7 @@ class PackageIT {
   }
 
   @Test
-  void commandsThatNeedTheSourcesReportIt() {
+  void commandsThatNeedASourceCheckoutFailWithAnExplanation() {
     for (String command : List.of("test", "package")) {
       RealTools.Output refused = unpacked.run(command);
       assertThat(refused.status()).isEqualTo(1);

@@ -234,7 +234,7 @@ class ProxyTypesIT {
 
   /** Redis 7.0 lacks the ID {@code +}, so it is asked for the same entries by explicit IDs. */
   @Test
-  void plusReadsTheLastEntryOnOneOrSeveralShards() throws IOException {
+  void xreadWithPlusReturnsTheLastEntryOnOneOrSeveralShards() throws IOException {
     for (String form : List.of("XADD a 1 f v", "XADD a 2 f w", "XADD b 1 f v", "XADD b 2 f w")) {
       same(words(form));
     }
@@ -411,7 +411,7 @@ class ProxyTypesIT {
   }
 
   @Test
-  void settingsReachEveryNodeAndStayInItsFile() throws IOException {
+  void configSetAndRewriteReachEveryNode() throws IOException {
     assertThat(proxied.call("CONFIG", "SET", "acllog-max-len", "77")).isEqualTo(OK);
     assertThat(proxied.call("CONFIG", "REWRITE")).isEqualTo(OK);
     assertThat(proxied.call("CONFIG", "GET", "acllog-max-len").items().getLast().is("77")).isTrue();
@@ -422,7 +422,7 @@ class ProxyTypesIT {
   }
 
   @Test
-  void everySubscriberIsCountedAndEveryCommandShown() throws IOException {
+  void publishCountsEverySubscriberAndAppearsInMonitor() throws IOException {
     try (RespClient first = cluster.connect();
         RespClient second = cluster.connect();
         RespClient monitor = cluster.connect()) {

@@ -50,7 +50,7 @@ class RecoveryIT {
   }
 
   @Test
-  void replicasOfAKilledMasterContinueWhenItIsBack() throws Exception {
+  void replicasResyncPartiallyAfterAKilledMasterRestarts() throws Exception {
     try (TestServer first = TestServer.start("recovery-master", AOF);
         TestServer ours = TestServer.start("recovery-master-replica", AOF);
         RealRedis redis =

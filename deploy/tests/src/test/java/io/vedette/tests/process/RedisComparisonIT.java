@@ -54,7 +54,7 @@ class RedisComparisonIT {
   }
 
   @Test
-  void edgeCasesOfStringsAndKeys() throws IOException {
+  void edgeCasesOfStringAndKeyCommandsMatchRedis() throws IOException {
     List<String[]> commands = script("/compare/strings-and-keys.txt");
     assertThat(commands).hasSizeGreaterThan(300);
     for (String[] command : commands) {
@@ -63,7 +63,7 @@ class RedisComparisonIT {
   }
 
   @Test
-  void randomCommandsOnStringsAndKeys() throws IOException {
+  void randomStringAndKeyCommandsMatchRedis() throws IOException {
     long seed = Seeds.one();
     RandomCommands commands = new RandomCommands(seed);
     for (int i = 0; i < RANDOM_COMMANDS; i++) {

@@ -256,7 +256,7 @@ class RedisSentinelIT {
   }
 
   @Test
-  void aDaemonKeepsItsUsersAndOutlastsAFileThatCannotBeWritten() throws Exception {
+  void aDaemonizedSentinelKeepsItsUsersAndRetriesAFailedConfigSave() throws Exception {
     directory = TestDirectory.of("redis-sentinel-daemon");
     firstPort = Servers.ports(SERVERS + 1);
     Path file = sentinelFile(0);

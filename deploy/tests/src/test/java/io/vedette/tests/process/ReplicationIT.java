@@ -211,7 +211,7 @@ class ReplicationIT {
   }
 
   @Test
-  void theLinkReadsAcknowledgmentsBehindPsyncAndRefusesOtherCommands() throws IOException {
+  void theMasterAcceptsAcksAfterPsyncAndRefusesOtherCommands() throws IOException {
     try (RespClient client = connect(vedette.address());
         RespClient replica = connect(vedette.address())) {
       // The first PSYNC creates the backlog.

@@ -34,7 +34,7 @@ class ResourceLimitsIT {
       """;
 
   @Test
-  void halfOfTheMemoryLimitHoldsDataAndThenWritesAreRefused() throws IOException {
+  void dataFillsOverHalfOfTheMemoryLimitBeforeWritesGetOom() throws IOException {
     Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES);
     String lastByte = Integer.toString(VALUE_BYTES - 1);
     try (TestServer server =
@@ -80,7 +80,7 @@ class ResourceLimitsIT {
   }
 
   @Test
-  void aServerUsesEpollIfTheKernelRefusesItsRings() throws IOException {
+  void aServerFallsBackToEpollIfIoUringSetupFails() throws IOException {
     assumeTrue(Transport.IO_URING.isAvailable());
     Launcher launcher = Launcher.ofCheckout().behind("python3", "-c", REFUSE_LARGE_RINGS);
     try (TestServer server = TestServer.startIn(launcher, TestDirectory.of("refused-rings"));

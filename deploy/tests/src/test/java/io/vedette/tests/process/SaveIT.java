@@ -128,7 +128,7 @@ class SaveIT {
   }
 
   @Test
-  void debugReload() throws IOException {
+  void debugReloadPreservesTheData() throws IOException {
     try (RespClient client = start("reload", "--save", "", "--rdbcompression", "no")) {
       String digest = digest(client);
       assertThat(client.call("DEBUG", "RELOAD").text()).isEqualTo("OK");
@@ -138,7 +138,7 @@ class SaveIT {
   }
 
   @Test
-  void savePoint() throws IOException {
+  void aSavePointTriggersASnapshot() throws IOException {
     try (RespClient client = start("point", "--save", "")) {
       String digest = digest(client);
       assertThat(client.call("CONFIG", "SET", "save", "1 1").text()).isEqualTo("OK");
@@ -148,7 +148,7 @@ class SaveIT {
   }
 
   @Test
-  void flushAllWithSavePoints() throws IOException {
+  void flushAllWithSavePointsWritesAnEmptySnapshot() throws IOException {
     try (RespClient client = start("flushall")) {
       assertThat(client.call("FLUSHALL").text()).isEqualTo("OK");
       awaitDump();

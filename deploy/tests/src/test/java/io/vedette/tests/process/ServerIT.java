@@ -48,7 +48,7 @@ class ServerIT {
   }
 
   @Test
-  void aPipelineMayBeWrittenBeforeItIsRead() throws IOException {
+  void aClientCanSendALongPipelineBeforeReadingAnyReply() throws IOException {
     try (RespClient client = server.connect()) {
       LongPipeline.run(client);
     }

@@ -60,7 +60,7 @@ class TransactionHistoryTest {
   }
 
   @Test
-  void detectsTransactionsThatMissEachOther() {
+  void detectsWriteSkew() {
     add(0, 9, Map.of("a", NOTHING, "b", NOTHING), Map.of("a", "1"));
     add(1, 8, Map.of("a", NOTHING, "b", NOTHING), Map.of("b", "1"));
     assertThat(history.contradiction()).isPresent();

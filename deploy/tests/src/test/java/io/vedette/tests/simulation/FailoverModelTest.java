@@ -62,7 +62,7 @@ final class FailoverModelTest {
   }
 
   @Test
-  void waitingForAllCopiesBlocksAMajority() {
+  void aRuleThatWaitsForAllCopiesViolatesLiveness() {
     assertThat(searchWith("WAIT_FOR_ALL_COPIES")).contains(PROGRESS_VIOLATION);
   }
 

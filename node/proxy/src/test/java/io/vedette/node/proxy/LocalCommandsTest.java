@@ -43,7 +43,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void helloErrors() {
+  void helloRejectsInvalidArguments() {
     client.send("HELLO 4", "HELLO x", "HELLO 3 FOO", "HELLO 2 SETNAME a\u0001b");
     assertThat(client.replies())
         .isEqualTo(
@@ -84,7 +84,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void authWithoutAPasswordConfigured() {
+  void authFailsIfNoPasswordIsConfigured() {
     client.send("AUTH x");
     assertThat(client.replies()).startsWith("-ERR AUTH <password> called without any password");
   }
@@ -122,7 +122,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void selectIsChecked() {
+  void selectRejectsAnInvalidDatabaseIndex() {
     client.send("SELECT 16", "SELECT x", "SELECT 2147483648", "SELECT 15");
     assertThat(client.replies())
         .isEqualTo(
@@ -257,7 +257,7 @@ class LocalCommandsTest {
   }
 
   @Test
-  void aShardDescribesTheCommands() {
+  void commandCountIsForwardedToAShard() {
     client.send("COMMAND COUNT");
     assertThat(client.replies()).startsWith("-LOADING");
     proxy.topology(topology(2, 1, 1));

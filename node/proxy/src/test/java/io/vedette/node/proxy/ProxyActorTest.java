@@ -19,7 +19,7 @@ class ProxyActorTest {
   private final ActorTestKit kit = ActorTestKit.create("proxy");
 
   @Test
-  void passesOnATopologyAfterAFailure() throws Exception {
+  void stillAppliesTopologyUpdatesAfterAnException() throws Exception {
     ProxyConfig config = ProxyPorts.config(0, 1, "");
     Endpoint control = new Endpoint("127.0.0.1", ProxyPorts.free());
     Endpoint sentinel = new Endpoint("127.0.0.1", ProxyPorts.free());

@@ -40,7 +40,7 @@ class ProxyAdmissionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "secret"})
-  void protectedModeRejectsOtherAddressesWhileThereIsNoPassword(String password) throws Exception {
+  void protectedModeRejectsNonLoopbackClientsIfNoPasswordIsSet(String password) throws Exception {
     Optional<InetAddress> own =
         NetworkInterface.networkInterfaces()
             .flatMap(NetworkInterface::inetAddresses)
@@ -61,7 +61,7 @@ class ProxyAdmissionTest {
   }
 
   @Test
-  void aLoginWithTheRetiredPasswordOfTheFileEndsWhenTheUsersArrive() throws Exception {
+  void aClientWithAnOutdatedPasswordIsDisconnectedWhenAclUsersSync() throws Exception {
     Endpoint control = new Endpoint("127.0.0.1", ProxyPorts.free());
     PeerAuthentication peers =
         PeerAuthentication.of("", ControlDirectives.Openness.YES, "vedette", List.of("127.0.0.1"));

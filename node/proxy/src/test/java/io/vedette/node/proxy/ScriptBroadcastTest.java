@@ -21,7 +21,7 @@ class ScriptBroadcastTest {
   }
 
   @Test
-  void theOtherShardLearnsAScriptOnce() {
+  void aScriptIsBroadcastToEachShardOnlyOnce() {
     client.send("EVAL s 1 foo", "EVAL s 1 foo", "EVALSHA d 1 bar");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("EVAL s 1 foo, EVAL s 1 foo");

@@ -218,7 +218,7 @@ class MigrationEffectsTest {
     "RPUSH, BRPOPLPUSH %s %s 0, lpush, rpop",
     "SADD, SMOVE %s %s a, srem, sadd"
   })
-  void aMoveLogsOneElementInTheOrderOfItsEvents(
+  void aMoveIsLoggedAsOneTransactionInKeyspaceEventOrder(
       String fill, String move, String first, String second) {
     client.send(fill + " " + in(true) + " a b c");
     rig.calls.leaving(LEAVING);

@@ -14,7 +14,7 @@ class HeldRepliesTest {
   private final HeldReplies held = new HeldReplies(() -> mayAcknowledge, client -> {});
 
   @Test
-  void oneFsyncReleasesAllThatItCovers() {
+  void anFsyncReleasesAllRepliesUpToItsOffset() {
     TestPeer first = new TestPeer(1, "here");
     TestPeer second = new TestPeer(2, "here");
     hold(first, "a", 10);

@@ -92,7 +92,7 @@ class BackgroundSchedulerTest {
   }
 
   @Test
-  void oneLongCommandEarnsOnlyAFewSlices() {
+  void onlyAFewBackgroundSlicesRunAfterOneLongCommand() {
     start(Kind.EXPIRY, Integer.MAX_VALUE);
     nowNs += 5_000_000_000L;
     scheduler.afterClientWork(0);

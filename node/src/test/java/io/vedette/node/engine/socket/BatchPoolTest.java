@@ -13,7 +13,7 @@ class BatchPoolTest {
   private final BatchPool pool = new BatchPool();
 
   @Test
-  void theMemoryOfALongCommandServesTheNext() {
+  void theBufferOfALargeCommandIsReused() {
     CommandBatch first = pool.take();
     first.reserve(LONG_BYTES);
     pool.returnToPool(first);

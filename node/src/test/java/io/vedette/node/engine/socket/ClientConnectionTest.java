@@ -65,7 +65,7 @@ class ClientConnectionTest {
   }
 
   @Test
-  void theNewOwnerReceivesAllInputBehindTheHandover() {
+  void allInputAfterASocketHandoverGoesToTheNewOwner() {
     StringBuilder input = handOverAtLastsave();
     receive("AUTH secret\r\nLASTSAVE\r\nSET a 1\r\n");
     receive("PING\r\n*2\r\n$4\r\nEC");
@@ -87,7 +87,7 @@ class ClientConnectionTest {
   }
 
   @Test
-  void theDisconnectReachesTheShardAfterTheNewOwnersTurn() {
+  void afterAHandoverADisconnectIsReportedAfterQueuedEventLoopTasks() {
     handOverAtLastsave();
     receive("AUTH secret\r\nLASTSAVE\r\n");
     runShard();

@@ -141,7 +141,7 @@ class AccessTest {
   }
 
   @Test
-  void aPasswordThatWasSetLaterOutlivesAConfigRewrite() throws Exception {
+  void configRewriteKeepsAPasswordSetAtRuntime() throws Exception {
     rig.config.change(List.of("requirepass", "secret"), false);
     assertThat(ConfigRewriter.rewrite("", rig.config))
         .contains("user ann on")

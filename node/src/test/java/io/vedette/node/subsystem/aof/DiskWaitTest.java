@@ -20,7 +20,7 @@ class DiskWaitTest {
   }
 
   @Test
-  void anAnswerEndsTheWait() throws InterruptedException {
+  void theWaitEndsWhenTheDiskThreadResponds() throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch over = new CountDownLatch(1);
     Thread disk =

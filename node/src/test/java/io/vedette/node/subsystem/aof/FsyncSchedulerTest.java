@@ -10,7 +10,7 @@ class FsyncSchedulerTest {
   private final FsyncScheduler pacing = new FsyncScheduler();
 
   @Test
-  void alwaysWritesAndSyncsAtOnce() {
+  void appendfsyncAlwaysWritesAndSyncsImmediately() {
     pacing.restart(0);
     pacing.onAppended(10, 0);
     assertThat(next(FsyncPolicy.ALWAYS, 0)).isEqualTo(FsyncScheduler.Step.WRITE);

@@ -19,7 +19,7 @@ class FsyncWaitPolicyTest {
   }
 
   @Test
-  void aSlowDiskIsNotWaitedForButTriedNowAndThen() {
+  void stopsWaitingForASlowDiskButRetriesPeriodically() {
     for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
       assertThat(resting.isWorthwhile(1)).isTrue();
       resting.ended(false);

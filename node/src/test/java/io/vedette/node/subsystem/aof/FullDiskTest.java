@@ -49,7 +49,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aSlowDiskIsWaitedFor() {
+  void aSlowDiskCausesBackpressureInsteadOfErrors() {
     begin(FsyncPolicy.EVERYSEC);
     write();
     for (int i = 0; i < 30; i++) {

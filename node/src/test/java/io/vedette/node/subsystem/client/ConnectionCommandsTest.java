@@ -119,7 +119,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void oldKillTakesAnAddress() {
+  void theLegacyFormOfClientKillTakesAnAddress() {
     ShardRig.Connection other = rig.connect();
     assertThat(client.send("CLIENT KILL " + other.client.session().remoteAddress()))
         .isEqualTo("+OK");
@@ -142,7 +142,7 @@ class ConnectionCommandsTest {
   }
 
   @Test
-  void tooManyClientsAreTurnedAway() {
+  void connectionsAboveMaxclientsAreRejected() {
     rig.connect();
     rig.connect();
     ShardRig.Connection fourth = rig.connect();

@@ -270,7 +270,7 @@ class ClusterRepliesTest {
   }
 
   @Test
-  void anAddressThatCannotApplyCausesAWarning() throws Exception {
+  void anUnusableAnnouncedAddressCausesAWarning() throws Exception {
     assertThat(directory.ownAddressWarning(map.topology())).isEmpty();
     set("cluster-announce-port 65535");
     assertThat(directory.ownAddressWarning(map.topology())).contains("cluster-clients");

@@ -318,7 +318,7 @@ class ConfirmSubsystemTest {
   }
 
   @Test
-  void usersHavePoliciesOfTheirOwn() throws Exception {
+  void aPerUserPolicyAppliesUnlessTheConnectionOverridesIt() throws Exception {
     other.send("ACL SETUSER ledger on nopass ~* +@all");
     client.send("AUTH ledger x");
     assertThat(client.send("SET k a")).isEqualTo("+OK");

@@ -181,7 +181,7 @@ class UnconfirmedReadsTest {
           XAUTOCLAIM stream g c 0 0               | XPENDING stream g - + 9
           XSETID stream 9-9                       | XINFO STREAM stream
           """)
-  void aReadWaitsForTheWriteThatItShows(String write, String read) {
+  void aReadOfAnUnconfirmedWriteWaitsForItsConfirmation(String write, String read) {
     assertThat(master.send(write.equals("LOAD") ? LOAD : write)).isEmpty();
     assertWaits(reader.send(read.equals("LOAD") ? LOAD : read));
   }
@@ -197,7 +197,7 @@ class UnconfirmedReadsTest {
   }
 
   @Test
-  void aTimeoutDoesNotWaitForOtherKeys() {
+  void aBlockingTimeoutDoesNotWaitForWritesToUnrelatedKeys() {
     reader.send("BLPOP empty 1");
     master.send("DEL list");
     master.rig.nowMs += 1_001;

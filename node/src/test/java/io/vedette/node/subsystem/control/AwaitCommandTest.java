@@ -88,7 +88,7 @@ class AwaitCommandTest {
   }
 
   @Test
-  void aLostProxyLeavesItsOffersToOthers() {
+  void anElementOfferedToADisconnectedProxyIsOfferedToTheNextProxy() {
     await(proxy, 1, "a");
     await(other, 2, "a");
     client.send("RPUSH a 1");

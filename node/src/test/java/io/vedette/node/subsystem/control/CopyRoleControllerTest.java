@@ -48,7 +48,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void aReplicaHasItsSlotsOnlyWhileDataAndTopologyAreOfOneEpoch() {
+  void aReplicaHasItsSlotDataOnlyWhileDataAndTopologyEpochsMatch() {
     dataEpoch = 5;
     copy.onRecovered(5, ReplicationProgress.NO_PREDECESSOR);
     copy.onTopology(appointing("node-2", 5), 0);
@@ -192,7 +192,7 @@ class CopyRoleControllerTest {
   }
 
   @Test
-  void anOlderFenceIsAnsweredWithTheNewerPromise() {
+  void aFenceForAnOlderEpochIsAnsweredWithTheNewerEpoch() {
     copy.onTopology(appointing("node-2", 5), 0);
     copy.onFence(fence(9, false));
     FenceAck refused = copy.onFence(fence(8, false));

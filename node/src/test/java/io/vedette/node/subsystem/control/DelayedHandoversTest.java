@@ -27,7 +27,7 @@ class DelayedHandoversTest {
   }
 
   @Test
-  void anAcknowledgedFenceRestartsTheCount() {
+  void anAcknowledgedFenceResetsTheAttemptCount() {
     failAttempts(DelayedHandovers.MAX_ATTEMPTS);
     assertThat(handovers.tryDelay(epoch, false)).isFalse();
     failAttempts(DelayedHandovers.MAX_ATTEMPTS);

@@ -21,7 +21,7 @@ class IsolationDetectorTest {
   }
 
   @Test
-  void aMasterThatAcknowledgesAloneStaysUntilAMajorityHasThoseWrites() {
+  void aMasterIsNotIsolatedUntilAMajorityHasItsUnreplicatedWrites() {
     runWithoutReplicas(1_000);
     detector.onWrites(1, 50, false);
     runWithoutReplicas(10_000);
@@ -37,7 +37,7 @@ class IsolationDetectorTest {
   }
 
   @Test
-  void aPauseOfTheProcessIsNotSilence() {
+  void aProcessPauseDoesNotCountAsIsolation() {
     nowMs += 60_000;
     runWithoutReplicas(TICK_MS);
     assertThat(detector.isIsolated()).isFalse();

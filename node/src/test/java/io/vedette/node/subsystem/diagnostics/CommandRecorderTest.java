@@ -140,7 +140,7 @@ class CommandRecorderTest {
   }
 
   @Test
-  void everyTimeLiesInItsBucket() {
+  void everyLatencyMapsToTheCorrectHistogramBucket() {
     for (long ns : new long[] {0, 1, 15, 16, 17, 31, 32, 1000, 1024, 999_999, 1L << 39}) {
       int bucket = LatencyHistograms.bucket(ns);
       long highest = LatencyHistograms.highestNs(bucket);

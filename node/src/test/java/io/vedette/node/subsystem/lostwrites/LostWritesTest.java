@@ -67,7 +67,7 @@ class LostWritesTest {
   }
 
   @Test
-  void theFileHasTheWritesThatAreLostAndNothingElse() throws Exception {
+  void savesOnlyTheWritesAfterTheSharedOffset() throws Exception {
     write(3, "SET", "kept", "1");
     tick(50);
     write(3, "SET", "kept", "2");

@@ -49,7 +49,7 @@ class PreservationActorTest {
   }
 
   @Test
-  void reportsTheFileAndStops() {
+  void reportsTheSavedLostWritesFileToTheShardAndStops() {
     ActorRef<Void> actor = saveOneWrite(directory);
     LostWritesDirectory.Kept kept = shard.expectMessageClass(LostWritesTask.Saved.class).kept();
     assertThat(kept.writes()).isEqualTo(1);

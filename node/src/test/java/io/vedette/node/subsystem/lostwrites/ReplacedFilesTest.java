@@ -13,7 +13,7 @@ class ReplacedFilesTest {
   @TempDir private Path directory;
 
   @Test
-  void keptFilesOutliveTheirOriginals() throws IOException {
+  void preservedFilesSurviveTheDeletionOfTheOriginals() throws IOException {
     Path snapshot = Files.writeString(directory.resolve("dump.rdb"), "snapshot");
     Path aof = Files.writeString(Files.createDirectory(directory.resolve("aof")).resolve("1"), "x");
     Path kept = keep().orElseThrow();

@@ -48,7 +48,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void aTransactionIsRefusedAsAWholeOrWhenItIsQueued() {
+  void aTransactionGetsAnOomErrorAtExecOrWhileQueuing() {
     client.send("MULTI");
     client.send("SET k v");
     set("maxmemory", "50kb");
@@ -61,7 +61,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void aScriptIsStoppedBeforeItsFirstWriteOnly() {
+  void aScriptGetsAnOomErrorOnlyIfItHasNotWrittenYet() {
     set("maxmemory", "50kb");
     assertThat(client.send("EVAL \"return redis.call('set','k','v')\" 0")).startsWith(OOM);
     assertThat(client.send("EVAL \"redis.call('del','k1') return redis.call('set','k','v')\" 0"))
@@ -157,7 +157,7 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void aStringCreatedAtAnOffsetTakesOnlyItsLength() {
+  void setRangeOnANewKeyDoesNotOverallocate() {
     long before = rig.memory.usedBytes();
     client.send("SETRANGE sparse 100000 x");
     assertThat(rig.memory.usedBytes() - before).isBetween(100_000L, 120_000L);

@@ -23,7 +23,7 @@ class MemoryShareTest {
   }
 
   @Test
-  void theDataAndLogsOfAllCopiesTogetherExhaustTheProcess() {
+  void dataAndLogsOfAllCopiesCountTowardTheProcessMemoryLimit() {
     add(130 * MIB, 16 * MIB);
     add(130 * MIB, 16 * MIB);
     assertThat(share.isExhausted()).isFalse();
@@ -34,7 +34,7 @@ class MemoryShareTest {
   }
 
   @Test
-  void aCopyCanTellOtherSnapshotsFromData() {
+  void snapshotMemoryOfOtherCopiesIsCountedSeparatelyFromData() {
     long freeBytes = share.reserve(0, 0, 0).freeBytes();
     add(100, 0);
     share.reserve(0, 30, 0);
@@ -60,7 +60,7 @@ class MemoryShareTest {
   }
 
   @Test
-  void largeLogsKeepNothingForFollowersThatMightReturn() {
+  void backlogsGetNoExtraRetentionWhenTotalLogMemoryIsHigh() {
     add(0, 70 * MIB);
     assertThat(share.backlogs().allowsExceptions()).isTrue();
     add(0, 10 * MIB);

@@ -166,7 +166,7 @@ class ProcessCapacityTest {
   }
 
   @Test
-  void clientsResumeAfterAHoldThatEndsAtOnce() {
+  void clientsResumeAfterAWritePauseShorterThanOneTick() {
     snapshotBytes = 30 * MIB;
     rig.tick();
     rig.state.holdsWrites = true;
@@ -193,7 +193,7 @@ class ProcessCapacityTest {
   }
 
   @Test
-  void aBlockedCommandCountsWithAllItsCopies() {
+  void usedMemoryIncludesEveryCopyOfABlockedCommandsArguments() {
     client.send("BLPOP " + "k".repeat(50_000) + " 0");
     assertThat(rig.memory.usedBytes()).isBetween(200_000L, 400_000L);
   }

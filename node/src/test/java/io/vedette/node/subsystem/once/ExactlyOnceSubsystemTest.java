@@ -45,7 +45,7 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
-  void aCommandThatOlderRedisReplicasRejectHasItsOwnBlock() {
+  void aCommandUnknownToOlderRedisIsReplicatedInASeparateTransaction() {
     proxy.send("HSET h f v");
     proxy.send("VEDETTE RESUME 7 1 0");
     proxy.send("VEDETTE NUMBER 0 1 111");
@@ -55,7 +55,7 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
-  void duringAnUpgradeTheRecordsAreThoseOfTheEarlierRelease() {
+  void writesReplyRecordsInTheOldFormatDuringAnUpgrade() {
     table.setUpgrading(true);
     proxy.send("VEDETTE RESUME 7 1 0");
     proxy.send("VEDETTE NUMBER 0 1 11");
@@ -95,7 +95,7 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
-  void aSequenceExpiresOnlyWithoutItsConnection() {
+  void aSequenceExpiresOnlyAfterItsConnectionCloses() {
     proxy.send("VEDETTE RESUME 7 1 0");
     pass(2 * ExactlyOnceSubsystem.EXPIRY_MS);
     proxy.close();
@@ -109,7 +109,7 @@ class ExactlyOnceSubsystemTest {
   }
 
   @Test
-  void aSequenceExpiresWhenItsConnectionResumesAnother() {
+  void aSequenceExpiresAfterItsConnectionSwitchesToANewSequence() {
     proxy.send("VEDETTE RESUME 7 1 0");
     proxy.send("VEDETTE RESUME 8 1 0");
     pass(2 * ExactlyOnceSubsystem.EXPIRY_MS);

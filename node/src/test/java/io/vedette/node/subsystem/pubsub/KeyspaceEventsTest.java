@@ -123,7 +123,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void anEventOfItsOwnCommandFollowsTheReply() {
+  void aClientGetsTheReplyBeforeTheEventThatItsCommandCaused() {
     select("KEA");
     client.send("HELLO 3");
     client.send("SUBSCRIBE __keyevent@0__:set");

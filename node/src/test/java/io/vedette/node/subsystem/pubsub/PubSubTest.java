@@ -27,7 +27,7 @@ class PubSubTest {
   }
 
   @Test
-  void keepsShardChannelsApart() {
+  void shardChannelsAreSeparateFromRegularChannelsOfTheSameName() {
     subscriber.send("HELLO 3");
     assertThat(subscriber.send("SSUBSCRIBE a")).isEqualTo(">3 $10 ssubscribe $1 a :1");
     assertThat(subscriber.send("SUBSCRIBE a")).isEqualTo(">3 $9 subscribe $1 a :1");
@@ -53,7 +53,7 @@ class PubSubTest {
   }
 
   @Test
-  void aMessageToItsOwnPublisherFollowsTheReply() {
+  void aSubscribedPublisherGetsTheReplyBeforeTheMessage() {
     subscriber.send("HELLO 3");
     subscriber.send("SUBSCRIBE a");
     assertThat(subscriber.send("PUBLISH a x")).isEqualTo(":1 >3 $7 message $1 a $1 x");

@@ -264,7 +264,7 @@ class AofLoaderTest {
   }
 
   @Test
-  void refusesATornTailWhenToldTo() throws Exception {
+  void refusesATornTailIfAofLoadTruncatedIsNo() throws Exception {
     byte[] whole = increment(head(ID, 0, 1, 0), command("SET", "a", "1"));
     Path path = file(NAME + ".1.incr.aof", Arrays.copyOf(whole, whole.length - 3));
     manifest(increments(1));

@@ -131,7 +131,7 @@ class DataFileGuardTest {
   }
 
   @Test
-  void acceptsItsOwnFileFromBeforeAMigration() throws Exception {
+  void acceptsAFileThatThisShardWroteBeforeAMigration() throws Exception {
     assertThat(start(topology(2, 5, 1), origin("db", 0, 1, 1, 0), "a", "b")).isTrue();
     assertThat(guard.origin()).contains(new ShardOrigin("db", "shard-0", 5, 1, SlotSet.even(0, 2)));
   }
@@ -148,13 +148,13 @@ class DataFileGuardTest {
   }
 
   @Test
-  void refusesAnotherDatabasesFileOfOtherSlots() throws Exception {
+  void refusesAFileFromADifferentDatabaseWithDifferentSlots() throws Exception {
     assertThat(start(topology(2, 5, 1), origin("other", 0, 1, 1, 0), "a")).isFalse();
     assertRefused("it belongs to shard-0 of 'other'");
   }
 
   @Test
-  void refusesOtherSlotsThatNoMigrationExplains() throws Exception {
+  void refusesAFileWithDifferentSlotsIfNoMigrationOccurred() throws Exception {
     assertThat(start(topology(2, 1, 0), origin("db", 0, 3, 7, 0), "b")).isFalse();
     assertRefused("it was written for slots 0-");
   }

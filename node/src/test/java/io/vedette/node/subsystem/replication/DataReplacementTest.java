@@ -90,7 +90,7 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
     "RELEASE, true", "RELEASE, false",
     "REMOVAL, true", "REMOVAL, false"
   })
-  void noDataFileStartsBeforeTheWritesAreSaved(Cause cause, boolean hasAof) throws Exception {
+  void lostWritesAreSavedBeforeANewRdbOrAofIsStarted(Cause cause, boolean hasAof) throws Exception {
     replaceData(cause);
     requestNewFile(hasAof);
     assertThat(directory.resolve("replaced")).as("written by the shard's thread").doesNotExist();

@@ -88,7 +88,7 @@ class EpochCatchUpTest {
   }
 
   @Test
-  void aReplicaOfALaggingReplicaLagsWithIt() {
+  void aChainedReplicaAdoptsTheNewEpochOnlyAfterCatchingUp() {
     successor.replication.becomeMaster(2);
     long began = successor.replication.offset();
     lagging.replication.follow(successor.endpoint, 2, world.nowMs);

@@ -168,7 +168,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
   }
 
   @Test
-  void aResyncWaitsForThoseOfOtherCopiesButNotForever() {
+  void aResyncWaitsALimitedNumberOfTimesForConcurrentResyncs() {
     for (int attempt = 1; attempt <= 8; attempt++) {
       otherSnapshotBytes = 300;
       receive(stored(300));
@@ -186,7 +186,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aReleaseDuringAShutdownDoesNotFailIt(boolean isSyncing) {
+  void releasingTheDataDuringAShutdownDoesNotFailTheShutdown(boolean isSyncing) {
     FileSnapshots snapshots =
         new FileSnapshots(
             rig.snapshots, idle(SnapshotPorts.class), () -> SnapshotSettings.DEFAULT, () -> 0);

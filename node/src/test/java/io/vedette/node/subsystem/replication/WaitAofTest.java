@@ -166,7 +166,7 @@ class WaitAofTest {
   }
 
   @Test
-  void needsAFileForTheLocalCount() {
+  void numLocalFailsIfTheAofIsDisabled() {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     disk.enabled = false;
@@ -177,7 +177,7 @@ class WaitAofTest {
   }
 
   @Test
-  void aDemotedMasterUnblocksAndAReplicaRefuses() {
+  void demotionUnblocksWaitersAndAReplicaRejectsWaitAof() {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);

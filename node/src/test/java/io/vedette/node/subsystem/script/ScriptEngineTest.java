@@ -44,7 +44,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aScriptReadsAndWritesByItsKeys() {
+  void aScriptReadsAndWritesItsDeclaredKeys() {
     assertThat(eval("return redis.call('set', KEYS[1], 'v')", "k")).isEqualTo("+OK");
     assertThat(eval("return redis.call('get', KEYS[1])", "k")).isEqualTo("$1 v");
   }
@@ -60,7 +60,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void aScriptWithinATransactionWritesIntoIt() {
+  void scriptWritesInsideMultiAreReplicatedInTheSameTransaction() {
     client.send("MULTI");
     client.send("SET x 1");
     send(client, "EVAL", "return redis.call('incr', 'x')", "0");
@@ -83,7 +83,7 @@ class ScriptEngineTest {
   }
 
   @Test
-  void pcallIsOneLevelOfTheStack() {
+  void pcallCountsAsAStackLevelForErrorPositions() {
     assertThat(eval("return {pcall(error, 'x', 1)}")).isEqualTo("*2 $-1 $1 x");
     assertThat(eval("return {pcall(error, 'x', 2)}")).isEqualTo("*2 $-1 $16 user_script:1: x");
     assertThat(eval("return {pcall()}")).isEqualTo("*2 $-1 $31 attempt to call a boolean value");

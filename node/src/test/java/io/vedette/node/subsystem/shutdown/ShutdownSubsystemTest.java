@@ -27,7 +27,7 @@ class ShutdownSubsystemTest implements ShutdownCoordinator {
   }
 
   @Test
-  void ignoresAPrepareThatItsCancelHasOvertaken() {
+  void ignoresAPrepareThatArrivesAfterItsCancel() {
     rig.on(new ShutdownMessage.Cancel(1));
     rig.on(new ShutdownMessage.Prepare(1, ShutdownRequest.DEFAULT));
     assertThat(subsystem.shutdown().holdsCommands()).isFalse();
@@ -37,7 +37,7 @@ class ShutdownSubsystemTest implements ShutdownCoordinator {
   }
 
   @Test
-  void aCancelFailsOnlyTheClientsOfItsAttempt() {
+  void cancellingAShutdownAttemptFailsOnlyTheClientsThatRequestedIt() {
     List<String> failed = new ArrayList<>();
     subsystem.request(ShutdownRequest.DEFAULT, () -> failed.add("first"));
     subsystem.request(ShutdownRequest.DEFAULT, () -> failed.add("second"));

@@ -32,7 +32,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void keysOfSeveralSlotsAreRefusedThoughAllAreHere() {
+  void crossSlotCommandsAreRefusedEvenIfTheShardOwnsAllSlots() {
     begin();
     assertThat(client.send("MSET " + out(0) + " 1 " + out(1) + " 2")).isEqualTo(CROSS_SLOT);
     assertThat(client.send("MGET " + in(0) + " " + in(1))).isEqualTo(CROSS_SLOT);
@@ -55,7 +55,7 @@ class ClusterRedirectionTest {
   }
 
   @Test
-  void thereIsOneDatabase() {
+  void clusterModeAllowsOnlyDatabaseZero() {
     begin();
     assertThat(client.send("SELECT 0")).isEqualTo("+OK");
     assertThat(client.send("SELECT 1")).isEqualTo("-ERR SELECT is not allowed in cluster mode");

@@ -169,7 +169,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void directClientsAreToldWhereKeysAre() {
+  void directClientsGetMovedForMigratedKeys() {
     rig.leaving();
     assertThat(client.send("SET " + in(0) + " 1")).isEqualTo("+OK");
     rig.left();
@@ -185,7 +185,7 @@ class MigratingKeysReplicationTest {
   }
 
   @Test
-  void aTransactionDoesNotRunWhereItsKeysWere() {
+  void execReturnsMovedIfItsKeysMigratedAfterQueuing() {
     client.send("MULTI");
     client.send("SET " + in(0) + " 1");
     rig.leaving();

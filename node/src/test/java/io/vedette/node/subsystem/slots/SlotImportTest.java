@@ -197,7 +197,7 @@ class SlotImportTest {
   }
 
   @Test
-  void scriptsAreCopiedAndPassedOn() {
+  void scriptsAreImportedAndPropagatedToReplicas() {
     stream(resp("REPLCONF", "capa", "vedette-kept-script:return 1"));
     stream(resp("REPLCONF", "capa", "vedette-script:return 2") + resp("REPLCONF", "GETACK", "*"));
     List<CachedScript> scripts = rig.shard.keyspace.scripts().all();
@@ -301,7 +301,7 @@ class SlotImportTest {
   }
 
   @Test
-  void nothingRestartsDuringASlotHandover() {
+  void theImportDoesNotRestartDuringASlotHandover() {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
     copying.onFlushed();
@@ -314,14 +314,14 @@ class SlotImportTest {
   }
 
   @Test
-  void aWriteToADatabaseThatDoesNotExistHereRestartsTheCopy() {
+  void aWriteToADatabaseMissingOnTheTargetRestartsTheImport() {
     stream(resp("SELECT", "16") + resp("SET", in(2), "x"));
     assertThat(copying.hasAllKeys()).isFalse();
     assertThat(copying.reachedOffset()).isEqualTo(-1);
   }
 
   @Test
-  void aWriteThatFailsHereIsReported() {
+  void aWriteThatFailsOnTheTargetIsLoggedAsAWarning() {
     List<String> warnings = new ArrayList<>();
     rig.shard.keyspace.dropped().reportTo(warnings::add);
     stream(resp("LPUSH", in(0), "x"));
@@ -362,7 +362,7 @@ class SlotImportTest {
   }
 
   @Test
-  void aFlushOfALargeDatabaseRestartsTheCopyButNotForever() {
+  void aFlushOfALargeDatabaseRestartsTheImportButASecondFlushDoesNot() {
     for (int i = 0; i < ImportedKeys.MAX_SCANNED_KEYS; i++) {
       put(rig.shard.keyspace.database(0), "{" + out(0) + "}" + i, Database.NO_EXPIRY);
     }

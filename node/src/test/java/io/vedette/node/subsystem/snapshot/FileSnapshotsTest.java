@@ -211,7 +211,7 @@ class FileSnapshotsTest {
   }
 
   @Test
-  void anErrorOfTheDiskIsReportedAndLeavesNothing() throws Exception {
+  void aDiskErrorIsReportedAndLeavesNoFile() throws Exception {
     fill(3_000, 300);
     disk.full = true;
     begin();

@@ -22,7 +22,7 @@ class SaveScheduleTest {
   }
 
   @Test
-  void isDueWhenAnyPointIsReached() {
+  void aSaveIsDueWhenAnySavePointIsReached() {
     assertThat(due(0, 5000)).isFalse();
     assertThat(due(1, 899)).isFalse();
     assertThat(due(1, 900)).isTrue();

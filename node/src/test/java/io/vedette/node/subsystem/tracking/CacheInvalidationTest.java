@@ -88,7 +88,7 @@ class CacheInvalidationTest {
 
   /** The redirect target's connection is still open, because its last reply is not sent yet. */
   @Test
-  void quitBreaksARedirect() {
+  void quitOfTheRedirectTargetCausesTrackingRedirBroken() {
     ShardRig.Connection ear = rig.connect();
     ear.closesLate = true;
     reads("CLIENT TRACKING ON REDIRECT 3", "GET k");
@@ -117,7 +117,7 @@ class CacheInvalidationTest {
   }
 
   @Test
-  void nothingIsKeptWithoutTracking() {
+  void noKeyStaysTrackedAfterTrackingOffAndAWrite() {
     reads("CLIENT TRACKING ON", "GET k", "CLIENT TRACKING OFF");
     assertThat(heardAfter("SET k 1")).isEmpty();
     assertThat(trackedKeys()).isEqualTo(0L);

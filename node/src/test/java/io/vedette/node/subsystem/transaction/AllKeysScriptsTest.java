@@ -102,7 +102,7 @@ class AllKeysScriptsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"*", "{a}*"})
-  void scriptsAndTheProxyContinueEachOthersScan(String pattern) {
+  void scanCursorsAreInterchangeableBetweenScriptsAndTheProxy(String pattern) {
     fill(0, "{b}", 300);
     fill(2, "{a}", 300);
     List<String> keys = new ArrayList<>();

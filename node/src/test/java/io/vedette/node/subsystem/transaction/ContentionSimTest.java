@@ -25,13 +25,13 @@ class ContentionSimTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void writersTakeTurns(long seed) {
+  void contendingWritersAreNotStarved(long seed) {
     allGetTheirShare(seed, _ -> "MULTI|INCR b|INCR a|EXEC");
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void readersThatOverlapLetAWriterIn(long seed) {
+  void overlappingReadersDoNotStarveAWriter(long seed) {
     allGetTheirShare(seed, who -> who == 0 ? "INCR b" : "LCS b a");
   }
 

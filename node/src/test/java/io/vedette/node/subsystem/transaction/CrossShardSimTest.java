@@ -338,7 +338,7 @@ class CrossShardSimTest {
   /** Scripts can access undeclared keys on any shard. */
   @ParameterizedTest
   @MethodSource("sixSeeds")
-  void scriptsMayBuildTheirKeys(long seed) {
+  void scriptsWithComputedKeyNamesBehaveAsOnASingleServer(long seed) {
     compareWithOneServer(seed, SCRIPTS);
   }
 

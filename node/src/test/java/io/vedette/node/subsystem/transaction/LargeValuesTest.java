@@ -36,7 +36,7 @@ class LargeValuesTest {
   }
 
   @Test
-  void aStreamReadShipsNoStream() {
+  void aCrossShardXreadDoesNotTransferWholeStreams() {
     fillStreams();
     rig.ask(2, "XGROUP", "CREATE", "a", "g", "0");
     String first = "*2|*2|$1|b|*1|*2|$3|1-0|*2|$1|f|$1|1|*2|$1|a|*1|*2|$3|1-0|*2|$1|f|$2|-1";
@@ -127,7 +127,7 @@ class LargeValuesTest {
   }
 
   @Test
-  void aScriptWritesToAnotherShardOnlyIfThatHasMemory() {
+  void aScriptFailsWithOomIfTheRemoteShardLacksMemory() {
     String script =
         "EVAL redis.call('incr','a')return(redis.call('append','b',string.rep('x',2^20))) 2 a b";
     MaxMemoryEnforcer memory = rig.shards.getFirst().memory;

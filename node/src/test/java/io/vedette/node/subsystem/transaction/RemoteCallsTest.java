@@ -85,7 +85,7 @@ class RemoteCallsTest {
         "n=n+call('incr',k) if i%25==0 then call('rename',k,'{c}'..i) n=n+call('incr','{a}'..(i+1)) end",
         "call('select',i%2) n=n+call('incr','{a}'..(n%9))"
       })
-  void wrongPredictionsChangeNothing(String body) {
+  void mispredictedCallsDoNotAffectAScriptsReplyOrWrites(String body) {
     String fill =
         "for i=1,300 do if i%4~=0 then redis.call('set','{a}'..i,i) end redis.call('hset','a',i,'1'..i) end";
     fill(2, fill);
@@ -199,7 +199,7 @@ class RemoteCallsTest {
   }
 
   @Test
-  void commandsWithoutKeysWaitForAnAnsweredCommit() {
+  void keylessCommandsWaitUntilAnAcknowledgedCommitIsApplied() {
     rig.call(client, "MSET b 0 c 0", "DEL b c");
     rig.awaitRest();
     client.send(eval("call('set','b',1) call('set','c',1)"));
@@ -259,7 +259,7 @@ class RemoteCallsTest {
   }
 
   @Test
-  void theFirstCallOfAScriptIsNotOvertaken() {
+  void commandsPipelinedAfterAScriptsFirstRunExecuteInOrder() {
     String script = "EVAL return(redis.call('set','c','script')) 1 b";
     assertThat(rig.call(client, script, "SET c later", "GET c")).isEqualTo("+OK|+OK|$5|later");
     assertThat(rig.call(client, "MULTI", script.replace("'c'", "'a'"), "EXEC", "GET a"))

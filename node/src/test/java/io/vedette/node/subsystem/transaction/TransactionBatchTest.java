@@ -41,7 +41,7 @@ class TransactionBatchTest {
   }
 
   @Test
-  void anUndeclaredKeyDoesNotRepeatTheOtherMembers() {
+  void eachTransactionInABatchAppliesOnceDespiteAnUndeclaredKey() {
     String script = "EVAL return(redis.call('incr','c')) 2 a b";
     List<FakeClient> clients = sendTogether(List.of(TRANSFER, TRANSFER, script, TRANSFER));
     clients.forEach(this::replyOf);
@@ -49,7 +49,7 @@ class TransactionBatchTest {
   }
 
   @Test
-  void aKeyThatStaysLockedDoesNotBlockTheOtherMembers() {
+  void aLockedKeyDoesNotBlockUnrelatedTransactionsInTheBatch() {
     rig.shards
         .get(2)
         .keyspace

@@ -101,7 +101,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aShardWithoutMemoryRefusesOnlyWhatNeedsMemory() {
+  void anOutOfMemoryShardRefusesAllocatingWritesButAllowsDeletes() {
     rig.call(client, "SET b 1");
     shardB.state.lacksMemory = () -> true;
 
@@ -145,7 +145,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aCommandGivesUpOnAKeyThatStaysLocked() {
+  void aCommandFailsWithTryAgainIfItsKeyStaysLocked() {
     prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
 
     assertThat(rig.call(other, "INCR b", "INCR {b}behind")).startsWith("-TRYAGAIN").endsWith(":1");
@@ -218,7 +218,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aPopThatWaitedForALockTakesNothingForAClientThatLeft() {
+  void aBlpopWaitingForALockPopsNothingIfTheClientDisconnects() {
     prepareOnShardB("MULTI", "INCR a", "RPUSH b job", "EXEC");
     other.send("BLPOP b 0");
     rig.call(rig.proxies.getFirst().client(), "GET {b}x", "GET {b}y");
@@ -231,7 +231,7 @@ class TransactionFaultsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"VEDETTELOCKED", "ELSEWHERE", "STALEPROXY", "READONLY"})
-  void aScriptCannotPassItsErrorOffAsARefusal(String code) {
+  void aScriptErrorWithARefusalCodeIsReturnedAsAPlainError(String code) {
     String script = "EVAL redis.call('incr',KEYS[1])return{err=ARGV[1]} 1 b " + code;
 
     assertThat(rig.call(client, script, "GET b")).isEqualTo("-ERR " + code + "|$1|1");
@@ -301,7 +301,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aStreamHasNoKeyOfAnotherShard() {
+  void aShardsReplicationStreamContainsOnlyLocalKeys() {
     rig.call(client, "SADD {b}only-read member");
 
     assertThat(rig.call(client, "SUNIONSTORE a {b}only-read")).isEqualTo(":1");
@@ -349,7 +349,7 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aCommitRecordOutlastsAnyDelay() {
+  void aCommitRecordIsKeptUntilADelayedParticipantCommits() {
     prepareOnShardB("EVAL redis.call('incr','a')return(redis.call('incr','b')) 2 a b");
     rig.deaf.add(0);
     rig.deaf.remove(2);

@@ -13,7 +13,7 @@ class RefusedRepliesTest {
   }
 
   @Test
-  void pushMessagesBetweenThemAreKept() {
+  void pushMessagesAreKeptWhenRepliesAreReplacedByErrors() {
     assertThat(refused(">2\r\n$7\r\nmessage\r\n:1\r\n+OK\r\n"))
         .isEqualTo(">2\r\n$7\r\nmessage\r\n:1\r\n-NO\r\n");
   }

@@ -46,7 +46,7 @@ class ExpireCommandsTest {
   }
 
   @Test
-  void replicaNeverDeletesByItself() {
+  void aReplicaHidesExpiredKeysButDoesNotDeleteThem() {
     redis.run("SET k v");
     redis.keyspace().expiryPolicy(ExpiryPolicy.KEEP);
     assertThat(redis.run("PEXPIREAT k 1")).isEqualTo(":1");

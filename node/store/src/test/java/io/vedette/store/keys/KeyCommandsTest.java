@@ -50,7 +50,7 @@ class KeyCommandsTest {
   }
 
   @Test
-  void copyingAndMovingBetweenDatabases() {
+  void copyMoveAndSwapDbWorkAcrossDatabases() {
     redis.run("SET a 1 EX 100");
     assertThat(redis.run("COPY a b")).isEqualTo(":1");
     assertThat(redis.run("COPY a b")).isEqualTo(":0");

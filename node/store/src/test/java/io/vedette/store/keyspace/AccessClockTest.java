@@ -24,7 +24,7 @@ class AccessClockTest {
   }
 
   @Test
-  void aNewKeyStartsAtFiveAndItsFirstUseAlwaysCounts() {
+  void theLfuCounterStartsAtFiveAndIncrementsOnTheFirstAccess() {
     assertThat(frequency()).isEqualTo(5);
     get(database, "k");
     assertThat(frequency()).isEqualTo(6);

@@ -123,7 +123,7 @@ class EvictionTest {
   }
 
   @Test
-  void keepsACandidateThatWasAccessed() {
+  void doesNotEvictACandidateThatWasAccessedAfterSampling() {
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
     for (int i = 0; i < 5; i++) {
       set(database, "k" + i, "v");

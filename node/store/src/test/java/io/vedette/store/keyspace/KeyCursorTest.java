@@ -49,7 +49,8 @@ class KeyCursorTest {
   }
 
   @Property
-  void aWideOnlyReaderSkipsNoKeys(@ForAll long hash, @ForAll @IntRange(max = 24) int depth) {
+  void aCompactCursorDecodedInTheWideFormatSkipsNoKeys(
+      @ForAll long hash, @ForAll @IntRange(max = 24) int depth) {
     long prefix = prefix(hash, depth);
     long given = KeyCursor.compact(wide(prefix, depth, 5));
     long understood = given >>> KeyCursor.DEPTH_BITS + KeyCursor.HOME_BITS;

@@ -78,7 +78,7 @@ class MigratingKeysTest {
   }
 
   @Test
-  void adoptedDataIsRecounted() {
+  void migratingKeysAreRecountedAfterAKeyspaceIsLoaded() {
     keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
     Keyspace loaded = Keys.keyspace();
     for (int i = 0; i < 1000; i++) {
@@ -109,7 +109,7 @@ class MigratingKeysTest {
   }
 
   @Test
-  void ownKeysAreEvictedBeforeImportedOnesAndDepartedKeysFirst() {
+  void evictionSkipsImportedKeysAndPrefersKeysOfMigratedSlots() {
     List<String> evicted = new ArrayList<>();
     Eviction eviction = fillForEviction(2_000, evicted);
     for (EvictionPolicy policy :

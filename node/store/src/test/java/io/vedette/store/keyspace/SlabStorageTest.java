@@ -18,7 +18,7 @@ class SlabStorageTest {
 
   /** Each value contains its key, so a reference to another key's cell cannot go unnoticed. */
   @Property(tries = 20)
-  void everyKeyAndAnOpenSnapshotKeepTheirOwnBytes(@ForAll long seed) {
+  void randomWritesCorruptNeitherLiveValuesNorAnOpenSnapshot(@ForAll long seed) {
     keyspace.clear();
     Random random = new Random(seed);
     int keys = 50 + random.nextInt(4_000);

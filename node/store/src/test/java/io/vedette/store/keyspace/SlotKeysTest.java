@@ -17,7 +17,7 @@ class SlotKeysTest {
   }
 
   @Test
-  void everyKeyIsCountedInSlices() {
+  void countsAllKeysOfASlotIncrementally() {
     int slot = Slots.slotOf("tag".getBytes(StandardCharsets.US_ASCII));
     for (int i = 0; i < 5_000; i++) {
       put("{tag}" + i);

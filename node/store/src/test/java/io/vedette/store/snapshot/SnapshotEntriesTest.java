@@ -170,7 +170,7 @@ class SnapshotEntriesTest {
         "HEXPIRE large 99 FIELDS 1 f1",
         "SETBIT bits 7 1"
       })
-  void aSmallChangeOfALargeValueRetainsLittle(String write) {
+  void aSmallWriteToALargeValueRetainsLittleSnapshotMemory(String write) {
     redis.run("SETBIT bits 8000000 1");
     for (int i = 0; i < 20_000; i++) {
       redis.run("HSET large f" + i + " value" + i);

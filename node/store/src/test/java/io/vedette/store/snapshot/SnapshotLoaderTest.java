@@ -63,14 +63,14 @@ class SnapshotLoaderTest {
   }
 
   @Test
-  void isSilentIfItKeepsEverything() throws RdbException {
+  void logsNoWarningIfNoLiveDataIsDropped() throws RdbException {
     String version = "fa" + string("valkey-ver") + string("9.2.0");
     String expired = "fc 0100000000000000 00 0161 0162";
     assertThat(load(version + expired + STREAM + "4064 4064 00 00 00 fe01 00 0161 0162")).isEmpty();
   }
 
   @Test
-  void namesTheFirstCasesOfEachKindAndCountsTheRest() throws RdbException {
+  void logsTheFirstDroppedItemsOfEachKindAndCountsTheRest() throws RdbException {
     assertThat(load("02 0161 00".repeat(25) + "fa 0178 0179"))
         .hasSize(12)
         .endsWith(

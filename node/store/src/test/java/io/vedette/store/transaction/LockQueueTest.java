@@ -46,7 +46,7 @@ class LockQueueTest {
   }
 
   @Test
-  void readersShareButDoNotOvertakeAWriter() {
+  void readersShareALockButQueueBehindAWaitingWriter() {
     lock("reader-1", false, "k");
     lock("reader-2", false, "k");
     lock("writer", true, "k");
@@ -59,7 +59,7 @@ class LockQueueTest {
   }
 
   @Test
-  void aReservationGoesFirstAndEndsIfItsCommandNeverComes() {
+  void aReservationHasPriorityAndExpiresIfUnused() {
     lock("holder", true, "k");
     lock("next", true, "k");
     queue.addReservation(new LockScope(Set.of("k"), true), () -> granted.add("command"));
@@ -98,7 +98,7 @@ class LockQueueTest {
   }
 
   @Test
-  void onlyAnOlderRequestWoundsTheHolderAndItGoesFirst() {
+  void onlyAnOlderRequestWoundsTheHolderAndGetsTheLockNext() {
     lockAt(5, "holder", true, "k");
     lockAt(9, "younger", true, "k");
     assertThat(wounded).isEmpty();

@@ -8,7 +8,7 @@ class AuthRateLimiterTest {
   private final AuthRateLimiter limit = new AuthRateLimiter();
 
   @Test
-  void refusesAfterAHundredWrongGuessesOfOneAddressOnly() {
+  void blocksOnlyTheAddressThatFailedAHundredLogins() {
     assertThat(guesses("10.0.0.1", 500, 0)).isEqualTo(AuthRateLimiter.PER_SECOND);
     assertThat(limit.allows("10.0.0.1", 0)).isFalse();
     assertThat(limit.allows("10.0.0.2", 0)).isTrue();

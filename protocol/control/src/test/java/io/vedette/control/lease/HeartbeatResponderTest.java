@@ -104,7 +104,7 @@ class HeartbeatResponderTest {
   }
 
   @Test
-  void aGrantCountsThatArrivedAfterTheCopyReadTheClock() {
+  void aGrantReceivedAfterTheCopyReadTheClockRenewsTheLease() {
     Lease lease = new Lease(1);
     lease.appoint(1);
     responder.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);
@@ -113,7 +113,7 @@ class HeartbeatResponderTest {
   }
 
   @Test
-  void grantsThatWaitInTheQueueOfABusyCopyCount() {
+  void grantsQueuedForABusyCopyRenewItsLease() {
     Lease lease = new Lease(1);
     lease.appoint(1);
     responder.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);

@@ -18,7 +18,7 @@ class LeaseTest {
   private final Lease lease = new Lease(3);
 
   @Test
-  void oneOfThreeSentinelsIsNotEnough() {
+  void theLeaseNeedsGrantsFromTwoOfThreeSentinels() {
     lease.appoint(7);
     lease.onGrant(S1, 7, 100, 1_000, 110);
     assertThat(lease.isHeld(111)).isFalse();
@@ -58,7 +58,7 @@ class LeaseTest {
   }
 
   @Test
-  void reorderedChecksNeverShortenIt() {
+  void reorderedGrantsNeverShortenTheLease() {
     lease.appoint(7);
     lease.onGrant(S1, 7, 500, 1_000, 510);
     lease.onGrant(S2, 7, 500, 1_000, 510);
@@ -67,7 +67,7 @@ class LeaseTest {
   }
 
   @Test
-  void revokedOrNeverAppointedMeansNotHeld() {
+  void theLeaseIsNotHeldBeforeAppointmentOrAfterRevocation() {
     lease.onGrant(S1, 7, 100, 1_000, 110);
     lease.onGrant(S2, 7, 100, 1_000, 110);
     assertThat(lease.isHeld(111)).isFalse();
@@ -78,7 +78,7 @@ class LeaseTest {
   }
 
   @Test
-  void echoesFromTheFutureOrWithoutGrantAreIgnored() {
+  void grantsWithAFutureOrMissingTimestampAreIgnored() {
     lease.appoint(7);
     lease.onGrant(S1, 7, 10_000, 1_000, 110);
     lease.onGrant(S2, 7, 10_000, 1_000, 110);
@@ -87,7 +87,7 @@ class LeaseTest {
   }
 
   @Test
-  void onlyTheGrantsOfTheGroupCount() {
+  void grantsFromSentinelsOutsideTheGroupAreIgnored() {
     List<SentinelGroup.Member> all =
         IntStream.rangeClosed(1, 3)
             .mapToObj(i -> new SentinelGroup.Member(new Endpoint("s", i), ""))

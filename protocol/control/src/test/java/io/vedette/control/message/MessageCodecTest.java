@@ -34,7 +34,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void aCheckStaysSmall() {
+  void aHealthCheckEncodesToLessThan40Bytes() {
     Endpoint from = new Endpoint("127.0.0.1", 25_000);
     byte[] bytes =
         MessageCodec.encode(new HealthCheck(from, "shard-0", 1_000, 7, 1_000_000, 1_000));
@@ -42,7 +42,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void anotherVersionIsRefusedByName() {
+  void anUnknownVersionIsRefusedWithTheVersionInTheError() {
     byte[] bytes = MessageCodec.encode(new Samples(1).all().getFirst());
     bytes[0] = 9;
     assertThatThrownBy(() -> MessageCodec.decode(bytes))
@@ -51,7 +51,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void anUnknownTypeIsRefusedByNumber() {
+  void anUnknownTypeIsRefusedWithItsNumberInTheError() {
     byte[] bytes = MessageCodec.encode(new Samples(1).all().getFirst());
     bytes[1] = 99;
     assertThatThrownBy(() -> MessageCodec.decode(bytes))

@@ -324,7 +324,7 @@ class ControlPortTest {
   }
 
   @Test
-  void withoutASecretAPortIsOpenUnlessThatIsForbidden() throws Exception {
+  void withoutASecretThePortIsOpenUnlessControlOpenIsNo() throws Exception {
     List<String> anywhere = List.of("*");
     assertThat(PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", anywhere).isOpen()).isTrue();
     assertThat(PeerAuthentication.of("", Openness.YES, "db", anywhere).isOpen()).isTrue();

@@ -116,7 +116,7 @@ class PeerConnectionTest {
   }
 
   @Test
-  void rejectsAMemberThatHasAnotherAddress() throws Exception {
+  void rejectsAPeerWhoseAddressDiffersFromTheDialledAddress() throws Exception {
     PeerAuthentication auth = auth(SECRET, Openness.NO);
     Endpoint target = freeAddress();
     try (ControlTransport _ = ControlTransport.open(target, BIND, 2, auth);

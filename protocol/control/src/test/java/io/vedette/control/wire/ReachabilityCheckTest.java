@@ -52,7 +52,7 @@ class ReachabilityCheckTest {
   }
 
   @Test
-  void aDeadPeerDelaysNothing() {
+  void aDeadPeerDoesNotDelayReadiness() {
     sentinel.onReply(S0, running(S2), 0);
     assertThat(sentinel.problems(0)).isEmpty();
   }
@@ -67,13 +67,13 @@ class ReachabilityCheckTest {
   }
 
   @Test
-  void theCheckDoesNotPassBecauseAllReportsHaveExpired() {
+  void expiredReportsDoNotMakeTheCheckPass() {
     sentinel.onReply(S0, running(NODE), 0);
     assertThat(sentinel.problems(ReachabilityCheck.REPORT_VALID_MS)).isNotEmpty();
   }
 
   @Test
-  void anEarlierReleaseProvesReachabilityButVouchesForNoOtherSentinel() {
+  void aReplyFromAnOlderReleaseConfirmsOnlyItsSender() {
     sentinel.onReply(S0, Optional.empty(), 0);
     assertThat(sentinel.unconfirmedPeers(0)).containsExactly(S1);
     sentinel.onReply(S1, Optional.empty(), 0);

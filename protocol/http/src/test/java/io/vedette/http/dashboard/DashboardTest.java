@@ -95,7 +95,7 @@ class DashboardTest {
   }
 
   @Test
-  void isSmallAndFetchesNothingFromElsewhere() {
+  void thePageIsSmallAndLoadsNoExternalResources() {
     int bytes = 0;
     for (String path : List.of("/", "/page.css", "/page.js", "/draw.js")) {
       WebResponse answer = ask(path, Optional.empty());

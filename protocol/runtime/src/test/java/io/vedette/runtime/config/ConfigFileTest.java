@@ -69,7 +69,7 @@ class ConfigFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void filesAreReadAsEditorsSaveThem(String charset) throws Exception {
+  void acceptsByteOrderMarksAndMixedLineEndings(String charset) throws Exception {
     String text = "# Größe\rport 5\r\nlimit 1kb\nrequirepass grün\n";
     for (String mark : List.of("", "\uFEFF")) {
       Path file = Files.write(directory.resolve("e.conf"), (mark + text).getBytes(charset));
@@ -134,7 +134,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void aLinkStaysALink() throws Exception {
+  void rewritePreservesASymbolicLink() throws Exception {
     Path real = write("real.conf", "port 1\n# a long comment that the new text has not");
     Path link = directory.resolve("link.conf");
     Files.createSymbolicLink(link, real);

@@ -115,7 +115,7 @@ class ConfigSetTest {
   }
 
   @Test
-  void aPasswordIsBytes() throws ConfigException {
+  void aPasswordMayContainArbitraryBytes() throws ConfigException {
     load("requirepass \"\\xff\u00c3\u00a4\"");
     byte[] password = config.get(PASSWORD).getBytes(StandardCharsets.ISO_8859_1);
     assertThat(password).containsExactly(0xFF, 0xC3, 0xA4);

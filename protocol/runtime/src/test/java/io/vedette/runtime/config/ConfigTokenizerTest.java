@@ -22,7 +22,7 @@ class ConfigTokenizerTest {
   }
 
   @Test
-  void singleQuotesTakeTheirOwnQuoteOnly() {
+  void theOnlyEscapeInsideSingleQuotesIsAnEscapedQuote() {
     assertThat(ConfigTokenizer.split("'a\\n\\'b'")).contains(List.of("a\\n'b"));
   }
 

@@ -40,7 +40,7 @@ class SharedFileTest {
   }
 
   @Test
-  void ownerAndGroupStay() throws IOException {
+  void writingPreservesTheOwnerAndGroup() throws IOException {
     Path file = Files.writeString(directory.resolve("sentinel.conf"), "old");
     assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "only root can change the owner");
     Files.setAttribute(file, "unix:uid", 1234);
@@ -52,7 +52,7 @@ class SharedFileTest {
   }
 
   @Test
-  void aSymbolicLinkStaysEvenIfItsTargetIsNew() throws IOException {
+  void writingPreservesASymbolicLinkEvenIfItsTargetIsMissing() throws IOException {
     Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("target"));
     for (String text : List.of("first", "second")) {
       write(link, text);

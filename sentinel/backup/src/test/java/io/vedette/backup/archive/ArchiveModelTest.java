@@ -264,7 +264,7 @@ class ArchiveModelTest {
   }
 
   @Test
-  void pruningKeepsEveryLaterRestoreAndFalsifiesNoEarlierOne() throws Exception {
+  void pruningKeepsRetainedTimesRestorableAndNeverCausesAWrongRestore() throws Exception {
     for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       long keepFromMs = model.times().get(model.random.nextInt(2 * CUTS));
@@ -299,7 +299,7 @@ class ArchiveModelTest {
   }
 
   @Test
-  void aMissingSegmentOrLogNeverChangesWhatATimeRestores() throws Exception {
+  void aMissingSegmentOrCutLogNeverRestoresWrongData() throws Exception {
     for (long seed : Seeds.range(SEEDS)) {
       Model model = new Model(seed);
       model

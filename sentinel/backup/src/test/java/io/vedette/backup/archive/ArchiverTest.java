@@ -134,7 +134,7 @@ class ArchiverTest {
   }
 
   @Test
-  void anIdleDatabaseIsRecordedEverLessOften() throws Exception {
+  void uploadsBecomeLessFrequentWhileTheDatabaseIsIdle() throws Exception {
     AtomicInteger uploads = new AtomicInteger();
     ArchiveFiles files =
         new ArchiveFiles(

@@ -70,7 +70,7 @@ class SegmentMergerTest {
   }
 
   @Test
-  void aDamagedMergedSegmentReplacesNothing() throws IOException {
+  void sourceSegmentsAreKeptIfTheMergedSegmentIsDamaged() throws IOException {
     merger.runPass(HOUR_MS);
     storage.files.get(files.segments.list(HOUR, "a").getFirst().file())[20] ^= 1;
     merger.runPass(HOUR_MS);

@@ -62,7 +62,7 @@ class CutAttemptTest {
   }
 
   @Test
-  void aTransactionThatDidNotDrainBeforeFailsTheAttemptBeforeAnyMasterWaits() {
+  void aKnownStuckTransactionFailsTheAttemptBeforeWritesArePaused() {
     assertThat(round(report("0-99", "", "stuck"), report("100-16383", "stuck", "")))
         .isEqualTo(State.FAILED);
     assertThat(attempt.partialTransactions()).containsExactly("stuck");

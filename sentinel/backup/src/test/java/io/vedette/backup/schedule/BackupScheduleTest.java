@@ -305,7 +305,7 @@ class BackupScheduleTest {
   }
 
   @Test
-  void aClockJumpAtTheEndOfAGracePeriodGetsItsOwn() throws IOException {
+  void aClockJumpAtTheEndOfAGracePeriodStartsANewGracePeriod() throws IOException {
     sim.configure(20, 2_000, 60, false);
     sim.runFor(100);
     String oldest = sim.goodBackups().getFirst().path();
@@ -317,7 +317,7 @@ class BackupScheduleTest {
   }
 
   @Test
-  void aFullDestinationLosesNothingToAClockJump() {
+  void aClockJumpDeletesNoFilesFromAFullDestination() {
     sim.configure(20, 1_000, 300, true);
     sim.runFor(100);
     sim.capacityBytes = 0;

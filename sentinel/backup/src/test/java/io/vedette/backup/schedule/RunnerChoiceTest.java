@@ -33,7 +33,7 @@ class RunnerChoiceTest {
   }
 
   @Test
-  void everyStartLeadsToExactlyOneRunner() {
+  void everyInitialStateConvergesToExactlyOneRunner() {
     State[] all = State.values();
     for (int i = 0; i < 27; i++) {
       List<State> start = List.of(all[i % 3], all[i / 3 % 3], all[i / 9]);

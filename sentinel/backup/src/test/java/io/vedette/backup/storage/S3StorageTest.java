@@ -274,7 +274,8 @@ class S3StorageTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void afterALostReplyToTheCompletionTheStoredObjectDecides(boolean isStored) throws IOException {
+  void anUploadWithALostCompletionReplySucceedsOnlyIfTheSizeMatches(boolean isStored)
+      throws IOException {
     int bytes = (int) S3Upload.MIN_PART_BYTES + 1;
     String listing =
         "<R><Contents><Key>db/file</Key><Size>" + (isStored ? bytes : 1) + "</Size></Contents></R>";

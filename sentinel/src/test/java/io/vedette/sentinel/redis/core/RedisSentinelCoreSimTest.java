@@ -158,7 +158,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aSentinelWithoutACandidateLetsTheOthersLead() {
+  void failoverSucceedsEvenIfTheFirstLeaderFindsNoEligibleReplica() {
     RedisSimulation world = ready(Seeds.one(0), 3);
     world.kill(6002);
     breakReplica(world, 6001, Disk.AOF);
@@ -209,7 +209,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aSentinelThatNoticesARestartLateLeavesTheMasterAlone() {
+  void aMasterRestartThatIsDetectedLateIsNotReportedAsDataLoss() {
     RedisSimulation world = ready(Seeds.one(0), 3);
     world.nodes.get(6001).canSync = false;
     world.sentinels.values().forEach(each -> each.isCutOff = true);
@@ -293,7 +293,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void aHarmlessRestartDoesNotHideTheNextOne() {
+  void anEmptyRestartIsDetectedRightAfterARestartWithoutDataLoss() {
     for (int gapMs : List.of(50, 1_500)) {
       RedisSimulation world = ready(Seeds.one(0), 3);
       restart(world, 6000, Disk.AOF, 0);
@@ -315,7 +315,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void anEmptyMasterIsKeptFromItsReplicasUntilAnElectionSucceeds() {
+  void replicasDoNotSyncFromAnEmptyMasterWhileAnElectionIsPending() {
     forEachSeed(
         1 + SEEDS / 10,
         (world, seed) -> {
@@ -440,7 +440,7 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
-  void namesAndAddressesMeanTheSameServers() {
+  void aHostnameAndItsIpAddressIdentifyTheSameServer() {
     RedisSimulation world = new RedisSimulation(Seeds.one(0), 3, 3, 2);
     world.replicasHost = "replica.test";
     world.tellAll("config set resolve-hostnames yes");

@@ -92,7 +92,7 @@ class WatchApiTest {
   }
 
   @Test
-  void periodsTakeEffect() {
+  void periodsSetWithSentinelDebugTakeEffect() {
     assertThat(ask("debug info-period 7 ping-period 0")).startsWith("-ERR Invalid argument '0'");
     assertThat(ask("debug")).startsWith("*26 $11 INFO-PERIOD $4 2000");
     assertThat(ask("debug info-period 100 default-down-after 7777")).isEqualTo("+OK");

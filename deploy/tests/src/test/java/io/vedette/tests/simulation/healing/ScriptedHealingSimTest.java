@@ -39,7 +39,7 @@ class ScriptedHealingSimTest extends HealingScripts {
 
   @ParameterizedTest
   @CsvSource({"in-sync,4500", "majority,4500", "majority-disk,0"})
-  void aMasterRestartsWhileOneOfThreeNodesIsDown(String policy, long downMs) {
+  void writesResumeAfterAMasterRestartWhileOneOfThreeNodesIsDown(String policy, long downMs) {
     run(
         new HealingScenario(policy, 3, 1),
         () -> {
@@ -82,7 +82,7 @@ class ScriptedHealingSimTest extends HealingScripts {
 
   @ParameterizedTest
   @EnumSource
-  void aMasterRestartsWhileItsOnlyReplicaIsDown(StopMode mode) {
+  void writesResumeAfterAMasterRestartWhileItsOnlyReplicaIsDown(StopMode mode) {
     run(
         HealingScenario.inSync(2),
         () -> {
@@ -96,7 +96,7 @@ class ScriptedHealingSimTest extends HealingScripts {
 
   @ParameterizedTest
   @EnumSource
-  void allHostsReturn(StopMode mode) {
+  void writesResumeWhenAllHostsRestartAfterAnOutage(StopMode mode) {
     run(
         HealingScenario.inSync(3),
         () -> {
@@ -114,7 +114,7 @@ class ScriptedHealingSimTest extends HealingScripts {
     "majority,POWER_FAILURE",
     "majority-disk,POWER_FAILURE"
   })
-  void twoOfThreeHostsReturn(String policy, StopMode mode) {
+  void writesResumeWhenTwoOfThreeHostsRestartAfterAnOutage(String policy, StopMode mode) {
     run(
         new HealingScenario(policy, 3, 1),
         () -> {
@@ -218,7 +218,7 @@ class ScriptedHealingSimTest extends HealingScripts {
 
   @ParameterizedTest
   @EnumSource(names = {"CRASH", "POWER_FAILURE"})
-  void anExcludedCopyWithOnlyUnacknowledgedWritesBlocksNothing(StopMode mode) {
+  void anExcludedCopyAheadByUnacknowledgedWritesDoesNotBlockRecovery(StopMode mode) {
     run(
         HealingScenario.inSync(2),
         () -> {
@@ -247,7 +247,7 @@ class ScriptedHealingSimTest extends HealingScripts {
   }
 
   @Test
-  void aReplicaThatStoppedCleanlyDoesNotReplaceAMasterThatWentOnWithoutIt() {
+  void aStaleReplicaIsNotElectedEvenAfterACleanShutdown() {
     run(
         new HealingScenario("no", 2, 1),
         () -> {
@@ -282,7 +282,7 @@ class ScriptedHealingSimTest extends HealingScripts {
   }
 
   @Test
-  void aVoterThatIsStillLoadingIsNotGivenUp() {
+  void recoveryWaitsForAVoterThatIsStillLoading() {
     run(
         HealingScenario.inSync(3),
         () -> {

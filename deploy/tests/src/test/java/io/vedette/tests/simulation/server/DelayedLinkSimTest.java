@@ -111,14 +111,14 @@ class DelayedLinkSimTest {
   }
 
   @Test
-  void aPipelineSharesItsRoundTrips() {
+  void pipelinedCrossShardScriptsTakeFourRoundTripsInTotal() {
     List<List<String>> pipeline =
         IntStream.range(0, 20).mapToObj(DelayedLinkSimTest::transfer).toList();
     assertThat(roundTrips("20 pipelined scripts", pipeline)).isLessThan(4 + TOLERANCE);
   }
 
   @Test
-  void aLoopOverManyKeysSharesItsRoundTrips() {
+  void aScriptThatLoopsOverManyKeysTakesFewRoundTrips() {
     String loop = "local n=0 for i=1,5000 do n=n+redis.call('incr','{a}'..i) end return n";
     assertThat(
             roundTrips(
@@ -127,7 +127,7 @@ class DelayedLinkSimTest {
   }
 
   @Test
-  void aTransactionDoesNotWaitForThatOfAnotherClient() {
+  void transactionsOfDifferentClientsRunConcurrently() {
     SimRespConnection other = connect();
     other.call(List.of(transfer(1)), TIMEOUT_MS);
     scheduler.runFor(1_000);

@@ -41,7 +41,7 @@ class FullReplicaSimTest {
   private SimNode lagging;
 
   @Test
-  void theOldDataStaysWhileBothFit() {
+  void aFullResyncKeepsTheOldDataIfBothDataSetsFitInMemory() {
     prepareFullResync("no", 20);
     await(
         () -> resyncing.replication(shard().name()).master().orElseThrow().isUp() || isReleased());

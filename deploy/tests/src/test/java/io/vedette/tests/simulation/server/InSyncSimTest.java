@@ -159,7 +159,7 @@ class InSyncSimTest {
   }
 
   @Test
-  void aMinimumThatRefusesAllWritesIsReported() {
+  void anUnsatisfiableMinInSyncCopiesRefusesWritesAndIsReported() {
     start(2);
     call("CONFIG SET min-in-sync-copies 3");
     scheduler.runFor(1_000);
@@ -184,7 +184,7 @@ class InSyncSimTest {
   }
 
   @Test
-  void aMasterThatHasForgottenItsReplicaStillWaitsForItsDisk() {
+  void aLoneMasterStillWaitsForFsyncAfterItsReplicaIsForgotten() {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);
     scheduler.runFor(OUTAGE_MS);
@@ -228,7 +228,7 @@ class InSyncSimTest {
   }
 
   @Test
-  void oneConnectionDoesNotShrinkTheVotersOfAMajorityDatabase() {
+  void aPerClientInSyncPolicyDoesNotShrinkTheVotersOfAMajorityDatabase() {
     start(2);
     call("CONFIG SET confirm-writes majority");
     call("CLIENT CONFIRM in-sync");

@@ -67,7 +67,7 @@ class SharedBacklogSimTest {
   }
 
   @Test
-  void aMasterKeepsWhatAMissingReplicaNeeds() {
+  void aMasterKeepsTheBacklogForADisconnectedReplica() {
     start();
     SimNode master = master(COLD);
     SimNode replica =
@@ -89,7 +89,7 @@ class SharedBacklogSimTest {
   }
 
   @Test
-  void aMasterKeepsWhatADisconnectedExternalFollowerNeeds() {
+  void aMasterKeepsTheBacklogForADisconnectedExternalReplica() {
     start();
     Replication master = copy(master(COLD), COLD);
     long offset = master.offset();

@@ -67,7 +67,7 @@ class MultiShardPopSimTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void nothingIsTakenTwiceOrLost(long seed) {
+  void noElementIsPoppedTwiceOrLost(long seed) {
     run(seed);
   }
 

@@ -108,7 +108,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void aShardThatDoesNotAnswerHoldsUpLaterKeysOnce() {
+  void anUnresponsiveShardDelaysPopsFromLaterKeysOnlyOnce() {
     client.send("BLPOP bar foo 0");
     proxy.accept();
     proxy.link(1).received();
@@ -309,7 +309,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void aShardThatDoesNotAnswerHoldsUpAReaderOnce() {
+  void anUnresponsiveShardDelaysAStreamReadOnlyOnce() {
     client.send("XREAD BLOCK 0 STREAMS foo bar 0 0");
     proxy.accept();
     proxy.link(0).reply("+OK", "*1|*2|$3|bar|*0");
@@ -358,7 +358,7 @@ class MultiShardWaitsTest {
   }
 
   @Test
-  void doesNotOvertakeEarlierCommands() {
+  void aBlockingPopWaitsForEarlierCommandsOfItsClient() {
     client.send("RPUSH foo a", "BLPOP foo bar 0");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("RPUSH foo a");

@@ -79,7 +79,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void aWatchingTransactionRestarts() {
+  void aPolicyChangeAfterWatchMakesExecReturnNull() {
     client.send("WATCH a");
     proxy.accept();
     proxy.link(0).reply("+OK");
@@ -88,7 +88,7 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void aConnectionIsUsableWithoutLocksButNotWithoutItsPolicy() {
+  void theHandshakeRequiresConfirmButToleratesOtherUnknownSubcommands() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     ProxyHarness.FakeLink link = link(ConfirmPolicy.MAJORITY);
     assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(6);

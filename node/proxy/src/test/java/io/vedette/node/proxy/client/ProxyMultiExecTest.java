@@ -17,7 +17,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void aTransactionIsOneBlock() {
+  void aTransactionIsSentToItsShardAsOneMultiExecBlock() {
     client.send("MULTI", "SET foo 1", "PING", "GET foo", "EXEC");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("MULTI, SET foo 1, PING, GET foo, EXEC");
@@ -93,7 +93,7 @@ class ProxyMultiExecTest {
   }
 
   @Test
-  void watchingTakesAConnectionOfItsOwnUntilExec() {
+  void watchUsesADedicatedConnectionUntilExec() {
     client.send("GET foo");
     proxy.accept();
     ProxyHarness.FakeLink shared = proxy.link(1);

@@ -39,7 +39,7 @@ class QueuedCommandsTest {
   }
 
   @Test
-  void unwatchIsQueuedAndHasAnElement() {
+  void unwatchIsQueuedAndGetsAnElementInTheExecReply() {
     shards(2);
     proxy.exchange(client, "WATCH foo", 1, "+OK");
     exec("UNWATCH", "INCR foo");
@@ -196,7 +196,7 @@ class QueuedCommandsTest {
   }
 
   @Test
-  void oneShardExecutesThemItself() {
+  void wholeDatabaseCommandsNeedNoCoordinatorWithASingleShard() {
     shards(1);
     exec("FLUSHDB", "DBSIZE", "RANDOMKEY");
     assertThat(proxy.link(0).received()).isEqualTo("MULTI, FLUSHDB, DBSIZE, RANDOMKEY, EXEC");
@@ -212,7 +212,7 @@ class QueuedCommandsTest {
   }
 
   @Test
-  void scriptsAreSpreadAgainAfterScriptFlush() {
+  void scriptsAreBroadcastAgainAfterScriptFlush() {
     shards(2);
     proxy.exchange(client, "EVAL x 1 foo", 1, ":1");
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT x");

@@ -30,7 +30,7 @@ class UnreadRepliesTest {
   }
 
   @Test
-  void oneReplyAboveTheLimitPassesWhileOthersAreSmall() {
+  void aSingleClientMayExceedTheLimitWithOneLargeReply() {
     UnreadReplies.Client large = client("large", 200 * MIB);
     client("small", UnreadReplies.FREE_BYTES);
     large.update(150 * MIB);

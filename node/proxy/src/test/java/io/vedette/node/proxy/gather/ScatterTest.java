@@ -115,7 +115,7 @@ class ScatterTest {
   }
 
   @Test
-  void sortWithPatternsOnItsOwnShardIsAPlainCommand() {
+  void sortWithPatternsOnTheShardOfItsKeyIsAPlainCommand() {
 
     String sort = "SORT foo BY {foo}w* GET # GET {foo}* LIMIT BY GET STORE {foo}2";
     client.send(sort, "SORT foo BY nosort");
@@ -142,7 +142,7 @@ class ScatterTest {
   }
 
   @Test
-  void aRepeatedCommandDoesNotSeeTheNextWrite() {
+  void aRetriedCommandDoesNotSeeALaterPipelinedWrite() {
     client.send("DBSIZE", "SET bar 1");
     proxy.accept();
     proxy.link(0).reply(":3");
@@ -386,7 +386,7 @@ class ScatterTest {
   }
 
   @Test
-  void aWaitBetweenTwoMastersIsSentToTheNext() {
+  void aWaitIssuedDuringAHandoverIsSentToTheNewMaster() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     proxy.link(1).reply(HANDOVER);
     proxy.link(1).lose();
@@ -395,7 +395,7 @@ class ScatterTest {
   }
 
   @Test
-  void aWaitConfirmsNothingIfTheNextMasterHasNotTakenOverByTheHandover() {
+  void waitReturnsZeroIfTheNewMasterDidNotComeFromTheHandover() {
     proxy.exchange(client, "SET foo 1", 1, "+OK");
     client.send("WAIT 1 500");
     proxy.link(1).reply("+OK", HANDOVER);

@@ -145,7 +145,7 @@ class ReplicaReadsTest {
   }
 
   @Test
-  void aRefusalVoidsTheLaterRepliesOfThePipeline() {
+  void aRefusedReadIsRetriedWithAllLaterReadsOfThePipeline() {
     start();
     writeUpTo(150);
     client.send("GET k", "GET k");
@@ -266,7 +266,7 @@ class ReplicaReadsTest {
   }
 
   @Test
-  void anOffsetThatOneClientRequiresIsLiftedForTheNextClient() {
+  void theOffsetRequiredByOneClientDoesNotApplyToTheNextClient() {
     start();
     writeUpTo(150);
     other.lose();
@@ -296,7 +296,7 @@ class ReplicaReadsTest {
   }
 
   @Test
-  void aClientChangesReplicasOnlyThroughTheMaster() {
+  void aClientReadsFromTheMasterBeforeSwitchingReplicas() {
     start();
     readFromReplica();
     replica.lose();
@@ -504,7 +504,7 @@ class ReplicaReadsTest {
   }
 
   @Test
-  void aRareReaderDoesNotRelyOnAnOldOffsetOfTheMaster() {
+  void aReadAfterALongIdleTimeGoesToTheMaster() {
     start();
     readFromReplica();
     proxy.advance(60_000);

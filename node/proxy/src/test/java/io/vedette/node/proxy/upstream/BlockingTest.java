@@ -47,7 +47,7 @@ class BlockingTest {
   }
 
   @Test
-  void aLostConnectionEndsTheWaiting() {
+  void aBlockedClientGetsAnErrorWhenTheShardConnectionIsLost() {
     wait("BLPOP foo 0");
     proxy.link(1).lose();
     assertThat(client.replies())
@@ -83,7 +83,7 @@ class BlockingTest {
   }
 
   @Test
-  void theShardIsToldOfAClientThatLeft() {
+  void aClientDisconnectCancelsItsWaitOnTheShard() {
     wait("BLPOP foo 0");
     client.session.onClosed();
     proxy.iterate();
@@ -131,7 +131,7 @@ class BlockingTest {
   }
 
   @Test
-  void aClientThatLeftBeforeItsCommandWaitedIsNotForgotten() {
+  void aWaitIsCanceledIfItsClientDisconnectedBeforeItBlocked() {
     client.send("BLPOP foo 0");
     proxy.accept();
     proxy.link(1).received();
@@ -141,7 +141,7 @@ class BlockingTest {
   }
 
   @Test
-  void aBusyShardIsToldOfAClientThatLeftOnceItAnswers() {
+  void theWaitOfADisconnectedClientIsCanceledOnceABusyShardResponds() {
     wait("BLPOP foo 0");
     proxy.advance(ProxyHarness.PARK_TIMEOUT_MS);
     proxy.client().send("GET foo");
@@ -156,7 +156,7 @@ class BlockingTest {
   }
 
   @Test
-  void aRefusingShardIsToldOfAClientThatLeftAfterTheNextHandshake() {
+  void aRefusedUnblockIsResentAfterTheNextHandshake() {
     wait("BLPOP foo 0");
     client.leave();
     proxy.iterate();
@@ -168,7 +168,7 @@ class BlockingTest {
   }
 
   @Test
-  void oldWaitsAreNotSentOnANewConnection() {
+  void theWaitOfADisconnectedClientIsNotResentAfterAReconnect() {
     wait("BLPOP foo 0");
     client.leave();
     proxy.iterate();
@@ -179,7 +179,7 @@ class BlockingTest {
   }
 
   @Test
-  void clientUnblockHasTheShardEndTheWait() {
+  void clientUnblockIsForwardedToTheShard() {
     ProxyHarness.FakeClient other = proxy.client();
     long id = client.session.info().id();
     assertThat(other.send("CLIENT UNBLOCK " + id).replies()).isEqualTo(":0");
@@ -225,7 +225,7 @@ class BlockingTest {
   }
 
   @Test
-  void aTransactionDoesNotWait() {
+  void aBlockingCommandInATransactionDoesNotBlock() {
     client.send("MULTI", "BLPOP foo 0", "EXEC");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("MULTI, BLPOP foo 0, EXEC");

@@ -78,7 +78,7 @@ class CommandsBehindScriptTest {
   }
 
   @Test
-  void theScriptsOwnPipelineRunsAfterItHoweverLongItTakes() {
+  void theClientOfABusyScriptHasItsLaterCommandsRunWithoutATimeout() {
     scripting.send("EVAL s 0", "INCR a");
     FakeLink master = connect();
     master.reply(busyPush(0));

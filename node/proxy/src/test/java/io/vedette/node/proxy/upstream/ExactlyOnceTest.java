@@ -72,7 +72,7 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void aWriteIsUnknownUnlessTheMasterIsSure() {
+  void aWriteReturnsUnknownIfTheNewMasterCannotDetermineItsOutcome() {
     List<String> answers =
         List.of(
             "-ERR unknown subcommand 'RESUME'. Try VEDETTE HELP.",
@@ -157,7 +157,7 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void aSuccessorOfTheFormerOwnerCannotRuleOutThatTheWriteHasMigrated() {
+  void aWriteReturnsUnknownIfItsSlotMovedAndTheOldOwnerFailedOver() {
     client.send("INCR b");
     link().lose();
     Topology moved = slotOfKeyMoved();

@@ -23,7 +23,7 @@ class HandoverCheckTest {
   }
 
   @Test
-  void aFailoverEndsTheSeries() {
+  void writesBeforeAFailoverAreNotCoveredByLaterHandovers() {
     check.onMasterChanged(false, 3);
     assertThat(check.covers(2, 3)).isFalse();
     check.onMasterChanged(true, 4);
@@ -33,7 +33,7 @@ class HandoverCheckTest {
   }
 
   @Test
-  void aReportOfAnAbortedHandoverProvesNothing() {
+  void aReportOfAnAbortedHandoverDoesNotCoverALaterFailover() {
     byte[] report = ReplyBytes.ascii(">2\r\n$8\r\nhandover\r\n:1\r\n");
     assertThat(check.onPush(report, 0, report.length)).isTrue();
     check.onMasterChanged(false, 3);

@@ -73,7 +73,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void laterCommandsDoNotOvertakeRefusedOnes() {
+  void laterCommandsWaitUntilRefusedCommandsAreRetried() {
     connect();
     client.send("SET foo 1");
     proxy.link(1).received();
@@ -110,7 +110,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void aCommandThatBecomesATransactionIsNotOvertaken() {
+  void laterCommandsWaitForACommandThatIsRetriedAsATransaction() {
     refuseAfterMove("RENAME foo " + near("foo"), "GET foo");
 
     assertThat(proxy.link(0).received()).contains("RENAME").doesNotContain("GET foo");
@@ -144,7 +144,7 @@ class MovedSlotsTest {
 
   /** A fragment of a split command may have to be split again. */
   @Test
-  void fragmentsAreSplitAgain() {
+  void multiKeyCommandsAreSplitAgainAfterASlotMoves() {
     String near = near("foo");
     connect();
     client.send("MGET " + near + " bar foo " + near, "DEL foo bar " + near);
@@ -163,7 +163,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void transactionsFollowTheirKeysWholeAndWhileTheyAreQueued() {
+  void sentAndQueuedTransactionsAreReroutedWhole() {
     connect();
     ProxyHarness.FakeClient other = proxy.client();
     other.send("MULTI", "SET foo 1");
@@ -394,7 +394,7 @@ class MovedSlotsTest {
   }
 
   @Test
-  void aNewShardIsConnectedWhenKeysAreThere() {
+  void aRefusedWriteIsReroutedToANewlyAddedShard() {
     connect();
     Topology three =
         new Topology(

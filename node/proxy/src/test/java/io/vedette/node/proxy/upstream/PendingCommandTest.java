@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PendingCommandTest {
   /** A rerouted command must keep its large value. */
   @Test
-  void aLongValueIsPartOfTheWholeCommand() {
+  void wholeCommandsIncludesALargeValueThatIsStoredSeparately() {
     String head = "*5\r\n$4\r\nMSET\r\n$1\r\na\r\n$3\r\n";
     String rest = "\r\n$1\r\nb\r\n$1\r\ny\r\n";
     byte[] request = (head + rest).getBytes(StandardCharsets.US_ASCII);

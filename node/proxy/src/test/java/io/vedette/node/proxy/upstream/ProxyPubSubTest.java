@@ -106,7 +106,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void aMessageOfOneShardWaitsUntilAllHaveConfirmed() {
+  void aMessageIsHeldUntilAllShardsHaveConfirmedTheSubscription() {
     client.send("SUBSCRIBE a");
     proxy.accept();
     proxy.messages(0).reply(CONFIRM, MESSAGE);
@@ -181,7 +181,7 @@ class ProxyPubSubTest {
 
   @ParameterizedTest
   @CsvSource({"true, :1, false", "true, :0, true", "false, :1, true"})
-  void aSubscriberIsClosedOnlyAfterAGap(
+  void aSubscriberIsDisconnectedOnlyIfMessagesMayBeLost(
       boolean isHandedOver, String replayReply, boolean isClosed) {
     proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
@@ -239,7 +239,7 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void aMasterThatIsReplacedBeforeItsReplayLeavesAGap() {
+  void aSubscriberIsDisconnectedIfAMasterIsReplacedBeforeItsReplay() {
     proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     for (ProxyHarness.FakeLink link : List.of(proxy.messages(0), proxy.messages(1))) {

@@ -52,7 +52,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aMasterThatFellSilentUnnoticedGetsNoWrite() {
+  void writesAreHeldBackFromAMasterThatMissedAHeartbeat() {
     proxy.exchange(client, "GET a", 0, "$-1");
     assertThat(client.replies()).isEqualTo("$-1");
     proxy.advance(UpstreamHeartbeat.AFTER_MS);
@@ -102,7 +102,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void commandsBehindASilentMasterAreGivenUpWithoutANewTopology() {
+  void commandsForAnUnresponsiveMasterTimeOutWithoutANewTopology() {
     client.send("GET a");
     proxy.accept();
     proxy.advance(UpstreamConnection.STALL_MS + 5);
@@ -132,7 +132,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void aFullBatchWaitsForNoReply() {
+  void aFullBatchIsSentWithoutWaitingForPendingReplies() {
     client.send("GET a");
     proxy.accept();
     proxy.link(0).received();
@@ -146,7 +146,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void collectedCommandsOutliveTheirMaster() {
+  void unsentCommandsGoToTheNewMasterAfterAFailover() {
     client.send("SET a 1", "SET b 2");
     proxy.accept();
     client.send("SET c 3");
@@ -249,7 +249,7 @@ class UpstreamConnectionTest {
   }
 
   @Test
-  void parkedCommandsAreGivenUpAfterTheTimeout() {
+  void parkedCommandsFailWithMasterdownAfterTheTimeout() {
     client.send("SET a 1", "PING");
     proxy.advance(ProxyHarness.PARK_TIMEOUT_MS - 50);
     assertThat(client.replies()).isEmpty();

@@ -111,7 +111,7 @@ class AofBacklogReaderTest {
   }
 
   @Test
-  void readsOnFromFilesThatARewriteDeletes() throws Exception {
+  void keepsReadingFilesThatARewriteDeletes() throws Exception {
     byte[] all = stream.toByteArray();
     try (AofBacklogReader files =
         AofBacklogReader.open(

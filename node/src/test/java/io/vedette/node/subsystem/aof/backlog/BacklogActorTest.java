@@ -61,7 +61,7 @@ class BacklogActorTest {
   }
 
   @Test
-  void sendsAPieceOnRequest() throws IOException {
+  void sendsABacklogChunkOnRequest() throws IOException {
     writeFiles();
     ActorRef<BacklogActor.Command> actor = readUpTo(STREAM.length);
     shard.expectMessage(new BacklogEvent.Covered(READER));

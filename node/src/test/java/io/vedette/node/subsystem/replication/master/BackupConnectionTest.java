@@ -116,7 +116,7 @@ class BackupConnectionTest {
   }
 
   @Test
-  void aStalledBackupYieldsToAReplica() {
+  void aStalledBackupIsDisconnectedWhenAReplicaNeedsASnapshot() {
     writeValues();
     requestSnapshot();
     pass(1_000);
@@ -128,7 +128,7 @@ class BackupConnectionTest {
   }
 
   @Test
-  void aSlowBackupYieldsToAReplicaAfterAFixedTime() {
+  void aSlowBackupIsDisconnectedAfterAReplicaHasWaited30Seconds() {
     writeValues();
     requestSnapshot();
     pass(1_000);
@@ -157,7 +157,7 @@ class BackupConnectionTest {
   }
 
   @Test
-  void aReplicaGoesFirstAndDoesNotShareItsSnapshotWithABackup() {
+  void aBackupWaitsWhileAReplicaReceivesItsSnapshot() {
     writeValues();
     requestSnapshot();
     rig.connect().send("PSYNC ? -1");

@@ -121,7 +121,7 @@ class OffsetWaitsTest {
   }
 
   @Test
-  void aLazyWaitSendsNoRequestUntilItsOwnerRepeatsThem() {
+  void aLazyWaitSendsGetAckOnlyWhenItsOwnerRepeatsRequests() {
     waits.await(
         new AwaitOffset(waiter(1), offset, new Applied(1), AwaitOffset.NO_DEADLINE, true),
         rig.nowMs);
@@ -141,7 +141,7 @@ class OffsetWaitsTest {
   }
 
   @Test
-  void aWaitThatAnEarlierResultCancelsHasNoResult() {
+  void aWaitCancelledByAnEarlierWaitsCallbackGetsNoResult() {
     waits.register(Owner.CLIENT, _ -> waits.cancel(waiter(1)::equals));
     WaiterId first = WaiterId.withoutSession(Owner.CLIENT, 0);
     waits.await(AwaitOffset.withTimeout(first, offset, new Applied(1), 0, rig.nowMs), rig.nowMs);

@@ -168,7 +168,7 @@ class ReplicaLinkTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"PING", "SET a 1", "REPLCONF", "REPLCONF ACK", "*1\r\n$2000", "*100", "*1\r\nx"})
-  void closesTheConnectionForAnyOtherInput(String line) {
+  void closesTheConnectionOnUnexpectedInputFromTheReplica(String line) {
     startStreaming();
     receive(line + "\r\n");
     receive("REPLCONF ACK 1\r\n");

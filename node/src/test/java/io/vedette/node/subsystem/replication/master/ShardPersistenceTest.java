@@ -61,7 +61,7 @@ class ShardPersistenceTest {
   }
 
   @Test
-  void snapshotsCountWhenTheMasterAndTheReplicaHaveSaved() {
+  void anOffsetIsPersistedOnceMasterAndReplicaHaveSavedSnapshots() {
     persistence.attach(saver);
     long offset = writeWithCopy();
     persistence.requestSnapshot(offset);
@@ -77,7 +77,7 @@ class ShardPersistenceTest {
   }
 
   @Test
-  void aReplicaWithAnAppendOnlyFileCountsAfterItsFsync() {
+  void anOffsetIsPersistedOnAnAofReplicaOnlyAfterItsFsync() {
     long offset = writeWithCopy();
     report(offset, -1, Mode.AOF, -1, false);
     assertThat(isPersisted(offset, -1, 1)).isFalse();
@@ -86,7 +86,7 @@ class ShardPersistenceTest {
   }
 
   @Test
-  void aReplicaOfAnOlderReleaseCountsByItsAcknowledgement() {
+  void persistenceOnAnOlderReleaseReplicaIsInferredFromItsAck() {
     long offset = writeWithCopy();
     assertThat(isPersisted(offset, -1, 1)).isFalse();
     receive(Replconf.acknowledgement(offset, -1));
@@ -120,7 +120,7 @@ class ShardPersistenceTest {
   }
 
   @Test
-  void aReplicaOutsideTheShardDoesNotCount() {
+  void anExternalReplicaDoesNotCountTowardPersistence() {
     long offset = writeWithReplica("listening-port", "7001");
     receive(Replconf.acknowledgement(offset, -1));
     assertThat(isPersisted(offset, -1, 1)).isFalse();

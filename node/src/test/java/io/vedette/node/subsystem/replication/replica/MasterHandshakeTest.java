@@ -90,7 +90,7 @@ class MasterHandshakeTest {
   }
 
   @Test
-  void refusesOlderEpochsAndMastersWithoutAny() {
+  void refusesAMasterWithAnOlderOrMissingEpoch() {
     for (String answer :
         List.of("+EPOCH 6 1 1", "-ERR Unrecognized", "+EPOCH x 1 1", "+EPOCH 7", "+EPOCH 7 1 x")) {
       MasterHandshake handshake = handshake("", 7, false);
@@ -104,7 +104,7 @@ class MasterHandshakeTest {
   }
 
   @Test
-  void refusesALoop() {
+  void refusesAReplicationLoop() {
     MasterHandshake handshake = handshake("", 0, false);
     handshake.onLine("+PONG");
     handshake.onLine("+OK");

@@ -53,7 +53,7 @@ class BitmapCommandsTest {
   }
 
   @Test
-  void fieldsAreCountedAsChanges() {
+  void bitfieldCountsEachModifiedFieldAsAChange() {
     redis.run("BITFIELD b SET u8 0 0 SET u8 0 1 OVERFLOW FAIL SET u8 0 256");
     assertThat(redis.changes()).isEqualTo(2);
     redis.run("BITFIELD b SET u8 0 1 SET u8 8 1");

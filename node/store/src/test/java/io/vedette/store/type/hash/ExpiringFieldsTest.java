@@ -296,7 +296,7 @@ class ExpiringFieldsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aCommandDeletesFewOfManyExpiredFieldsAndSeesNone(boolean isReplica) {
+  void commandsHideAllExpiredFieldsButDeleteOnlyALimitedNumber(boolean isReplica) {
     run("HSETEX h PX 5000 FIELDS 1 live v");
     expireManyFields();
     redis.keyspace().expiryPolicy(isReplica ? ExpiryPolicy.HIDE : ExpiryPolicy.DELETE);

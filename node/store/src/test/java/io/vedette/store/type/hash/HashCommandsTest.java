@@ -127,7 +127,7 @@ class HashCommandsTest {
   }
 
   @Test
-  void refusesOtherTypesBothWays() {
+  void hashCommandsOnStringsAndStringCommandsOnHashesGetWrongType() {
     redis.run("SET s 5");
     redis.run("SET text " + "x".repeat(70_000));
     redis.run("HSET h a 1");
@@ -255,7 +255,7 @@ class HashCommandsTest {
   }
 
   @Test
-  void memoryIsAccountedWhateverHappens() {
+  void memoryUsageReturnsToBaselineAfterRandomEditsAndDeletion() {
     redis.run("EXISTS none");
     long empty = redis.keyspace().memoryBytes();
     Random random = new Random(3);

@@ -169,7 +169,8 @@ class HashRdbTest {
 
   @ParameterizedTest
   @CsvSource({"REDIS, REDIS0012", "VALKEY, VALKEY080"})
-  void loadsAFileOfRedis8AndWritesTheSame(RdbDialect dialect, String header) throws Exception {
+  void aRedis8FileWithFieldTtlsSurvivesARoundTrip(RdbDialect dialect, String header)
+      throws Exception {
     try (var in = HashRdbTest.class.getResourceAsStream("/rdb/redis-8-hash-fields.rdb")) {
       byte[] file = in.readAllBytes();
       new RdbReader(new SnapshotLoader(keyspace)).feed(file, 0, file.length);

@@ -42,7 +42,7 @@ class HyperLogLogCommandsTest {
   }
 
   @Test
-  void aReplicaKeepsNoEstimateOfItsOwn() {
+  void pfcountOnAReplicaDoesNotUpdateTheCachedEstimate() {
     redis.run("PFADD h a b");
     String before = redis.run("GET h");
     redis.keyspace().expiryPolicy(ExpiryPolicy.HIDE);
@@ -52,7 +52,7 @@ class HyperLogLogCommandsTest {
   }
 
   @Test
-  void elementsAreCountedAsChanges() {
+  void pfaddCountsEachNewElementAsAChange() {
     redis.run("PFADD h a b c");
     assertThat(redis.changes()).isEqualTo(4);
     redis.run("PFADD h a b d");
@@ -60,7 +60,7 @@ class HyperLogLogCommandsTest {
   }
 
   @Test
-  void otherStringsAreRefused() {
+  void stringsThatAreNotValidHyperLogLogsAreRefused() {
     String refusal = "-WRONGTYPE Key is not a valid HyperLogLog string value.";
     for (String value : new String[] {"7", "HYLL", "HYLLHYLLHYLLHYLLHYLL", "x".repeat(12_304)}) {
       redis.run("SET s " + value);

@@ -37,7 +37,7 @@ class SparseRegistersTest {
   }
 
   @Test
-  void neighboursOfOneValueAreOneRun() {
+  void adjacentRegistersWithEqualValuesMergeIntoOneRun() {
     HyperLogLog registers = HyperLogLog.empty();
     registers.raise(100, 3, Long.MAX_VALUE);
     assertThat(registers.runs()).isEqualTo("Z:100 v:3,1 Z:16283");

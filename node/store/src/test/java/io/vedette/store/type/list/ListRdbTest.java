@@ -106,7 +106,7 @@ class ListRdbTest {
   }
 
   @Test
-  void refusesANodeOfAnotherKind() {
+  void refusesAnUnknownListNodeType() {
     byte[] rdb =
         OneValueRdb.of(
             18,

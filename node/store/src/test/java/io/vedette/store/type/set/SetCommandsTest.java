@@ -133,7 +133,7 @@ class SetCommandsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 100, 2_000})
-  void randomMembersAreDistinctOrRepeat(int members) {
+  void srandmemberRepeatsMembersOnlyForANegativeCount(int members) {
     fill("s", "m", members);
     for (int wanted : new int[] {1, 3, members / 2, members, members + 5}) {
       String[] words = redis.run("SRANDMEMBER s " + wanted).split(" ");

@@ -105,7 +105,7 @@ class SortCommandsTest {
   }
 
   @Test
-  void otherTypesAndOptionsAreRejected() {
+  void wrongKeyTypesAndInvalidOptionsAreRejected() {
     redis.run("SET k v");
     redis.run("HSET h f v");
     assertThat(redis.run("SORT k")).startsWith("-WRONGTYPE");

@@ -124,7 +124,7 @@ class StreamRdbTest {
   }
 
   @Test
-  void aCopyHasItsOwnGroups() {
+  void aCopiedStreamHasIndependentConsumerGroups() {
     StreamValue stream = stream(400, 300);
     String then = content(stream);
     StreamValue copy = stream.copy();

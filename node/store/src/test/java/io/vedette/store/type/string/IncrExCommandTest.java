@@ -45,7 +45,8 @@ class IncrExCommandTest {
         "1; EX 1 PERSIST; -ERR syntax error; ''",
         "1; BYINT 1 BYFLOAT 1; -ERR syntax error; ''",
       })
-  void repliesAndPropagates(String value, String options, String reply, String effects) {
+  void eachOptionGivesTheExpectedReplyAndReplicatedCommands(
+      String value, String options, String reply, String effects) {
     redis.run("SET n " + value);
     assertThat(redis.run("INCREX n " + options)).isEqualTo(reply);
     assertThat(redis.effects()).isEqualTo(effects);

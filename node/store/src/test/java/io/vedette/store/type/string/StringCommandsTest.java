@@ -142,7 +142,7 @@ class StringCommandsTest {
   }
 
   @Test
-  void growsThroughTheLimitOfPackedEntries() {
+  void appendGrowsAStringBeyondThePackedEntryLimit() {
     String piece = "0123456789".repeat(4_000);
     for (int i = 1; i <= 4; i++) {
       assertThat(redis.runArguments("APPEND", "k", piece)).isEqualTo(":" + 40_000 * i);

@@ -62,7 +62,7 @@ class ScoreTextTest {
   }
 
   @Test
-  void limitsMayBeEmptyBlankOrTooLarge() {
+  void rangeBoundsAcceptEmptyTextLeadingSpacesAndOverflow() {
     assertThat(parseLimit("")).isZero();
     assertThat(parseLimit(" 5")).isEqualTo(5);
     assertThat(parseLimit("1e400")).isInfinite();

@@ -89,7 +89,7 @@ class RecoveryCatalogTest {
   }
 
   @Test
-  void aFlushOnBothSidesOfACutIsListedOnceWithATimeBeforeAllOfIt() throws IOException {
+  void aFlushSpanningACutIsListedOnceWithARestoreTimeBeforeItsStart() throws IOException {
     cut(1_000, 5_000, 10);
     cut(5_500, 5_500, 20, flush(1, 15));
     cut(6_000, 6_000, 30, flush(0, 25));
@@ -101,8 +101,7 @@ class RecoveryCatalogTest {
   }
 
   @Test
-  void theTimeBeforeAFlushExcludesItAlthoughAnotherArchiverSawNoChangeUntilLater()
-      throws Exception {
+  void theSuggestedRestoreTimeExcludesAFlushDespiteOverlappingCuts() throws Exception {
     cut(1_000, 5_600, 10);
     cut(5_500, 5_500, 20, flush(0, 15));
     long suggestedMs = catalog().flushes().getFirst().lastBeforeMs();
