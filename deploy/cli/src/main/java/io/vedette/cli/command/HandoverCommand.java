@@ -1,5 +1,7 @@
 package io.vedette.cli.command;
 
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
@@ -41,6 +43,11 @@ final class HandoverCommand implements Callable<Integer> {
     }
     Timeout timeout = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     List<String> shards = new NodeHandover(roster, timeout, System.out::println).run(node);
+    if (shards.isEmpty()
+        && roster.processes().stream()
+            .noneMatch(it -> it.role() == ProcessRole.NODE && it.name().equals(node))) {
+      throw new ClusterException("no node is named " + node + "; 'vedette status' lists the nodes");
+    }
     System.out.println(
         shards.isEmpty()
             ? node + " hosts no masters"

@@ -97,6 +97,11 @@ class ClusterFaultIT {
             .run(WAIT_TIMEOUT, List.of("handover", node.member().name(), "--sentinel", sentinel));
     assertThat(output.text()).contains("handed over " + SHARD);
     assertThat(cluster.nodeOfMaster(0)).isNotEqualTo(node);
+    ExternalProgram.Output typo =
+        Launcher.ofCheckout()
+            .run(WAIT_TIMEOUT, List.of("handover", "node-99", "--sentinel", sentinel));
+    assertThat(typo.text()).contains("no node is named node-99");
+    assertThat(typo.status()).isEqualTo(1);
     cluster.awaitReady();
   }
 
