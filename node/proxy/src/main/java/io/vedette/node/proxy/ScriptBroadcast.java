@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -42,6 +43,8 @@ final class ScriptBroadcast {
    * Called when a script call is sent to a shard. Only calls that include the script's source are
    * broadcast.
    *
+   * @param shard the shard that runs the call, and so caches the script itself; {@link
+   *     SlotRouting#CROSS} if that is not known yet
    * @param session its upstream connections are used, so that its next commands find the script
    */
   void broadcastIfNeeded(

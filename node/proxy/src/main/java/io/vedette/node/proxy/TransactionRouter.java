@@ -155,7 +155,8 @@ final class TransactionRouter {
     }
     if (spec.runsScript() && core.routing().shards() > 1) {
       session.crossShard.noteScript(core.crossShardScripts(), batch, command);
-      scripts.broadcastIfNeeded(batch, command, spec, shard, session);
+      // The shard of the script's keys needs it too, because another shard may coordinate.
+      scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
     }
   }
 

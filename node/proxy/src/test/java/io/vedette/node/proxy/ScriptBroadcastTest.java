@@ -67,6 +67,14 @@ class ScriptBroadcastTest {
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
   }
 
+  /** The transaction may be discarded, or run by a coordinator on another shard. */
+  @Test
+  void aQueuedScriptIsAlsoSentToTheShardOfItsKey() {
+    client.send("MULTI", "EVAL s 1 foo", "DISCARD");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE SCRIPT s");
+  }
+
   @Test
   void flushedScriptsAreBroadcastAgain() {
     client.send("EVAL s 1 foo", "SCRIPT FLUSH", "EVAL s 1 foo");
