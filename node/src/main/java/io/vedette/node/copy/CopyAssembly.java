@@ -61,6 +61,7 @@ import io.vedette.node.subsystem.transaction.KeyIsolation;
 import io.vedette.node.subsystem.transaction.PeerConnector;
 import io.vedette.node.subsystem.transaction.TransactionSubsystem;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -242,7 +243,16 @@ public final class CopyAssembly {
                 copy, replication, acl, pipeline.invoker(), isolation, copy.clock()));
     add(
         new ServerSubsystem(
-            copy, process, replication, slotGuard, environment.configFile(), shutdown));
+            copy,
+            process,
+            replication,
+            slotGuard,
+            environment.configFile(),
+            shutdown,
+            environment
+                .membership()
+                .map(CopyMembership::defaultVersion)
+                .orElse(RedisVersion.CURRENT)));
     scriptScheduler = new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy);
     core = new ShardCore(copy, pipeline, replication, recorder, pause, memory, scriptScheduler);
 

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 final class NewerDirectives {
   private static final String EVENT_LOOP = "the event loops choose their own batch sizes";
   private static final String MIGRATION = "the sentinels migrate slots with their own limits";
-  private static final String COMMAND_LOG = "only slow commands are logged; see SLOWLOG";
   private static final String NO_FEATURE = "Vedette does not have this feature";
   private static final String LOG = "the log has one format and no option to redact it";
   private static final String UNDOCUMENTED = "internal or obsolete in Redis and Valkey";
@@ -113,28 +112,17 @@ final class NewerDirectives {
         number("array-slice-size", 4_096, NO_FEATURE),
         number("array-sparse-kmax", 10, NO_FEATURE),
         number("array-sparse-kmin", 5, NO_FEATURE),
-        number("stream-idmp-duration", 100, NO_FEATURE),
-        number("stream-idmp-maxsize", 100, NO_FEATURE),
         yesNo("vset-force-single-threaded-execution", false, NO_FEATURE),
         yesNo("key-memory-histograms", false, NO_FEATURE),
         Directive.texts("rdma-bind").noOp(NO_FEATURE),
         number("rdma-completion-vector", -1, NO_FEATURE),
         bytes("rdma-rx-size", 1 << 20, NO_FEATURE),
         yesNo("extended-redis-compatibility", false, "Vedette always identifies itself as Redis"),
-        yesNo("hide-user-data-from-log", false, LOG),
-        number("commandlog-large-reply-max-len", 128, COMMAND_LOG),
-        number("commandlog-large-request-max-len", 128, COMMAND_LOG),
-        number("commandlog-reply-larger-than", 1 << 20, COMMAND_LOG),
-        number("commandlog-request-larger-than", 1 << 20, COMMAND_LOG),
-        only(
-            "tls-auth-clients-user",
-            "off",
-            "a certificate does not log a client in, so a client is the default user until it sends AUTH"));
+        yesNo("hide-user-data-from-log", false, LOG));
   }
 
   private static List<Directive<?>> rejected() {
     return List.of(
-        only("hash-seed", "", "a SCAN cursor is valid only on the server that returned it"),
         only("import-mode", "no", "keep-expired-until suspends expiration during an import"),
         only("log-format", "legacy", LOG),
         only("log-timestamp-format", "legacy", LOG),

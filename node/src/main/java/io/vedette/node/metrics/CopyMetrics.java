@@ -6,7 +6,6 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.CommandStats;
 import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;
-import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -81,7 +80,7 @@ public final class CopyMetrics {
             "role",
             copy.text("role"),
             "redis_version",
-            RedisVersion.REPORTED,
+            copy.text("redis_version"),
             "vedette_version",
             copy.text("vedette_version"),
             "maxmemory_policy",

@@ -44,6 +44,7 @@ import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigFile;
@@ -311,6 +312,7 @@ public final class NodeProcess {
           EndpointDirectory directory = new EndpointDirectory(identity.name(), host.config());
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
+                SharedHashSeed.apply(host.config(), role.topology(), peerAuthentication);
                 int loop = loopOf(host, index);
                 host.loops()
                     .muxPorts(loop)
@@ -338,7 +340,11 @@ public final class NodeProcess {
                                 (peer, message) -> controlTransport.send(Role.NODE, peer, message),
                                 controlTransport.users(),
                                 peerAuthentication,
-                                directory)),
+                                directory,
+                                role.topology()
+                                    .sentinels()
+                                    .createdRedisVersion()
+                                    .orElse(RedisVersion.LEGACY))),
                         () -> {},
                         () -> {}),
                     listener);

@@ -62,7 +62,7 @@ public final class ServerProcess {
     Logger log = LoggerFactory.getLogger("Server");
     log.info(
         "Vedette is starting: Redis version={}, bits=64, pid={}, just started",
-        RedisVersion.REPORTED,
+        RedisVersion.CURRENT.text(),
         ProcessHandle.current().pid());
     CopyDirectives.idle(config).forEach(log::info);
     config.warnings().forEach(log::warn);

@@ -3,7 +3,6 @@ package io.vedette.protocol.command;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Provides the error replies for Redis commands that Vedette does not support, so that clients get
@@ -14,14 +13,16 @@ public final class UnsupportedCommands {
   /** Redis's error message when cluster mode is off. */
   private static final String NO_CLUSTER = "ERR This instance has cluster support disabled";
 
-  /** The reason given for rejecting stream deduplication. */
-  public static final String NO_PRODUCERS = "idempotent stream producers are not implemented";
+  private static final String MEMBER_EXPIRY =
+      "saddex sexpire sexpireat sexpiretime spersist spexpire spexpireat spexpiretime spttl sttl";
 
-  private static final Set<String> PRODUCER_COMMANDS = Set.of("xcfgset", "xidmprecord");
   private static final Map<String, String> REASONS = new HashMap<>();
 
   static {
-    PRODUCER_COMMANDS.forEach(name -> REASONS.put(name, NO_PRODUCERS));
+    REASONS.put("himport", "use HSET, in a pipeline for many hashes");
+    for (String name : MEMBER_EXPIRY.split(" ")) {
+      REASONS.put(name, "set members cannot expire; use a hash with HEXPIRE, or a sorted set");
+    }
     REASONS.put("module", "this server cannot load modules");
     REASONS.put("migrate", "use DUMP and RESTORE to copy keys to another server");
   }
@@ -35,10 +36,5 @@ public final class UnsupportedCommands {
     return reason == null
         ? NO_CLUSTER
         : "ERR " + family.toUpperCase(Locale.ROOT) + " is not supported: " + reason;
-  }
-
-  /** Whether a replica can skip the command, because it changes no state that Vedette keeps. */
-  public static boolean isSkippedInReplication(String name) {
-    return PRODUCER_COMMANDS.contains(name);
   }
 }

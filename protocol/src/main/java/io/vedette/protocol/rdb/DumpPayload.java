@@ -66,7 +66,9 @@ public final class DumpPayload {
     }
     int footer = offset + length - FOOTER_BYTES;
     long checksum = Crc64.update(0, bytes, offset, length - Long.BYTES);
-    return get(bytes, footer + VERSION_BYTES, Long.BYTES) == checksum;
+    long stored = get(bytes, footer + VERSION_BYTES, Long.BYTES);
+    // Redis 8.10 omits the checksum when it replicates a hash with a template.
+    return stored == checksum || stored == 0 && HashTemplates.reads(bytes[offset]);
   }
 
   /** The RDB version of an {@linkplain #isIntact intact} payload. */
@@ -114,11 +116,16 @@ public final class DumpPayload {
     RdbDialect dialect = RdbDialect.of(version);
     try {
       int typeByte = in.byte1();
-      RdbDecoder decoder = decoders.apply(dialect.type(typeByte));
+      boolean hasTemplate = HashTemplates.reads(dialect.type(typeByte));
+      RdbDecoder decoder =
+          decoders.apply(hasTemplate ? HashTemplates.PLAIN_TYPE : dialect.type(typeByte));
       if (decoder == null) {
         throw new RdbException(RdbFormat.describeType(typeByte) + " is not supported");
       }
-      Object value = decoder.decode(in);
+      Object value =
+          hasTemplate
+              ? HashTemplates.decode(new HashTemplates().convert(typeByte, in), decoder)
+              : decoder.decode(in);
       // Redis ignores trailing bytes, but in an unknown version they may be part of the value.
       if (in.position() < in.limit() && dialect.isUnknown(version)) {
         throw new RdbException("unknown data follows the value of RDB type " + typeByte);

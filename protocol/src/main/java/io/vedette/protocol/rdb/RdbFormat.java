@@ -10,8 +10,13 @@ public final class RdbFormat {
   /** The version written for hashes with field expiration, which Redis 7.4 introduced. */
   public static final int WRITTEN_VERSION_FIELD_EXPIRY = 12;
 
-  /** The newest Redis version whose encodings are known (Redis 8.8). Newer ones are read too. */
-  static final int NEWEST_KNOWN_VERSION = 14;
+  /** The version of a payload with idempotent stream producers, which Redis 8.6 introduced. */
+  private static final int WRITTEN_VERSION_PRODUCERS = 13;
+
+  private static final int TYPE_STREAM_WITH_PRODUCERS = 26;
+
+  /** The newest Redis version whose encodings are known (Redis 8.10). Newer ones are read too. */
+  static final int NEWEST_KNOWN_VERSION = 15;
 
   /** The version of Valkey 9.0, and the first in which types from 22 on differ from Redis's. */
   static final int VALKEY_VERSION = 80;
@@ -44,6 +49,9 @@ public final class RdbFormat {
 
   /** The first version that ends with a checksum. */
   static final int FIRST_VERSION_WITH_CHECKSUM = 5;
+
+  /** In Redis, the definition of a hash template. */
+  static final int OPCODE_HASH_TEMPLATE = 0xF2;
 
   /** In Redis, a module's key metadata. In Valkey, the state of a slot import. */
   static final int OPCODE_KEY_METADATA = 0xF3;
@@ -93,6 +101,9 @@ public final class RdbFormat {
 
   /** Returns the RDB version to write for a file or payload that contains this type. */
   public static int writtenVersion(int type) {
+    if (type == TYPE_STREAM_WITH_PRODUCERS) {
+      return WRITTEN_VERSION_PRODUCERS;
+    }
     return hasExpiringFields(type) ? WRITTEN_VERSION_FIELD_EXPIRY : WRITTEN_VERSION;
   }
 

@@ -15,8 +15,11 @@ import java.util.Locale;
  * so a newer file is readable up to the first one that is unknown here.
  */
 public final class RdbReader {
+  private static final String REMEDY = "; delete or convert the key on the original server";
+
   private final RdbInput in = new RdbInput();
   private final RdbVisitor visitor;
+  private final HashTemplates templates = new HashTemplates();
   private final Slice key = new Slice();
   private final Slice value = new Slice();
 
@@ -255,6 +258,10 @@ public final class RdbReader {
   }
 
   private void entry(int typeByte) throws RdbException, RdbInput.Underflow {
+    if (typeByte == RdbFormat.OPCODE_HASH_TEMPLATE && dialect == RdbDialect.REDIS) {
+      templates.define(in);
+      return;
+    }
     if (typeByte >= RdbFormat.FIRST_OPCODE) {
       throw new RdbException("Unknown RDB opcode " + typeByte + versionSuffix());
     }
@@ -265,6 +272,8 @@ public final class RdbReader {
     if (typeByte == RdbFormat.TYPE_STRING) {
       in.string(value);
       visitor.string(key, value, expireAtMs);
+    } else if (HashTemplates.reads(dialect.type(typeByte))) {
+      hashWithTemplate(typeByte);
     } else {
       decoding = visitor.decoder(dialect.type(typeByte));
       if (decoding == null) {
@@ -276,6 +285,26 @@ public final class RdbReader {
       emitValue(decoding.decode(in));
     }
     endEntry();
+  }
+
+  private void hashWithTemplate(int typeByte) throws RdbException, RdbInput.Underflow {
+    byte[] plain;
+    try {
+      plain = templates.convert(typeByte, in);
+    } catch (RdbException e) {
+      throw new RdbException(
+          "Key '" + key + "' cannot be read: " + e.getMessage() + versionSuffix() + REMEDY);
+    }
+    RdbDecoder decoder = visitor.decoder(HashTemplates.PLAIN_TYPE);
+    if (decoder == null) {
+      throw unsupported(typeByte);
+    }
+    Object decoded = HashTemplates.decode(plain, decoder);
+    if (visitor instanceof RdbPayloadVisitor payloads) {
+      payloads.payload(key, DumpPayload.withFooter(plain, RdbFormat.WRITTEN_VERSION), expireAtMs);
+    } else {
+      visitor.value(key, decoded, expireAtMs);
+    }
   }
 
   private void emitValue(Object decoded) throws RdbException {
@@ -301,7 +330,13 @@ public final class RdbReader {
             ? "of module '" + ModuleValue.name(in.unsigned64()) + "'"
             : "of RDB type " + typeByte;
     return new RdbException(
-        "Key '" + key + "' has a value " + what + ", which is not supported" + versionSuffix());
+        "Key '"
+            + key
+            + "' has a value "
+            + what
+            + ", which is not supported"
+            + versionSuffix()
+            + REMEDY);
   }
 
   private String versionSuffix() {

@@ -152,6 +152,15 @@ public final class ProxyCommands {
   /** Subcommand that identifies the tracking client that sent the next command. */
   public static final String AS = "AS";
 
+  /** Flag of {@link #AS}: the client's own writes do not invalidate its cache. */
+  public static final int AS_NO_LOOP = 1;
+
+  /** Flag of {@link #AS}: the command does not update the LRU or LFU data of its keys. */
+  public static final int AS_NO_TOUCH = 2;
+
+  /** Flag of {@link #AS}: the client does not use tracking. */
+  public static final int AS_UNTRACKED = 4;
+
   /** Subcommand that wraps a command with its user's ACL permissions. */
   public static final String FOR = "FOR";
 
@@ -184,6 +193,12 @@ public final class ProxyCommands {
 
   /** First element of the push frame that reports a change of these limits. */
   public static final String LIMITS_PUSH = "limits";
+
+  /** Subcommand that asks a master for the Redis version to report to clients. */
+  public static final String VERSION = "VERSION";
+
+  /** First element of the push frame that reports a change of this version. */
+  public static final String VERSION_PUSH = "version";
 
   /** Subcommand that subscribes a connection to {@link #HANDOVER_PUSH}. */
   public static final String HANDOVER = "HANDOVER";

@@ -129,4 +129,13 @@ public final class ReplyScanner {
     }
     return n;
   }
+
+  /** Returns the index after a reply that is known to be complete and valid. */
+  public static int endOf(byte[] bytes, int from) {
+    try {
+      return new ReplyScanner().scan(bytes, from, bytes.length);
+    } catch (ProtocolException e) {
+      throw new IllegalStateException("cannot parse a complete reply", e);
+    }
+  }
 }

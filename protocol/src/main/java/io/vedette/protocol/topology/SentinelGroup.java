@@ -1,8 +1,10 @@
 package io.vedette.protocol.topology;
 
+import io.vedette.runtime.RedisVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,9 @@ public record SentinelGroup(
     int changes,
     TopologyVersion changedAfter,
     Map<String, Integer> settings) {
+  /** The setting that holds the default {@link RedisVersion#number} of the database. */
+  public static final String REDIS_VERSION = "redis-version";
+
   /** The group in a topology of an earlier release, in which the configuration files apply. */
   public static final SentinelGroup NONE =
       new SentinelGroup(List.of(), 0, TopologyVersion.NONE, Map.of());
@@ -72,5 +77,10 @@ public record SentinelGroup(
   /** Returns whether a process with this committed topology version knows the current voters. */
   public boolean isKnownAt(TopologyVersion known) {
     return known.isNewerThan(changedAfter);
+  }
+
+  /** Returns the Redis version that the database was created with; empty before release 0.6. */
+  public Optional<RedisVersion> createdRedisVersion() {
+    return Optional.ofNullable(settings.get(REDIS_VERSION)).map(RedisVersion::new);
   }
 }

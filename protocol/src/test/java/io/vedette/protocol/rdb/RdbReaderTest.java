@@ -222,8 +222,9 @@ class RdbReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "REDIS0015, 1e 0161 00, '''a'' has a value of RDB type 30, which is not supported (Redis RDB version 15)'",
-    "REDIS0015, f2 00, Unknown RDB opcode 242 (Redis RDB version 15)",
+    "REDIS0016, 22 0161 00, '''a'' has a value of RDB type 34, which is not supported (Redis RDB version 16); delete or convert the key'",
+    "REDIS0015, 20 0161 07, '''a'' cannot be read: Hash refers to the unknown template 7'",
+    "REDIS0016, f1 00, Unknown RDB opcode 241 (Redis RDB version 16)",
     "VALKEY081, 17 0161 00, 'RDB type 23, which is not supported (Valkey RDB version 81)'",
     "VALKEY08x, fe00, Invalid version number: not an RDB file",
     "REDIS0014, 1c 0161 00, 'Key ''a'' has a value of RDB type 28, which is not supported'",

@@ -10,7 +10,9 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
+import java.util.List;
 import org.slf4j.Logger;
 
 /**
@@ -43,6 +45,9 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
 
   protected abstract void onConnected();
 
+  /** Called before the first input, with the users that the client's certificate names. */
+  protected abstract void onCertificate(List<String> users);
+
   /** Handles input that was received but not parsed, just before the input ends. */
   protected void parseRemainingInput() {}
 
@@ -71,6 +76,11 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
       parseRemainingInput();
       markInputEnded();
       onInputEnded();
+    } else {
+      List<String> users = Tls.ofProcess().certificateUsers(context.channel(), event);
+      if (!users.isEmpty()) {
+        onCertificate(users);
+      }
     }
   }
 

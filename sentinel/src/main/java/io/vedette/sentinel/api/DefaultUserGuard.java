@@ -94,7 +94,7 @@ final class DefaultUserGuard {
           ErrorCode.NOAUTH,
           "Authentication required. '" + spec.name() + "' needs the password of a database user.");
     }
-    AclDenial denial = databaseUser.isUnlimited() ? null : databaseUser.denial(spec, batch, 0);
+    AclDenial denial = databaseUser.isUnlimited() ? null : databaseUser.denial(spec, batch, 0, 0);
     if (denial == null) {
       return null;
     }

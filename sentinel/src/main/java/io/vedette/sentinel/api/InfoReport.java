@@ -120,7 +120,7 @@ final class InfoReport {
   }
 
   private void server() {
-    line("redis_version", RedisVersion.REPORTED);
+    line("redis_version", RedisVersion.LEGACY.text());
     line("redis_mode", "sentinel");
     line("os", System.getProperty("os.name") + " " + System.getProperty("os.version"));
     line("arch_bits", 64);

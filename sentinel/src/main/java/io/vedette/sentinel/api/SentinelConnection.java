@@ -13,12 +13,14 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.transport.tls.Tls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * Handles one client connection: parses commands, runs them in order and writes the replies.
@@ -68,6 +70,14 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
     session = new SentinelSession(id, this, context.clockMs().getAsLong());
     context.users().authenticator().onConnected(session);
     context.clients().add(session);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext handler, Object event) {
+    List<String> users = Tls.ofProcess().certificateUsers(handler.channel(), event);
+    if (!users.isEmpty()) {
+      context.users().authenticator().onCertificate(session, users, context.users().access());
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.vedette.sentinel.api;
 
 import io.vedette.auth.login.Login;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.RedisVersion;
 import java.util.List;
 
 /** PING, AUTH, HELLO, RESET and QUIT. */
@@ -16,6 +17,7 @@ final class SentinelConnectionCommands {
         new Login(
             context.users().authenticator(),
             context.users().access(),
+            () -> RedisVersion.LEGACY,
             () -> "sentinel",
             null,
             () -> "");

@@ -72,6 +72,11 @@ final class SentinelSession extends ClientState {
   }
 
   @Override
+  protected int nextDatabase() {
+    return 0;
+  }
+
+  @Override
   protected boolean isInTransaction() {
     return false;
   }

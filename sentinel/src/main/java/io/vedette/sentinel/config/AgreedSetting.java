@@ -1,6 +1,7 @@
 package io.vedette.sentinel.config;
 
 import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.runtime.RedisVersion;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -49,6 +50,7 @@ public enum AgreedSetting {
   public static SentinelGroup withNewDefaults(SentinelGroup group) {
     Map<String, Integer> settings = new TreeMap<>(group.settings());
     settings.putIfAbsent(MAJORITY_ELECTION_AFTER_MS.directive, NEW_MAJORITY_ELECTION_AFTER_MS);
+    settings.putIfAbsent(SentinelGroup.REDIS_VERSION, RedisVersion.CURRENT.number());
     return new SentinelGroup(group.members(), group.changes(), group.changedAfter(), settings);
   }
 

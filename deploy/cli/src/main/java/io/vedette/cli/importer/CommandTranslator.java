@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.protocol.command.UnsupportedCommands;
+import io.vedette.store.type.stream.ContentId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +16,7 @@ final class CommandTranslator {
   private static final int PAYLOAD = 3;
   private static final byte[] DELETE = Latin1.bytes("DEL");
   private static final byte[] COPY = Latin1.bytes("COPY");
+  private static final byte[] RECORD_MESSAGE = Latin1.bytes("XIDMPRECORD");
   private static final byte[] REPLACE = Latin1.bytes("REPLACE");
 
   private final ModuleData modules;
@@ -41,7 +42,7 @@ final class CommandTranslator {
       send(DELETE, words[KEY]);
     } else if (name.equals("function")) {
       function(words);
-    } else if (!modules.skipsCommand(name) && !UnsupportedCommands.isSkippedInReplication(name)) {
+    } else if (!modules.skipsCommand(name)) {
       send(words);
     }
   }
@@ -59,10 +60,15 @@ final class CommandTranslator {
     }
   }
 
-  /** Removes options that a master has already applied, and that the target would reject. */
+  /**
+   * Removes options that a master has already applied, and that the target would reject. The
+   * message of an idempotent producer is recorded separately, because its entry has an explicit ID.
+   */
   private void addOrTrim(byte[][] words) {
     List<byte[]> all = Arrays.asList(words);
     List<byte[]> kept = new ArrayList<>(all.subList(0, KEY + 1));
+    List<byte[]> producer = List.of();
+    List<byte[]> entry = List.of();
     for (int at = KEY + 1; at < words.length; ) {
       String word = Latin1.lowerCase(words[at]);
       if (word.equals("*")) {
@@ -78,12 +84,20 @@ final class CommandTranslator {
                 Set.of("=", "~").contains(Latin1.lowerCase(words[at + 1])) ? 3 : 2;
             default -> words.length - at;
           };
-      if (!word.equals("limit") && !word.startsWith("idmp")) {
-        kept.addAll(all.subList(at, at + length));
+      if (word.startsWith("idmp")) {
+        producer = all.subList(at + 1, at + length);
+      } else if (!word.equals("limit")) {
+        entry = all.subList(at, at + length);
+        kept.addAll(entry);
       }
       at += length;
     }
     send(kept.toArray(byte[][]::new));
+    if (!producer.isEmpty()) {
+      byte[] message =
+          producer.size() > 1 ? producer.getLast() : ContentId.of(entry.subList(1, entry.size()));
+      send(RECORD_MESSAGE, words[KEY], producer.getFirst(), message, entry.getFirst());
+    }
   }
 
   private void send(byte[]... words) {

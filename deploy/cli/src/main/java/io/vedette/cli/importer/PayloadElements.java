@@ -114,7 +114,10 @@ final class PayloadElements {
 
     private final StreamRebuild out;
     private final Map<Id, byte[]> nodes = new LinkedHashMap<>();
-    private Runnable finish;
+
+    /** The commands that follow the entries. */
+    private final List<Runnable> lastSteps = new ArrayList<>();
+
     private StreamRebuild.Group group;
     private String consumer;
 
@@ -126,7 +129,7 @@ final class PayloadElements {
       for (Map.Entry<Id, byte[]> node : nodes.entrySet()) {
         emitNode(node.getKey(), items(node.getValue()));
       }
-      finish.run();
+      lastSteps.forEach(Runnable::run);
     }
 
     private void emitNode(Id base, Iterator<String> items) {
@@ -184,7 +187,7 @@ final class PayloadElements {
 
     @Override
     public void ids(Id last, Id first, Id maxDeleted, long entriesAdded) {
-      finish = () -> out.finish(last, entriesAdded, maxDeleted);
+      lastSteps.add(() -> out.finish(last, entriesAdded, maxDeleted));
     }
 
     @Override
@@ -216,6 +219,16 @@ final class PayloadElements {
     @Override
     public void endGroup() {
       group = null;
+    }
+
+    @Override
+    public void producers(long durationSeconds, long maxSize) {
+      lastSteps.add(() -> out.configureProducers(durationSeconds, maxSize));
+    }
+
+    @Override
+    public void message(byte[] producer, byte[] name, Id entry) {
+      lastSteps.add(() -> out.addMessage(Latin1.text(producer), Latin1.text(name), entry));
     }
 
     @Override

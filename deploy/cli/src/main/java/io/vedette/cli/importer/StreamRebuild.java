@@ -130,6 +130,22 @@ final class StreamRebuild {
         text(maxDeleted));
   }
 
+  /** Sets the limits of idempotent producers. Call it after {@link #finish}. */
+  void configureProducers(long durationSeconds, long maxSize) {
+    out.command(
+        "XCFGSET",
+        key,
+        "IDMP-DURATION",
+        Long.toString(durationSeconds),
+        "IDMP-MAXSIZE",
+        Long.toString(maxSize));
+  }
+
+  /** Records the message of an idempotent producer. Call it after {@link #configureProducers}. */
+  void addMessage(String producer, String name, Id entry) {
+    out.command("XIDMPRECORD", key, producer, name, text(entry));
+  }
+
   private void emit(Group group) {
     String read = Long.toString(Math.max(-1, group.entriesRead));
     out.command(

@@ -252,10 +252,13 @@ record LostWriteCheck(List<String> readCommand, Function<Reply, Finding> replyCl
 
   /** Returns the index of the ID argument of an XADD. */
   private static int entryId(List<String> words) {
-    int id = is(words, 2, "nomkstream") ? 3 : 2;
-    if (is(words, id, "maxlen|minid")) {
-      id += is(words, id + 1, "[=~]") ? 3 : 2;
-      id += is(words, id, "limit") ? 2 : 0;
+    int id = 2;
+    while (is(words, id, "nomkstream|keepref|delref|acked|limit|idmpauto|idmp|maxlen|minid")) {
+      if (is(words, id, "maxlen|minid")) {
+        id += is(words, id + 1, "[=~]") ? 3 : 2;
+      } else {
+        id += is(words, id, "idmp") ? 3 : is(words, id, "limit|idmpauto") ? 2 : 1;
+      }
     }
     return id;
   }

@@ -41,7 +41,7 @@ class CommandLineTest {
   void printsTheVersion(String arguments) {
     StringWriter out = new StringWriter();
     VedetteCommand.commandLine().setOut(new PrintWriter(out)).execute(arguments.split(" "));
-    assertThat(out.toString()).startsWith("Vedette v=7.2.4 ");
+    assertThat(out.toString()).startsWith("Vedette v=8.6.2 ");
   }
 
   @Test

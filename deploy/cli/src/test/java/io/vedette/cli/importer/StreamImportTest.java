@@ -169,13 +169,16 @@ class StreamImportTest {
                 "xadd limit MINID 3 LIMIT 10 4-0 limit *",
                 "xadd s idmp p * 5-0 a b",
                 "xadd s maxlen ~ 9 idmp p * * a b",
-                "xadd s maxlen 10 idmpauto p 6-0 a b",
+                "xadd s maxlen 10 idmp q i 6-0 a b",
                 "XCFGSET s idmp-duration 50"))
         .containsExactly(
             "xtrim s maxlen = 5 acked",
             "xadd limit MINID 3 4-0 limit *",
             "xadd s 5-0 a b",
-            "xadd s maxlen 10 6-0 a b");
+            "XIDMPRECORD s p * 5-0",
+            "xadd s maxlen 10 6-0 a b",
+            "XIDMPRECORD s q i 6-0",
+            "XCFGSET s idmp-duration 50");
   }
 
   @Test

@@ -25,7 +25,8 @@ final class AccessMix implements CommandMix {
   private static final int DRYRUN_COMMAND = 3;
 
   /** Unsupported commands of later servers, which ACL rules may name. */
-  private static final Set<String> UNDOCUMENTED_NEWER = Set.of("xcfgset", "xidmprecord");
+  private static final Pattern UNDOCUMENTED_NEWER =
+      Pattern.compile("himport|saddex|spersist|sp?(ttl|expire.*)");
 
   /** Commands whose arity differs in Redis 7.0. */
   private static final Set<String> CHANGED_ARITY =
@@ -75,7 +76,7 @@ final class AccessMix implements CommandMix {
   private static boolean isNewer(String name) {
     CommandDoc doc = CommandDocs.standard().find(name);
     return doc == null
-        ? UNDOCUMENTED_NEWER.contains(name)
+        ? UNDOCUMENTED_NEWER.matcher(name).matches()
         : CHANGED_ARITY.contains(name) || isNewerThanRedis70(doc.since());
   }
 

@@ -98,4 +98,11 @@ class ProxyDifferentialIT {
       assertThat(differences).as("seed %d: %s", seed, String.join("\n", differences)).isEmpty();
     }
   }
+
+  @ParameterizedTest
+  @MethodSource("io.vedette.tests.differential.ScriptAnswersIT#newerTables")
+  void newerCommandsWorkAcrossShards(String name) throws IOException {
+    AnswerTable table = ScriptAnswersIT.newerTable(name);
+    assertThat(ScriptAnswersIT.differences(table, cluster.proxy(), true)).isEmpty();
+  }
 }

@@ -1,6 +1,7 @@
 package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vedette.client.Address;
 import io.vedette.tests.process.RealRedis;
@@ -14,9 +15,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the expected replies of scripts and functions on Vedette and {@code redis-server}. */
+/**
+ * Checks the expected replies of scripts, functions and newer commands on Vedette and real servers.
+ */
 class ScriptAnswersIT {
   private static final String[][] BEGINNING = {
     {"FLUSHALL"}, {"FUNCTION", "FLUSH"}, {"SCRIPT", "FLUSH"}, {"CONFIG", "RESETSTAT"}
@@ -41,7 +45,7 @@ class ScriptAnswersIT {
     assertThat(differences(table, vedette.address(), true)).isEmpty();
   }
 
-  private static List<String> differences(AnswerTable table, Address at, boolean isNewest)
+  static List<String> differences(AnswerTable table, Address at, boolean isNewest)
       throws IOException {
     List<String> differences = new ArrayList<>();
     Map<String, RespConnection> connections = new HashMap<>();
@@ -93,5 +97,31 @@ class ScriptAnswersIT {
 
   private static String shown(RespReply reply) {
     return reply.toString().replaceAll("\\b[0-9a-f]{40}\\b", "SHA");
+  }
+
+  @ParameterizedTest
+  @MethodSource("newerTables")
+  void newerCommandsMatchTheTable(String name) throws IOException {
+    assertThat(differences(newerTable(name), vedette.address(), true)).isEmpty();
+  }
+
+  /**
+   * Checks a table itself, at a disposable server that {@code -Ddifferential.NAME=HOST:PORT} names.
+   */
+  @ParameterizedTest
+  @MethodSource("newerTables")
+  void newerServersMatchTheTable(String name) throws IOException {
+    String server = System.getProperty("differential." + name);
+    assumeTrue(server != null, "needs -Ddifferential." + name + "=HOST:PORT");
+    assertThat(differences(newerTable(name), Address.parse(server), true)).isEmpty();
+  }
+
+  /** Returns the servers whose commands Debian's redis-server lacks. */
+  static List<String> newerTables() {
+    return List.of("redis-8.8", "redis-8.12", "valkey-9.1");
+  }
+
+  static AnswerTable newerTable(String name) throws IOException {
+    return AnswerTable.read("/replies/" + name + ".txt");
   }
 }

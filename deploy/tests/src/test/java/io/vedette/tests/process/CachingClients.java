@@ -19,7 +19,9 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.csc.DefaultCache;
+import redis.clients.jedis.csc.Cache;
+import redis.clients.jedis.csc.CacheConfig;
+import redis.clients.jedis.csc.CacheFactory;
 
 /** Exercises the client-side caching of client libraries against a server or proxy. */
 final class CachingClients {
@@ -46,33 +48,29 @@ final class CachingClients {
   }
 
   static void walkWithJedis(Address at) {
+    walkWithJedis(at, () -> {});
+  }
+
+  /**
+   * @param fault runs while a value is cached
+   */
+  static void walkWithJedis(Address at, Runnable fault) {
     HostAndPort server = new HostAndPort(at.host(), at.port());
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()
             .protocol(RedisProtocol.RESP3)
             .timeoutMillis(TIMEOUT_MS)
             .build();
-    AnyServerCache cache = new AnyServerCache();
+    Cache cache = CacheFactory.getCache(CacheConfig.builder().maxSize(CACHED).build());
     try (UnifiedJedis reader = new UnifiedJedis(server, config, cache);
         UnifiedJedis writer = new UnifiedJedis(server, config)) {
       writer.set("jedis:kept", "old");
       assertThat(reader.get("jedis:kept")).isEqualTo("old");
       assertThat(reader.get("jedis:kept")).isEqualTo("old");
       assertThat(cache.getStats().getHitCount()).isEqualTo(1);
+      fault.run();
       writer.set("jedis:kept", "new");
       await().atMost(WAIT_TIMEOUT).until(() -> reader.get("jedis:kept").equals("new"));
-    }
-  }
-
-  /** By default, Jedis caches only if the server reports Redis 7.4 or later. */
-  private static final class AnyServerCache extends DefaultCache {
-    AnyServerCache() {
-      super(CACHED);
-    }
-
-    @Override
-    public boolean compatibilityMode() {
-      return true;
     }
   }
 }

@@ -13,6 +13,8 @@ import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.view.ShardView;
 import java.io.BufferedReader;
@@ -20,6 +22,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -77,6 +82,76 @@ class ClientLibrariesIT {
     CachingClients.walkWithJedis(cluster.proxy());
     CachingClients.walkWithLettuce(cluster.masterOf(0));
     CachingClients.walkWithJedis(cluster.masterOf(0));
+  }
+
+  @Test
+  void cachesScansAndIdempotentProducersSurviveAFailover() throws IOException {
+    String fill =
+        "for i = 1, 3000 do redis.call('set', 'scan:' .. i, i) redis.call('sadd', 'set', 'm' .. i) end";
+    String[] add = {"XADD", "orders", "IDMP", "shop", "17", "*", "total", "5"};
+    try (RespClient client = cluster.connect()) {
+      client.require("EVAL", fill, "0");
+      Reply entry = client.require(add);
+      Scan keys = new Scan(client, List.of("SCAN"), "MATCH", "scan:*");
+      Scan members = new Scan(client, List.of("SSCAN", "set"));
+      for (int i = 0; i < 10; i++) {
+        assertThat(keys.next() & members.next()).isTrue();
+        handOver();
+      }
+      Running node = cluster.nodeOfMaster(0);
+      CachingClients.walkWithJedis(cluster.proxy(), () -> cluster.kill(node));
+      assertThat(keys.rest()).hasSize(3000);
+      assertThat(members.rest()).hasSize(3000);
+      assertThat(client.require(add)).isEqualTo(entry);
+      assertThat(client.require("XLEN", "orders")).isEqualTo(new Reply.Number(1));
+      cluster.restart(node);
+    }
+  }
+
+  private static void handOver() {
+    Address before = cluster.masterOf(0);
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () -> {
+              try (RespClient sentinel =
+                  RespClient.connect(cluster.sentinels().getFirst(), Servers.TIMEOUT_MS)) {
+                return !(sentinel.call("SENTINEL", "FAILOVER", MASTER) instanceof Reply.Failure);
+              }
+            });
+    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
+  }
+
+  /** A scan that advances in steps of about 100 elements. */
+  private static final class Scan {
+    private final RespClient client;
+    private final List<String> command;
+    private final int cursorIndex;
+    private final Set<String> found = new HashSet<>();
+
+    Scan(RespClient client, List<String> beforeCursor, String... options) {
+      this.client = client;
+      this.cursorIndex = beforeCursor.size();
+      this.command = new ArrayList<>(beforeCursor);
+      Collections.addAll(command, "0", "COUNT", "100");
+      Collections.addAll(command, options);
+    }
+
+    /** Takes one step, and returns whether the scan continues. */
+    boolean next() throws IOException {
+      List<Reply> reply = client.require(command.toArray(String[]::new)).items();
+      reply.getLast().items().forEach(element -> found.add(element.text()));
+      command.set(cursorIndex, reply.getFirst().text());
+      return !reply.getFirst().text().equals("0");
+    }
+
+    Set<String> rest() throws IOException {
+      boolean continues = true;
+      while (continues) {
+        continues = next();
+      }
+      return found;
+    }
   }
 
   @Test

@@ -83,7 +83,20 @@ final class JsonLibrary {
           settings.decodesInvalidNumbers = option(args, 0, settings.decodesInvalidNumbers);
           return settings.decodesInvalidNumbers;
         });
+    BaseLibrary.add(json, "decode_array_with_array_mt", library::markArrays);
     return json;
+  }
+
+  private Object markArrays(Object[] args) {
+    checkMaxArguments(args, 1);
+    if (!option(args, 0, settings.arrayMetatable != null)) {
+      settings.arrayMetatable = null;
+    } else if (settings.arrayMetatable == null) {
+      settings.arrayMetatable = new LuaTable();
+      settings.arrayMetatable.set(JsonSettings.ARRAY_MARK, true);
+      settings.arrayMetatable.setReadOnly(true);
+    }
+    return settings.arrayMetatable != null;
   }
 
   private static void checkOne(Object[] args) {

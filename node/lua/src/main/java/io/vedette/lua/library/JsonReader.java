@@ -117,6 +117,7 @@ final class JsonReader {
   private LuaTable readList() {
     descend();
     LuaTable list = new LuaTable();
+    list.setMetatable(settings.arrayMetatable);
     next();
     for (int i = 1; token != LIST_END; i++) {
       list.set(i, readValue());

@@ -1,7 +1,12 @@
 package io.vedette.lua.library;
 
+import io.vedette.lua.runtime.LuaTable;
+
 /** The {@code cjson} settings, shared by all scripts of an environment. */
 final class JsonSettings {
+  /** The metatable field that makes a table an array, even if it is empty. */
+  static final String ARRAY_MARK = "__is_cjson_array";
+
   /** How NaN and infinity are handled. */
   enum InvalidNumbers {
     OFF,
@@ -18,4 +23,7 @@ final class JsonSettings {
   boolean keepsBuffer = true;
   InvalidNumbers encodeInvalidNumbers = InvalidNumbers.OFF;
   boolean decodesInvalidNumbers = true;
+
+  /** The metatable for decoded arrays; null for none. */
+  LuaTable arrayMetatable;
 }

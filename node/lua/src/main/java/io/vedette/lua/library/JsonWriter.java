@@ -105,8 +105,10 @@ final class JsonWriter {
     if (level > settings.maxEncodeLevels || level > MAX_DEPTH) {
       throw LuaError.here("Cannot serialise, excessive nesting (" + level + ")");
     }
-    int length = listLength(table);
-    if (length > 0) {
+    Object mark = table.metatable() == null ? null : table.metatable().get(JsonSettings.ARRAY_MARK);
+    boolean isMarked = mark != null && !Boolean.FALSE.equals(mark);
+    int length = isMarked ? table.length() : listLength(table);
+    if (isMarked || length > 0) {
       out.add('[');
       for (int i = 1; i <= length; i++) {
         if (i > 1) {

@@ -141,7 +141,7 @@ final class LocalCommands {
       case "time" -> time(call);
       case "role" -> role(call);
       case "client" -> clients.run(call);
-      case "command", "hotkeys", "slowlog", "latency", "memory", "xgroup", "xinfo" ->
+      case "command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo" ->
           describeCommands(call);
       case "info" -> info.info(call);
       case "config", "acl" -> {
@@ -275,6 +275,7 @@ final class LocalCommands {
     session.info().protocol(2);
     session.info().name("");
     session.info().evictable(true);
+    session.info().touchesKeys = true;
     session.info().wantsMaintenanceNotices(false);
     session.info().confirmedBy(null);
     session.info().readFrom = null;

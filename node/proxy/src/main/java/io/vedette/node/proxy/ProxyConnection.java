@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,6 +113,14 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     loop.add(this);
     if (handoffSnapshot != null) {
       unpack();
+    }
+  }
+
+  @Override
+  protected void onCertificate(List<String> users) {
+    if (session != null) {
+      loop.users().onCertificate(session.info(), users);
+      session.onPolicyChanged();
     }
   }
 

@@ -8,7 +8,6 @@ import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.process.OsName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -72,7 +71,7 @@ final class ProxyInfo {
     switch (section) {
       case "server" -> {
         long uptimeSeconds = (core.wallMicros() - processInfo.startedAtMicros()) / 1_000_000;
-        fields.put("redis_version", RedisVersion.REPORTED);
+        fields.put("redis_version", core.redisVersion().text());
         fields.put("redis_git_sha1", "00000000");
         fields.put("redis_git_dirty", 0);
         fields.put("redis_mode", "standalone");
@@ -119,6 +118,8 @@ final class ProxyInfo {
         DenialLog refusals = processInfo.clients().denialLog();
         fields.put("acl_access_denied_auth", refusals.total("auth"));
         fields.put("acl_access_denied_cmd", refusals.total("command"));
+        fields.put("acl_access_denied_db", refusals.total("database"));
+        fields.put("acl_access_denied_tls_cert", refusals.total(DenialLog.CERTIFICATE));
         fields.put("acl_access_denied_key", refusals.total("key"));
         fields.put("acl_access_denied_channel", refusals.total("channel"));
       }

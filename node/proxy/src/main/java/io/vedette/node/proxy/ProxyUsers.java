@@ -15,10 +15,13 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.runtime.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Authenticates the proxy's clients and enforces their ACL rules, using the users of the whole
@@ -31,6 +34,7 @@ final class ProxyUsers {
   private final AccessGuard access;
   private final UserReplication shared;
   private final String zone;
+  private final Supplier<RedisVersion> version;
   private BiConsumer<String, String> changePublisher = (name, rules) -> {};
 
   /** Initially, only cluster members and the {@code default} user can log in. */
@@ -39,6 +43,7 @@ final class ProxyUsers {
     authenticator.password(config.requirePass());
     authenticator.admitMembers(config.members());
     this.zone = config.zone();
+    this.version = core::redisVersion;
     this.access = new AccessGuard(clients.denialLog(), core::nowMs, () -> core.wallMicros() / 1000);
     this.shared = new UserReplication(users, (name, rules) -> changePublisher.accept(name, rules));
   }
@@ -49,7 +54,8 @@ final class ProxyUsers {
 
   /** Returns the handler for AUTH and HELLO. */
   Login login() {
-    return new Login(authenticator, access, () -> "standalone", () -> "master", () -> zone);
+    return new Login(
+        authenticator, access, version, () -> "standalone", () -> "master", () -> zone);
   }
 
   /** Returns the handler for ACL. */
@@ -74,6 +80,10 @@ final class ProxyUsers {
   /** Initializes the authentication state of a new client. */
   void onConnected(ProxyClientInfo client) {
     authenticator.onConnected(client);
+  }
+
+  void onCertificate(ProxyClientInfo client, List<String> names) {
+    authenticator.onCertificate(client, names, access);
   }
 
   /** Changes the password of the user {@code default}. */

@@ -46,13 +46,13 @@ enum QueueMode {
           "monitor",
           "client|caching",
           "client|confirm",
+          "client|no-touch",
           "client|read-from",
           "client|reply",
           "client|tracking");
 
   /** Commands that the proxy refuses outside a transaction too. */
-  private static final Set<String> UNSUPPORTED =
-      Set.of("client|no-touch", "client|pause", "client|unpause");
+  private static final Set<String> UNSUPPORTED = Set.of("client|pause", "client|unpause");
 
   static QueueMode of(CommandSpec spec, Route route) {
     String name = spec.name();

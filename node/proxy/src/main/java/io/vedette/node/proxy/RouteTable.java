@@ -20,6 +20,8 @@ final class RouteTable {
       Set.of(
           "acl|log",
           "swapdb",
+          "lastsave",
+          "memory|stats",
           "randomkey",
           "latency|histogram",
           "latency|history",
@@ -35,7 +37,7 @@ final class RouteTable {
 
   /** Commands for which every shard gives the same reply. */
   private static final Set<String> ANY_SHARD =
-      Set.of("script|debug", "function|dump", "function|list");
+      Set.of("script|debug", "script|show", "function|dump", "function|list");
 
   private static final Set<String> LOCAL =
       Set.of(

@@ -64,6 +64,7 @@ class ProxyPortTest {
             "VEDETTE CONFIRM",
             "VEDETTE READFROM",
             "VEDETTE LIMITS",
+            "VEDETTE VERSION",
             "VEDETTE HANDOVER",
             "SET foo 1");
   }

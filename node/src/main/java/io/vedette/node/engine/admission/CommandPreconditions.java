@@ -143,6 +143,7 @@ public final class CommandPreconditions {
   private static String lost(AclDenial denial) {
     return switch (denial.reason()) {
       case COMMAND -> "no permission to execute the command or subcommand";
+      case DATABASE -> "no permission to access the database";
       case KEY -> "no permission to touch the specified keys";
       case CHANNEL -> "no permission to access one of the channels used as arguments";
     };

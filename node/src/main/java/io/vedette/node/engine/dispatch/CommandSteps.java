@@ -22,6 +22,7 @@ import io.vedette.protocol.resp.WaitingStatus;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
+import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
@@ -235,6 +236,17 @@ final class CommandSteps {
       reply.error(CommandInvoker.TOO_LARGE);
     }
     session.clearActingUser();
+    if (!session.touchesKeys() && session.proxy() != null) {
+      endNoTouch(session, spec);
+    }
+  }
+
+  /** A proxy turns NO-TOUCH on for one command or transaction at a time. */
+  private void endNoTouch(Session session, CommandSpec spec) {
+    if (session.transaction() == null && !ProxySocket.isPreface(spec)) {
+      session.touchesKeys(true);
+      keyspace.recordsAccess(true);
+    }
   }
 
   private void dropReply(Session session) {

@@ -153,7 +153,7 @@ public final class CommandInvoker {
       boolean isGuarded) {
     boolean timed = observer.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
-    long repliedBytes = timed ? x.reply().totalBytes() : 0;
+    long repliedBytes = x.reply().totalBytes();
     execute(x, session, batch, command, spec, nowMs, isGuarded);
     Tracker tracker = session.client().tracker();
     if (tracker != null) {
@@ -175,6 +175,8 @@ public final class CommandInvoker {
     }
     if (!waits) {
       stats.recordCall(spec);
+      observer.recordSizes(
+          spec, session, batch, command, nowMs, x.reply().totalBytes() - repliedBytes);
       if (observer.isNextSampled()) {
         observer.recordSample(spec, batch, command);
       }

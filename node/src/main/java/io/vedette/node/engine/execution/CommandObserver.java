@@ -16,6 +16,10 @@ public interface CommandObserver {
   void recordDuration(
       CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
 
+  /** Records the sizes of a command and its reply, if they are large. */
+  void recordSizes(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long replyBytes);
+
   /** Attributes the time and the reply of a timed command to its keys, if HOTKEYS is active. */
   void recordKeys(Execution x, long tookNs, long replyBytes);
 

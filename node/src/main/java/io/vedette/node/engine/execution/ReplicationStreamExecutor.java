@@ -5,8 +5,6 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.UnsupportedCommands;
-import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
@@ -118,16 +116,7 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   }
 
   private CommandHandler handler(CommandSpec spec) {
-    if (spec != null && spec.has(CommandFlag.ABSENT)) {
-      return UnsupportedCommands.isSkippedInReplication(spec.name())
-          ? ReplicationStreamExecutor::skipProducerState
-          : null;
-    }
-    return spec == null ? null : commands.handler(spec);
-  }
-
-  private static void skipProducerState(Execution x) {
-    x.keyspace().dropped().recordKey(StreamReader.PRODUCER_STATE, x.db().index(), x.copy(1));
+    return spec == null || spec.has(CommandFlag.ABSENT) ? null : commands.handler(spec);
   }
 
   @Override

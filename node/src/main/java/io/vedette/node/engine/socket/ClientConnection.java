@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.node.subsystem.acl.CertificateLogin;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -24,6 +25,7 @@ import io.vedette.transport.SocketNames;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +82,11 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     client = new ClientInputQueue(session, this::recycle);
     input = new ShardMessage.Input(client);
     shard.tell(new ShardMessage.Connected(client));
+  }
+
+  @Override
+  protected void onCertificate(List<String> users) {
+    shard.tell(new CertificateLogin(client.session(), users));
   }
 
   @Override

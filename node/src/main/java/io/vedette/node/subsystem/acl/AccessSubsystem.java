@@ -59,6 +59,10 @@ public final class AccessSubsystem implements Subsystem {
         AccessDirectives.PUBSUB_DEFAULT,
         value -> users.allChannelsByDefault(value == AccessDirectives.PubSubDefault.ALLCHANNELS));
     this.guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
+    copy.messages()
+        .register(
+            CertificateLogin.class,
+            message -> authenticator.onCertificate(message.client(), message.users(), guard));
     AclReplies answers =
         new AclReplies(
             users,
@@ -80,6 +84,7 @@ public final class AccessSubsystem implements Subsystem {
                     new Login(
                         authenticator,
                         guard,
+                        all::reportedVersion,
                         () -> slots.get().mode(),
                         () -> copy.state().isReplica() ? "replica" : "master",
                         () -> ControlDirectives.zone(settings.config()))));

@@ -102,6 +102,8 @@ public final class ClientCommands {
   private static final String[] HELP = {
     "CACHING (YES|NO)",
     "    Enable or disable tracking of the keys of the next command in OPTIN or OPTOUT mode.",
+    "CAPA <capability> [<capability> ...]",
+    "    Declare the capabilities of this client.",
     "CONFIRM [<policy>|DEFAULT]",
     "    Set the write confirmation policy of this connection, or return the current one.",
     "GETNAME",

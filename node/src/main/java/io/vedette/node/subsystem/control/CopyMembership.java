@@ -4,6 +4,7 @@ import io.vedette.control.message.Published;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.RedisVersion;
 import java.util.function.BiConsumer;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.BiConsumer;
  * @param users replicates the database-wide users
  * @param admission authenticates other cluster members
  * @param directory shared by all copies of the node
+ * @param defaultVersion the Redis version that the database reports unless a directive sets it
  */
 public record CopyMembership(
     String shard,
@@ -23,4 +25,5 @@ public record CopyMembership(
     BiConsumer<Endpoint, Published> peers,
     SettingsReplication users,
     PeerAuthentication admission,
-    EndpointDirectory directory) {}
+    EndpointDirectory directory,
+    RedisVersion defaultVersion) {}

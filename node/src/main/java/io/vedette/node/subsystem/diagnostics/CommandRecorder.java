@@ -36,6 +36,8 @@ public final class CommandRecorder implements CommandObserver {
 
   private final DiagnosticsSettings settings;
   private final SlowLog slowLog = new SlowLog();
+  private final SlowLog largeRequests = new SlowLog();
+  private final SlowLog largeReplies = new SlowLog();
   private final LatencyMonitor latency;
   private final LatencyHistograms histograms;
   private final MonitorClients monitors;
@@ -78,7 +80,7 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   public void register(Commands commands) {
-    SlowLogCommands.register(commands, slowLog);
+    SlowLogCommands.register(commands, slowLog, largeRequests, largeReplies);
     LatencyCommands.register(commands, latency, histograms);
     commands.register("monitor", this::monitor);
   }
@@ -139,9 +141,31 @@ public final class CommandRecorder implements CommandObserver {
     if (settings.slowerThanMicros >= 0
         && micros >= settings.slowerThanMicros
         && isClientCommand(spec, by)) {
-      slowLog.add(spec, by, batch, command, atMs, micros, settings);
+      slowLog.add(spec, by, batch, command, atMs, micros, settings, settings.slowLogEntries);
     }
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
+  }
+
+  @Override
+  public void recordSizes(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long replyBytes) {
+    int largeArgument = batch.hasPages() ? batch.largeArgument(command) : 0;
+    long requestBytes =
+        batch.commandBytes(command)
+            + (largeArgument > 0 ? (long) batch.length(command, largeArgument) : 0);
+    if (requestBytes > settings.largeRequestBytes && isLoggedBySize(spec, by)) {
+      largeRequests.add(
+          spec, by, batch, command, atMs, requestBytes, settings, settings.largeRequestEntries);
+    }
+    if (replyBytes > settings.largeReplyBytes && isLoggedBySize(spec, by)) {
+      largeReplies.add(
+          spec, by, batch, command, atMs, replyBytes, settings, settings.largeReplyEntries);
+    }
+  }
+
+  /** A replica does not log what its master has logged. */
+  private static boolean isLoggedBySize(CommandSpec spec, Session by) {
+    return by.kind() != ClientKind.MASTER && isClientCommand(spec, by);
   }
 
   /**
@@ -197,6 +221,8 @@ public final class CommandRecorder implements CommandObserver {
 
   public void settingsChanged() {
     slowLog.shrink(settings.slowLogEntries);
+    largeRequests.shrink(settings.largeRequestEntries);
+    largeReplies.shrink(settings.largeReplyEntries);
     if (!settings.tracksLatency) {
       histograms.reset();
     }

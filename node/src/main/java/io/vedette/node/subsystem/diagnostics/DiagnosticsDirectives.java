@@ -17,6 +17,18 @@ public final class DiagnosticsDirectives {
       Directive.integer("slowlog-entry-max-argc", 32, 2, Integer.MAX_VALUE);
   static final Directive<Integer> SLOWLOG_ENTRY_MAX_STRING_LEN =
       Directive.integer("slowlog-entry-max-string-len", 128, 1, Integer.MAX_VALUE);
+  static final Directive<Long> REQUEST_LARGER_THAN =
+      Directive.number("commandlog-request-larger-than", 1 << 20, -1, Long.MAX_VALUE)
+          .lenientInFiles();
+  static final Directive<Long> REPLY_LARGER_THAN =
+      Directive.number("commandlog-reply-larger-than", 1 << 20, -1, Long.MAX_VALUE)
+          .lenientInFiles();
+  static final Directive<Integer> LARGE_REQUEST_MAX_LEN =
+      Directive.integer("commandlog-large-request-max-len", 128, 0, Integer.MAX_VALUE)
+          .lenientInFiles();
+  static final Directive<Integer> LARGE_REPLY_MAX_LEN =
+      Directive.integer("commandlog-large-reply-max-len", 128, 0, Integer.MAX_VALUE)
+          .lenientInFiles();
   public static final Directive<Integer> LATENCY_MONITOR_THRESHOLD =
       Directive.integer("latency-monitor-threshold", 0, 0, Integer.MAX_VALUE);
   public static final Directive<Boolean> LATENCY_TRACKING =
@@ -36,6 +48,10 @@ public final class DiagnosticsDirectives {
         SLOWLOG_MAX_LEN,
         SLOWLOG_ENTRY_MAX_ARGC,
         SLOWLOG_ENTRY_MAX_STRING_LEN,
+        REQUEST_LARGER_THAN,
+        REPLY_LARGER_THAN,
+        LARGE_REQUEST_MAX_LEN,
+        LARGE_REPLY_MAX_LEN,
         LATENCY_MONITOR_THRESHOLD,
         LATENCY_TRACKING,
         INFO_PERCENTILES,

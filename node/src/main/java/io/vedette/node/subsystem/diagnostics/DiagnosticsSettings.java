@@ -12,6 +12,18 @@ public final class DiagnosticsSettings {
   /** {@code slowlog-max-len}. */
   public int slowLogEntries = 128;
 
+  /** {@code commandlog-request-larger-than}; {@link Long#MAX_VALUE}: nothing is logged. */
+  long largeRequestBytes = 1 << 20;
+
+  /** {@code commandlog-reply-larger-than}; {@link Long#MAX_VALUE}: nothing is logged. */
+  long largeReplyBytes = 1 << 20;
+
+  /** {@code commandlog-large-request-max-len}. */
+  int largeRequestEntries = 128;
+
+  /** {@code commandlog-large-reply-max-len}. */
+  int largeReplyEntries = 128;
+
   /** {@code slowlog-entry-max-argc}; the last argument that is kept counts the omitted ones. */
   public int slowLogArguments = 32;
 

@@ -64,6 +64,22 @@ public final class DiagnosticsSubsystem implements Subsystem {
           recorder.settingsChanged();
         });
     settings.subscribe(
+        List.of(
+            DiagnosticsDirectives.REQUEST_LARGER_THAN,
+            DiagnosticsDirectives.REPLY_LARGER_THAN,
+            DiagnosticsDirectives.LARGE_REQUEST_MAX_LEN,
+            DiagnosticsDirectives.LARGE_REPLY_MAX_LEN),
+        () -> {
+          // The value -1 becomes the highest limit.
+          own.largeRequestBytes =
+              settings.get(DiagnosticsDirectives.REQUEST_LARGER_THAN) & Long.MAX_VALUE;
+          own.largeReplyBytes =
+              settings.get(DiagnosticsDirectives.REPLY_LARGER_THAN) & Long.MAX_VALUE;
+          own.largeRequestEntries = settings.get(DiagnosticsDirectives.LARGE_REQUEST_MAX_LEN);
+          own.largeReplyEntries = settings.get(DiagnosticsDirectives.LARGE_REPLY_MAX_LEN);
+          recorder.settingsChanged();
+        });
+    settings.subscribe(
         DiagnosticsDirectives.LATENCY_TRACKING,
         on -> {
           own.tracksLatency = on;

@@ -10,7 +10,10 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Iterator;
 
-/** Holds the most recent slow commands. Confined to the shard's thread. */
+/**
+ * Holds the most recent slow commands. The other logs of COMMANDLOG use it too, with a size in
+ * bytes in place of the duration. Confined to the shard's thread.
+ */
 public final class SlowLog {
   private final ArrayDeque<SlowCommand> latestFirst = new ArrayDeque<>();
   private long nextId;
@@ -22,13 +25,14 @@ public final class SlowLog {
       int command,
       long atMs,
       long tookMicros,
-      DiagnosticsSettings limits) {
+      DiagnosticsSettings limits,
+      int maxEntries) {
     byte[][] arguments = arguments(spec, batch, command, limits);
     // A script has no address; the entry for the script call identifies the client.
     String address = by.client() == by ? by.remoteAddress() : "";
     latestFirst.addFirst(
         new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name()));
-    shrink(limits.slowLogEntries);
+    shrink(maxEntries);
   }
 
   /** Drops the oldest entries beyond {@code maxEntries}. */

@@ -6,36 +6,62 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import java.util.Iterator;
+import java.util.Locale;
 
-/** Implements the SLOWLOG command. */
+/** Implements SLOWLOG and COMMANDLOG. */
 final class SlowLogCommands {
   private static final int DEFAULT_COUNT = 10;
 
-  private final SlowLog log;
+  private final SlowLog slow;
+  private final SlowLog largeRequests;
+  private final SlowLog largeReplies;
 
-  private SlowLogCommands(SlowLog log) {
-    this.log = log;
+  private SlowLogCommands(SlowLog slow, SlowLog largeRequests, SlowLog largeReplies) {
+    this.slow = slow;
+    this.largeRequests = largeRequests;
+    this.largeReplies = largeReplies;
   }
 
-  static void register(Commands commands, SlowLog log) {
-    SlowLogCommands own = new SlowLogCommands(log);
+  static void register(
+      Commands commands, SlowLog slow, SlowLog largeRequests, SlowLog largeReplies) {
+    SlowLogCommands own = new SlowLogCommands(slow, largeRequests, largeReplies);
     commands
-        .register("slowlog|get", own::get)
-        .register("slowlog|len", x -> x.reply().integer(log.size()))
-        .register("slowlog|reset", own::reset)
-        .register("slowlog|help", HelpText.handler(HELP));
+        .register("slowlog|get", own::getSlow)
+        .register("slowlog|len", x -> x.reply().integer(slow.size()))
+        .register("slowlog|reset", x -> reset(x, slow))
+        .register("slowlog|help", HelpText.handler(HELP))
+        .register("commandlog|get", x -> get(x, count(x), own.named(x)))
+        .register("commandlog|len", x -> x.reply().integer(own.named(x).size()))
+        .register("commandlog|reset", x -> reset(x, own.named(x)))
+        .register("commandlog|help", HelpText.handler(COMMAND_LOG_HELP));
   }
 
-  private void reset(Execution x) {
+  /** Returns the log that the last argument names. */
+  private SlowLog named(Execution x) {
+    return switch (x.text(x.argumentCount() - 1).toLowerCase(Locale.ROOT)) {
+      case "slow" -> slow;
+      case "large-request" -> largeRequests;
+      case "large-reply" -> largeReplies;
+      default ->
+          throw new CommandError(
+              "ERR type should be one of the following: slow, large-request, large-reply");
+    };
+  }
+
+  private static void reset(Execution x, SlowLog log) {
     log.clear();
     x.reply().ok();
   }
 
-  private void get(Execution x) {
+  private void getSlow(Execution x) {
     if (x.argumentCount() > 3) {
       throw CommandError.subcommandSyntax(x);
     }
-    long wanted = x.argumentCount() == 3 ? count(x) : DEFAULT_COUNT;
+    get(x, x.argumentCount() == 3 ? count(x) : DEFAULT_COUNT, slow);
+  }
+
+  private static void get(Execution x, long wanted, SlowLog log) {
+
     int shown = (int) (wanted < 0 ? log.size() : Math.min(wanted, log.size()));
     x.reply().array(shown);
     Iterator<SlowCommand> entries = log.entries();
@@ -74,6 +100,16 @@ final class SlowLogCommands {
     "LEN",
     "    Return the number of entries.",
     "RESET",
+    "    Delete all entries.",
+  };
+
+  private static final String[] COMMAND_LOG_HELP = {
+    "GET <count> (SLOW|LARGE-REQUEST|LARGE-REPLY)",
+    "    Return the latest <count> entries of a log (-1: all). Each has an ID, timestamp,",
+    "    duration in microseconds or size in bytes, arguments, client address and client name.",
+    "LEN (SLOW|LARGE-REQUEST|LARGE-REPLY)",
+    "    Return the number of entries.",
+    "RESET (SLOW|LARGE-REQUEST|LARGE-REPLY)",
     "    Delete all entries.",
   };
 }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.keyspace;
 
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.keyspace.HashSeed;
 import io.vedette.store.keyspace.Keyspace;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
@@ -21,7 +22,11 @@ public final class CopyKeyspace {
   /** Creates an empty keyspace with the current settings. Thread-safe. */
   public static Keyspace empty(ConfigSet config) {
     int databases = config.get(ValueDirectives.DATABASES);
-    Keyspace keyspace = new Keyspace(databases, new LazySeededRandom(), (database, key) -> {});
+    if (!config.get(ValueDirectives.HASH_SEED).isEmpty()) {
+      HashSeed.deriveFrom(config.get(ValueDirectives.HASH_SEED));
+    }
+    Keyspace keyspace =
+        new Keyspace(databases, HashSeed.current(), new LazySeededRandom(), (database, key) -> {});
     ValueDirectives.take(config, keyspace.limits());
     keyspace.dropped().reportTo(text -> LOG.warn("{}", text));
     return keyspace;
@@ -29,24 +34,19 @@ public final class CopyKeyspace {
 
   /**
    * A fast, securely seeded generator whose state is too large to guess from its output. It is
-   * created lazily, because that costs a tenth of the startup time and the hash seed alone does not
-   * need it.
+   * created lazily, because that costs a tenth of the startup time.
    */
   private static final class LazySeededRandom implements RandomGenerator {
-    private final SecureRandom seeds = new SecureRandom();
-    private boolean asked;
+
     private RandomGenerator quick;
 
     @Override
     public long nextLong() {
       if (quick == null) {
-        if (!asked) {
-          asked = true;
-          return seeds.nextLong();
-        }
+
         quick =
             RandomGeneratorFactory.of("L128X256MixRandom")
-                .create(seeds.generateSeed(RANDOM_SEED_BYTES));
+                .create(new SecureRandom().generateSeed(RANDOM_SEED_BYTES));
       }
       return quick.nextLong();
     }

@@ -11,6 +11,8 @@ public final class ValueDirectives {
   public static final Directive<Integer> DATABASES =
       Directive.integer("databases", 16, 1, 1024).immutable();
 
+  public static final Directive<String> HASH_SEED = Directive.text("hash-seed", "").immutable();
+
   private static final Directive<Long> HASH_MAX_LISTPACK_ENTRIES =
       Directive.number("hash-max-listpack-entries", 512, 0, Long.MAX_VALUE)
           .alias("hash-max-ziplist-entries");
@@ -32,6 +34,10 @@ public final class ValueDirectives {
       Directive.memory("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
   private static final Directive<Long> STREAM_NODE_MAX_ENTRIES =
       Directive.number("stream-node-max-entries", 100, 0, Long.MAX_VALUE);
+  private static final Directive<Long> STREAM_IDMP_DURATION =
+      Directive.number("stream-idmp-duration", 100, 1, 86_400).lenientInFiles();
+  private static final Directive<Long> STREAM_IDMP_MAXSIZE =
+      Directive.number("stream-idmp-maxsize", 100, 1, 10_000).lenientInFiles();
   private static final Directive<Long> ZSET_MAX_LISTPACK_ENTRIES =
       Directive.number("zset-max-listpack-entries", 128, 0, Long.MAX_VALUE)
           .alias("zset-max-ziplist-entries");
@@ -50,13 +56,15 @@ public final class ValueDirectives {
           LIST_MAX_LISTPACK_SIZE,
           STREAM_NODE_MAX_BYTES,
           STREAM_NODE_MAX_ENTRIES,
+          STREAM_IDMP_DURATION,
+          STREAM_IDMP_MAXSIZE,
           ZSET_MAX_LISTPACK_ENTRIES,
           ZSET_MAX_LISTPACK_VALUE);
 
   private ValueDirectives() {}
 
   public static List<Directive<?>> all() {
-    List<Directive<?>> all = new ArrayList<>(List.of(DATABASES));
+    List<Directive<?>> all = new ArrayList<>(List.of(DATABASES, HASH_SEED));
     all.addAll(LIMITS);
     return all;
   }
@@ -72,6 +80,8 @@ public final class ValueDirectives {
     limits.listMaxListpackSize = config.get(LIST_MAX_LISTPACK_SIZE);
     limits.streamNodeMaxBytes = config.get(STREAM_NODE_MAX_BYTES);
     limits.streamNodeMaxEntries = config.get(STREAM_NODE_MAX_ENTRIES);
+    limits.streamIdmpDurationSeconds = config.get(STREAM_IDMP_DURATION);
+    limits.streamIdmpMaxSize = config.get(STREAM_IDMP_MAXSIZE);
     limits.zsetMaxListpackEntries = config.get(ZSET_MAX_LISTPACK_ENTRIES);
     limits.zsetMaxListpackValue = config.get(ZSET_MAX_LISTPACK_VALUE);
   }

@@ -107,7 +107,7 @@ final class CommandPredictor implements ScriptHost.Predictor, LuaHost {
       RedisLibrary.complete(world, redis);
       body = world.load(ScriptHeader.of(callee.source()).code(), ScriptCommands.CHUNK);
     } else {
-      FunctionEnvironment functions = new FunctionEnvironment(redis, this);
+      FunctionEnvironment functions = new FunctionEnvironment(library, redis, this);
       world = functions.world();
       FunctionLibrary.Function function =
           functions

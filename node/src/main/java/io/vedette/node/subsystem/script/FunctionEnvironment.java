@@ -20,9 +20,14 @@ final class FunctionEnvironment {
 
   private record Global(Object name, Object value) {}
 
+  private final RedisLibrary api;
   private final LuaEnvironment world;
 
-  FunctionEnvironment(LuaTable redis, LuaHost host) {
+  /**
+   * @param redis the API table of the calls
+   */
+  FunctionEnvironment(RedisLibrary api, LuaTable redis, LuaHost host) {
+    this.api = api;
     world = new LuaEnvironment(host);
     RedisLibrary.complete(world, redis);
   }
@@ -72,8 +77,8 @@ final class FunctionEnvironment {
     return hidden;
   }
 
-  private static LuaTable loading(FunctionRegistration registration) {
-    LuaTable redis = RedisLibrary.ofLoading();
+  private LuaTable loading(FunctionRegistration registration) {
+    LuaTable redis = api.ofLoading();
     redis.set("register_function", new JavaFunction(registration::register));
     LuaTable missing = new LuaTable();
     missing.set(

@@ -138,7 +138,7 @@ final class FunctionRegistry {
       throw new CommandError("ERR Engine '" + header.engine() + "' not found");
     }
     if (world == null) {
-      world = new FunctionEnvironment(redis.ofFunctions(), watch);
+      world = new FunctionEnvironment(redis, redis.ofFunctions(), watch);
     }
     watch.onLoadStarted();
     try {

@@ -10,6 +10,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.store.keyspace.Sha1;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +25,10 @@ final class RedisLibrary {
 
   private final ScriptCalls calls;
   private final ScriptRun run;
+  private final Supplier<RedisVersion> version;
 
-  RedisLibrary(ScriptCalls calls, ScriptRun run) {
+  RedisLibrary(ScriptCalls calls, ScriptRun run, Supplier<RedisVersion> version) {
+    this.version = version;
     this.calls = calls;
     this.run = run;
   }
@@ -81,18 +84,18 @@ final class RedisLibrary {
   }
 
   /** Returns the API table for library loading, without {@code register_function}. */
-  static LuaTable ofLoading() {
+  LuaTable ofLoading() {
     LuaTable redis = new LuaTable();
     put(redis, "log", RedisLibrary::log);
     redis.set("LOG_DEBUG", (double) LOG_DEBUG);
     redis.set("LOG_VERBOSE", (double) LOG_VERBOSE);
     redis.set("LOG_NOTICE", (double) LOG_NOTICE);
     redis.set("LOG_WARNING", (double) LOG_WARNING);
-    redis.set("REDIS_VERSION", LuaString.of(RedisVersion.REPORTED));
-    redis.set("REDIS_VERSION_NUM", (double) RedisVersion.NUMBER);
+    redis.set("REDIS_VERSION", LuaString.of(version.get().text()));
+    redis.set("REDIS_VERSION_NUM", (double) version.get().number());
     // Valkey forked from this Redis version, so the same number promises the same commands.
-    redis.set("VALKEY_VERSION", LuaString.of(RedisVersion.REPORTED));
-    redis.set("VALKEY_VERSION_NUM", (double) RedisVersion.NUMBER);
+    redis.set("VALKEY_VERSION", LuaString.of(RedisVersion.LEGACY.text()));
+    redis.set("VALKEY_VERSION_NUM", (double) RedisVersion.LEGACY.number());
     redis.set("SERVER_NAME", LuaString.of("vedette"));
     return redis;
   }

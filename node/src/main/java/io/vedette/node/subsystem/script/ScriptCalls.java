@@ -212,7 +212,7 @@ final class ScriptCalls {
             && commands.handler(spec) != null
             && !spec.has(CommandFlag.NOSCRIPT)
             && !(run.isReadOnly() && spec.mayReplicate())
-            && access.denial(session.client(), spec, words, 0) == null;
+            && access.denial(session.client(), spec, words, 0, database) == null;
     return isPermitted ? TransactionCommand.of(database, protocol, true, spec, words, 0) : null;
   }
 
@@ -228,7 +228,7 @@ final class ScriptCalls {
     CommandSpec spec = commands.resolveNamed(words, 0);
     return spec == null || isContainerOnly(spec)
         ? null
-        : access.denial(session.client(), spec, words, 0) == null;
+        : access.denial(session.client(), spec, words, 0, session.db()) == null;
   }
 
   private boolean take(Object[] arguments) {
@@ -269,7 +269,7 @@ final class ScriptCalls {
         && copy.readRefusal(session.client()) != null) {
       return Refusal.of(ErrorCode.ERR, "Can not execute the command on a stale replica");
     }
-    AclDenial denial = access.denial(session.client(), spec, words, 0);
+    AclDenial denial = access.denial(session.client(), spec, words, 0, session.db());
     if (denial != null) {
       access.logDenial(session.client(), denial, DenialLog.Context.SCRIPT);
       String user = session.client().account().user().name();

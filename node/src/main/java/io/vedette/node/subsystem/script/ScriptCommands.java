@@ -71,6 +71,7 @@ final class ScriptCommands {
         .register("script|load", this::load)
         .register("vedette|script", this::learn)
         .register("script|exists", this::exists)
+        .register("script|show", this::show)
         .register("script|flush", this::flush)
         .register("script|debug", ScriptCommands::debug)
         .register("script|help", HelpText.handler(ScriptHelp.SCRIPT.toArray(String[]::new)));
@@ -167,6 +168,14 @@ final class ScriptCommands {
     for (int i = 2; i < x.argumentCount(); i++) {
       x.reply().integer(cache.has(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0);
     }
+  }
+
+  private void show(Execution x) {
+    CachedScript script = cache.find(x.bytes(), x.offset(2), x.length(2));
+    if (script == null) {
+      throw new CommandError("NOSCRIPT No matching script.");
+    }
+    x.reply().bulk(script.source());
   }
 
   private void flush(Execution x) {

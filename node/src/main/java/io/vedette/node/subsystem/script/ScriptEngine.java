@@ -60,7 +60,7 @@ public final class ScriptEngine implements RunningScripts {
     ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
     ScriptRunner runner =
         new ScriptRunner(copy, port, speculation, isolation.scripts(), run, calls, watch);
-    RedisLibrary redis = new RedisLibrary(calls, run);
+    RedisLibrary redis = new RedisLibrary(calls, run, commands::reportedVersion);
     calls.setPredictor(new CommandPredictor(run, calls, redis));
     isolation.scripts().setSuspender(runner::suspend);
     ScriptCache cache = execution.keyspace().scripts();

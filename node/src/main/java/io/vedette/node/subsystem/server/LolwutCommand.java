@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.server;
 
-import io.vedette.runtime.RedisVersion;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.random.RandomGenerator;
@@ -16,8 +15,6 @@ public final class LolwutCommand {
 
   private static final int MAX_DOTS = 8_000_000;
 
-  private static final String VERSION_LINE = "Redis ver. " + RedisVersion.REPORTED + "\n";
-
   /** The maximum rotation of the squares in the last row, in radians. */
   private static final double MAX_TURN = 1;
 
@@ -26,20 +23,21 @@ public final class LolwutCommand {
   private LolwutCommand() {}
 
   public static void register(Commands commands) {
-    commands.register("lolwut", LolwutCommand::lolwut);
+    commands.register(
+        "lolwut", x -> lolwut(x, "Redis ver. " + commands.reportedVersion().text() + "\n"));
   }
 
-  private static void lolwut(Execution x) {
+  private static void lolwut(Execution x, String versionLine) {
     boolean versioned = x.argumentCount() >= 3 && x.is(1, "VERSION");
     if (!versioned || x.integer(2) != DRAWING) {
-      x.reply().verbatim(VERSION_LINE);
+      x.reply().verbatim(versionLine);
       return;
     }
     int columns = size(x, 3, 66, MAX_COLUMNS);
     int perRow = size(x, 4, 8, MAX_SQUARES);
     int rows = size(x, 5, 12, MAX_SQUARES);
     String drawing = draw(columns, perRow, rows, x.keyspace().random());
-    x.reply().verbatim(drawing + "\nAfter Georg Nees, Schotter, 1968. " + VERSION_LINE);
+    x.reply().verbatim(drawing + "\nAfter Georg Nees, Schotter, 1968. " + versionLine);
   }
 
   private static int size(Execution x, int argument, int usual, int maximum) {

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.server;
 
+import io.vedette.auth.acl.DenialLog;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.admission.SlotGuard;
@@ -7,7 +8,6 @@ import io.vedette.node.stats.CopyStats;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.runtime.RedisVersion;
 import java.util.List;
 
 /** Reports the INFO fields about the process, and those that exist only for Redis compatibility. */
@@ -50,7 +50,7 @@ final class ServerInfo {
     int port = replication.settings().listeningPort;
     long nowMs = copy.clock().wallMs();
     long uptimeSeconds = Math.max(0, nowMs - process.startedAtMs()) / 1000;
-    out.text("redis_version", RedisVersion.REPORTED)
+    out.text("redis_version", copy.commands().reportedVersion().text())
         .text("redis_git_sha1", "00000000")
         .count("redis_git_dirty", 0)
         .text("redis_build_id", process.version())
@@ -103,6 +103,8 @@ final class ServerInfo {
     stats.reportEventLoopStats(out);
     out.count("acl_access_denied_auth", stats.denialLog().total("auth"))
         .count("acl_access_denied_cmd", stats.denialLog().total("command"))
+        .count("acl_access_denied_db", stats.denialLog().total("database"))
+        .count("acl_access_denied_tls_cert", stats.denialLog().total(DenialLog.CERTIFICATE))
         .count("acl_access_denied_key", stats.denialLog().total("key"))
         .count("acl_access_denied_channel", stats.denialLog().total("channel"));
   }

@@ -11,6 +11,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.shutdown.ProcessCommands;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.command.CommandError;
@@ -27,7 +28,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
-      new SubsystemDescriptor(List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS), ServerInfo.METRICS);
+      new SubsystemDescriptor(
+          List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS, ReportedVersion.DIRECTIVE),
+          ServerInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -42,11 +45,13 @@ public final class ServerSubsystem implements Subsystem {
       Replication replication,
       SlotGuard slots,
       Optional<ConfigFile> file,
-      ProcessCommands.Shutdowns shutdowns) {
+      ProcessCommands.Shutdowns shutdowns,
+      RedisVersion defaultVersion) {
     this.copy = copy;
     this.process = process;
     this.replication = replication;
     this.slots = slots;
+    ReportedVersion.register(copy, defaultVersion);
     ConfigSet config = copy.settings().config();
     copy.commands()
         .registerLazily(CommandCategory.DANGEROUS, all -> InfoCommand.register(all, copy))

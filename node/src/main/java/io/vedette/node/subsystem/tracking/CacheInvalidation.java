@@ -11,6 +11,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.TrackingReplies;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Tracker;
@@ -169,7 +170,7 @@ public final class CacheInvalidation implements ChangeListener {
     CommandSpec family = x.spec().container();
     boolean isClientSubcommand = family != null && family.name().equals("client");
     return !isClientSubcommand
-        && !ProxiedTracking.isPreface(x.spec())
+        && !ProxySocket.isPreface(x.spec())
         && x.session().transaction() == null;
   }
 

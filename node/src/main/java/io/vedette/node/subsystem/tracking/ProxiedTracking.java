@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.tracking;
 
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -28,22 +27,25 @@ public final class ProxiedTracking {
         .register("vedette|untrack", own::untrack);
   }
 
-  /** Whether a command only annotates the next one. */
-  static boolean isPreface(CommandSpec spec) {
-    return spec.name().equals("vedette|as") || spec.name().equals("vedette|block");
-  }
-
   private void setNextCommandClient(Execution x) {
     x.requireProxy();
+    long flags = x.integer(4);
+    x.reply().ok();
+    if ((flags & ProxyCommands.AS_NO_TOUCH) != 0) {
+      x.session().touchesKeys(false);
+      x.keyspace().recordsAccess(false);
+    }
+    if ((flags & ProxyCommands.AS_UNTRACKED) != 0) {
+      return;
+    }
     Tracker tracker = tracking.of(x.session(), x.integer(2));
     if (tracker.mode != Mode.BCAST) {
       tracker.mode = Mode.OPTIN;
       tracker.caching = x.integer(3) != 0;
-      tracker.noLoop = x.integer(4) != 0;
+      tracker.noLoop = (flags & ProxyCommands.AS_NO_LOOP) != 0;
       tracking.startTracking(tracker);
     }
     x.session().tracker(tracker);
-    x.reply().ok();
   }
 
   private void track(Execution x) {

@@ -10,6 +10,9 @@ import io.vedette.node.subsystem.transaction.workspace.Workspace;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.transaction.Operation;
+import io.vedette.store.type.stream.ReadBudget;
+import io.vedette.store.type.stream.ReadOptions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -95,9 +98,25 @@ final class CommandDispatcher {
     }
     byte[] error =
         command.spec().name().equals("xreadgroup") ? spanning.checkGroupRead(command) : null;
-    return error != null
-        ? PendingReply.of(error)
+    if (error != null) {
+      return PendingReply.of(error);
+    }
+    ReadOptions options = CommandSplitter.readOptions(command);
+    return options != null && options.hasBudget()
+        ? readInTurn(pieces, options)
         : new PendingReply(pieces.stream().map(this::submit).toList());
+  }
+
+  /** Reads one stream after the other, each with what is left of MAXCOUNT and MAXSIZE. */
+  private PendingReply readInTurn(List<TransactionCommand> pieces, ReadOptions options) {
+    ReadBudget budget = new ReadBudget(options);
+    List<PendingReply> replies = new ArrayList<>();
+    for (int i = 0; i < pieces.size() && !budget.isSpent(); i++) {
+      replies.add(submit(CommandSplitter.withBudget(pieces.get(i), options, budget)));
+      awaitAll();
+      CommandSplitter.spend(budget, replies.getLast().bytes());
+    }
+    return new PendingReply(replies);
   }
 
   /** Returns the reply if it was predicted, or if there are copies of the keys; otherwise null. */

@@ -3,8 +3,10 @@ package io.vedette.node.subsystem.transaction;
 import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
+import io.vedette.store.type.stream.ReadBudget;
 import io.vedette.store.type.stream.ReadOptions;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -12,9 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Splits a command that treats its keys independently, and merges the replies of the pieces. */
 final class CommandSplitter {
+  private static final int STREAMS_KEY_AND_ID = 3;
+  private static final String PAIR_HEADER = "*2\r\n";
+
   private CommandSplitter() {}
 
   /** Whether {@link #split} accepts a command, as it does MSET, DEL, MGET and XREAD. */
@@ -59,6 +65,35 @@ final class CommandSplitter {
       open.get(shard).keys().add(command.keys().get(i));
     }
     return pieces;
+  }
+
+  /** Returns the options of a valid XREAD or XREADGROUP; null for any other command. */
+  static ReadOptions readOptions(TransactionCommand command) {
+    return isStreamRead(command.spec())
+        ? ReadOptions.of(command.toExecution(), command.spec().isWrite())
+        : null;
+  }
+
+  /** Limits the read of one stream to the rest of a budget. The last of repeated options counts. */
+  static TransactionCommand withBudget(
+      TransactionCommand piece, ReadOptions options, ReadBudget budget) {
+    List<byte[]> words = new ArrayList<>(piece.call().words());
+    long count = Math.min(options.count(), budget.entriesLeft());
+    words.addAll(
+        words.size() - STREAMS_KEY_AND_ID,
+        Stream.of("COUNT", count, "MAXCOUNT", budget.entriesLeft(), "MAXSIZE", budget.bytesLeft())
+            .map(word -> RespArrayBuilder.bytes(word.toString()))
+            .toList());
+    return new TransactionCommand(piece.call().withArguments(words), piece.spec(), piece.keys());
+  }
+
+  /** Deducts the entries in the reply to the read of one stream. */
+  static void spend(ReadBudget budget, byte[] reply) {
+    if (reply[0] != '-' && !isNull(reply)) {
+      int afterHeader = lineEnd(reply) + 2;
+      int key = reply[0] == '%' ? afterHeader : afterHeader + PAIR_HEADER.length();
+      budget.take(reply, ReplyScanner.endOf(reply, key));
+    }
   }
 
   private static List<TransactionCommand> splitStreamRead(TransactionCommand command) {

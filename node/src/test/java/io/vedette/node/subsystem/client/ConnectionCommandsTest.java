@@ -76,7 +76,7 @@ class ConnectionCommandsTest {
     assertThat(client.send("CLIENT GETNAME")).isEqualTo("$-1");
     assertThat(client.send("HELLO 3 SETNAME me"))
         .isEqualTo(
-            "%7 $6 server $5 redis $7 version $5 7.2.4 $5 proto :3 $2 id :1 $4 mode"
+            "%7 $6 server $5 redis $7 version $5 8.6.2 $5 proto :3 $2 id :1 $4 mode"
                 + " $10 standalone $4 role $6 master $7 modules *0");
     assertThat(client.send("CLIENT GETNAME")).isEqualTo("$2 me");
     assertThat(client.send("RESET")).isEqualTo("+RESET");

@@ -407,6 +407,6 @@ class AofLoaderTest {
         .containsExactly(
             "Dropped a failed 'set' command: key 'a' in database 2: ERR syntax error",
             "Dropped a failed 'setnx' command: key 'b' in database 2: ERR wrong number of arguments for 'setnx' command",
-            "Dropped stream producer IDs or XCFGSET settings: key 's' in database 2");
+            "Dropped a failed 'xcfgset' command: key 's' in database 2: ERR no such key");
   }
 }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class LolwutCommandTest {
-  private static final String VERSION = "Redis ver. 7.2.4";
+  private static final String VERSION = "Redis ver. 8.6.2";
 
   private final ShardRig.Connection redis = connect();
 

@@ -6,6 +6,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.runtime.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class Commands {
   private final List<Group> groups = new ArrayList<>();
 
   private boolean allInScripts;
+  private RedisVersion reportedVersion = RedisVersion.CURRENT;
 
   /**
    * The commands by the names that clients and scripts use; null without {@code rename-command}.
@@ -206,5 +208,14 @@ public final class Commands {
   private void begin(Group group) {
     groups.remove(group);
     group.registration.accept(this);
+  }
+
+  /** Returns the Redis version whose commands the copy claims to have. */
+  public RedisVersion reportedVersion() {
+    return reportedVersion;
+  }
+
+  public void reportedVersion(RedisVersion version) {
+    reportedVersion = version;
   }
 }

@@ -9,6 +9,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
+import io.vedette.store.keyspace.Bytes;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
@@ -135,6 +136,12 @@ public final class Execution {
       }
     }
     return true;
+  }
+
+  /** Whether two arguments have the same bytes. */
+  public boolean isSame(int argument, int other) {
+    return length(argument) == length(other)
+        && Bytes.equal(bytes(), offset(argument), bytes(), offset(other), length(argument));
   }
 
   /**

@@ -35,6 +35,7 @@ public final class ProxySocket {
   private boolean wantsReadSettings;
   private boolean wantsOutputLimits;
   private boolean wantsHandovers;
+  private boolean wantsVersion;
   private ReadGate readGate;
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
@@ -42,6 +43,12 @@ public final class ProxySocket {
   /** Creates the state after an accepted handshake. */
   public ProxySocket(String proxyName) {
     this.proxyName = proxyName;
+  }
+
+  /** Whether a command only annotates the next one. */
+  public static boolean isPreface(CommandSpec spec) {
+    return spec != null
+        && (spec.name().equals("vedette|as") || spec.name().equals("vedette|block"));
   }
 
   public String proxyName() {
@@ -86,6 +93,14 @@ public final class ProxySocket {
 
   public boolean wantsOutputLimits() {
     return wantsOutputLimits;
+  }
+
+  public void subscribeToVersion() {
+    wantsVersion = true;
+  }
+
+  public boolean wantsVersion() {
+    return wantsVersion;
   }
 
   public void subscribeToHandovers() {

@@ -278,6 +278,11 @@ public final class Session extends ClientState {
   }
 
   @Override
+  protected int nextDatabase() {
+    return transaction == null ? db : transaction.selectedDatabase(db);
+  }
+
+  @Override
   protected boolean isInTransaction() {
     return transaction != null;
   }

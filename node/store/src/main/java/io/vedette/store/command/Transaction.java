@@ -4,6 +4,7 @@ import io.vedette.auth.acl.Account;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
@@ -28,6 +29,9 @@ public final class Transaction {
   private long queuedBytes;
   private boolean aborted;
 
+  /** The database of the last queued SELECT; negative for none. */
+  private int selectedDatabase = -1;
+
   /** The user that the queued scripts run as; null for the connection's own user. */
   private Account user;
 
@@ -51,6 +55,18 @@ public final class Transaction {
     }
     specs.add(spec);
     queuedBytes += bytes;
+    if (spec.name().equals("select")) {
+      int offset = batch.offset(command, 1);
+      int length = batch.length(command, 1);
+      if (Decimal.isLong(batch.bytes(), offset, length)) {
+        selectedDatabase = (int) Decimal.parse(batch.bytes(), offset, length);
+      }
+    }
+  }
+
+  /** Returns the database that the queued commands select, if all of them succeed. */
+  int selectedDatabase(int before) {
+    return selectedDatabase < 0 ? before : selectedDatabase;
   }
 
   /** Sets the user whose permissions apply to the queued commands. */

@@ -5,8 +5,8 @@ import io.vedette.protocol.topology.Topology;
 /**
  * Encodes the cursor of a SCAN over all shards. The low bits hold the shard's index. The higher
  * bits hold the shard's own cursor in compact form, which keeps the number small enough for any
- * client language. Any proxy or script can continue the scan. As in Redis, a shard's cursor depends
- * on the hash seed of its process: after a failover, the scan still terminates but may miss keys.
+ * client language. Any proxy or script can continue the scan. A shard's cursor is valid on every
+ * copy with the same {@link HashSeed}.
  *
  * <p>Once slots have migrated, the cursor also records a migration counter. If the counter changes
  * during a scan, a key may have moved to a shard that was already scanned, so the scan restarts.

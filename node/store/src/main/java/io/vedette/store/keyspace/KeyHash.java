@@ -4,9 +4,9 @@ package io.vedette.store.keyspace;
  * A seeded 64-bit key hash of the wyhash family, which folds two 64-bit words with one 128-bit
  * multiplication.
  *
- * <p>The seed is chosen once per process and never revealed, so that a client cannot construct
- * colliding keys. It is mixed into both factors: a client that knew one factor could make it 0, and
- * with it the product, regardless of the rest of the key.
+ * <p>The seed is never revealed, so that a client cannot construct colliding keys. It is mixed into
+ * both factors: a client that knew one factor could make it 0, and with it the product, regardless
+ * of the rest of the key.
  */
 public final class KeyHash {
   private static final long P0 = 0xa0761d6478bd642fL;

@@ -64,18 +64,37 @@ public final class Keyspace {
    * @param expiryListener notified of keys deleted under {@link ExpiryPolicy#DELETE}
    */
   public Keyspace(int databases, RandomGenerator random, ExpiryListener expiryListener) {
+    this(databases, random.nextLong(), random, expiryListener);
+  }
+
+  /** Creates a keyspace with a given {@link HashSeed}. */
+  public Keyspace(
+      int databases, long hashSeed, RandomGenerator random, ExpiryListener expiryListener) {
     this(
-        databases, random, expiryListener, new LazyFree(), new KeyspaceStats(), new PackedLimits());
+        databases,
+        hashSeed,
+        random,
+        expiryListener,
+        new LazyFree(),
+        new KeyspaceStats(),
+        new PackedLimits());
   }
 
   /** Creates an empty keyspace that shares the settings and statistics of another. */
   Keyspace(Keyspace other, ExpiryListener expiryListener) {
     this(
-        other.databases(), other.random, expiryListener, other.lazyFree, other.stats, other.limits);
+        other.databases(),
+        other.hashSeed,
+        other.random,
+        expiryListener,
+        other.lazyFree,
+        other.stats,
+        other.limits);
   }
 
   private Keyspace(
       int databases,
+      long hashSeed,
       RandomGenerator random,
       ExpiryListener expiryListener,
       LazyFree lazyFree,
@@ -91,7 +110,7 @@ public final class Keyspace {
     this.migration = new KeyspaceMigration(this, this.databases);
     this.random = random;
     this.accessClock = new AccessClock(random);
-    this.hashSeed = random.nextLong();
+    this.hashSeed = hashSeed;
     this.expiryListener = expiryListener;
   }
 

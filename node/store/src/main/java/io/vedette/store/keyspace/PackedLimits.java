@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.protocol.rdb.stream.StreamReader;
+
 /**
  * The size limits up to which collections stay packed, named after their directives and with
  * Redis's defaults. Only the keyspace's thread accesses the fields. As in Redis, a change applies
@@ -31,6 +33,12 @@ public final class PackedLimits {
 
   /** The maximum number of entries in a stream node, including deleted ones; 0 for no limit. */
   public long streamNodeMaxEntries = 100;
+
+  /** How long a stream remembers the messages of idempotent producers, unless XCFGSET sets it. */
+  public long streamIdmpDurationSeconds = StreamReader.DEFAULT_IDMP_DURATION_SECONDS;
+
+  /** How many messages a stream remembers for each producer, unless XCFGSET sets it. */
+  public long streamIdmpMaxSize = StreamReader.DEFAULT_IDMP_MAX_SIZE;
 
   /** The maximum number of members in a sorted set that is a listpack. */
   public long zsetMaxListpackEntries = 128;

@@ -20,7 +20,9 @@ public final class ScriptHelp {
           "KILL",
           "    Kill the currently executing Lua script.",
           "LOAD <script>",
-          "    Load a script into the scripts cache without executing it.");
+          "    Load a script into the scripts cache without executing it.",
+          "SHOW <sha1>",
+          "    Return the source of a cached script.");
 
   public static final List<String> FUNCTION =
       List.of(

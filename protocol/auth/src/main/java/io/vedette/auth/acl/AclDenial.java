@@ -7,12 +7,13 @@ import io.vedette.protocol.resp.Refusal;
 /**
  * The reason why an ACL check rejected a command.
  *
- * @param object the command name, key or channel that the user may not access
+ * @param object the database, command name, key or channel that the user may not access
  * @param argument the index of that argument in the command
  */
 public record AclDenial(Reason reason, CommandSpec spec, String object, int argument) {
   /** The kind of denial, in ascending order of precedence. */
   public enum Reason {
+    DATABASE("database"),
     COMMAND("command"),
     KEY("key"),
     CHANNEL("channel");
@@ -38,6 +39,7 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
   /** Returns the reply of {@code ACL DRYRUN}. */
   public String toAdministrator(String user) {
     return switch (reason) {
+      case DATABASE -> "User " + user + " has no permissions to access database " + object;
       case COMMAND -> noCommand(user);
       case KEY, CHANNEL ->
           "User " + user + " has no permissions to access the '" + object + "' " + reason.text();
@@ -53,6 +55,7 @@ public record AclDenial(Reason reason, CommandSpec spec, String object, int argu
   public String clientReason(String user) {
     return switch (reason) {
       case COMMAND -> noCommand(user);
+      case DATABASE -> "No permissions to access database";
       case KEY -> "No permissions to access a key";
       case CHANNEL -> "No permissions to access a channel";
     };

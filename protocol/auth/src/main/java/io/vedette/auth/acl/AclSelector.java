@@ -10,11 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 /**
- * An ACL selector: a set of allowed commands with the keys and channels that they may access. Every
- * user has at least one. A command is allowed if a single selector allows the command and all of
- * its keys and channels.
+ * An ACL selector: a set of allowed commands with the keys, channels and databases that they may
+ * access. Every user has at least one. A command is allowed if a single selector allows the command
+ * and all of its keys and channels.
  */
 public final class AclSelector {
   private final BitSet commands;
@@ -25,6 +28,10 @@ public final class AclSelector {
   private final KeyPattern[] keys;
   private final boolean allChannels;
   private final List<String> channels;
+
+  /** The allowed databases; null for all. */
+  private final SortedSet<Integer> databases;
+
   private final boolean unlimited;
 
   AclSelector(AclSelectorRules rules) {
@@ -36,7 +43,9 @@ public final class AclSelector {
     keys = rules.keys.toArray(KeyPattern[]::new);
     allChannels = rules.allChannels;
     channels = List.copyOf(rules.channels);
-    unlimited = futureCommands && commandRules.isEmpty() && allKeys && allChannels;
+    databases = rules.databases;
+    unlimited =
+        futureCommands && commandRules.isEmpty() && allKeys && allChannels && databases == null;
   }
 
   /** Whether the selector allows everything, so that checks can be skipped. */
@@ -67,11 +76,24 @@ public final class AclSelector {
     return allChannels ? "&*" : String.join(" ", channels.stream().map(c -> "&" + c).toList());
   }
 
+  /** Returns the database rule, such as {@code db=0,1}; empty if all databases are allowed. */
+  public Optional<String> databaseRule() {
+    if (databases == null) {
+      return Optional.empty();
+    }
+    String list = databases.stream().map(String::valueOf).collect(Collectors.joining(","));
+    return Optional.of(list.isEmpty() ? "resetdbs" : AclSelectorRules.DATABASES + list);
+  }
+
   /** Returns the rules that recreate this selector. */
   public String rules() {
     String keyRules = keyRules();
     String channelRules = allChannels ? "&*" : ("resetchannels " + channelRules()).strip();
-    return (keyRules.isEmpty() ? "" : keyRules + " ") + channelRules + " " + commandRules();
+    return (keyRules.isEmpty() ? "" : keyRules + " ")
+        + channelRules
+        + databaseRule().map(rule -> " " + rule).orElse("")
+        + " "
+        + commandRules();
   }
 
   AclSelectorRules change() {
@@ -86,13 +108,19 @@ public final class AclSelector {
     rules.keys.addAll(List.of(keys));
     rules.allChannels = allChannels;
     rules.channels.addAll(channels);
+    rules.databases = databases;
     return rules;
   }
 
   /** Returns why the selector denies a command; null if it allows it. */
-  AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
+  AclDenial denial(CommandSpec spec, CommandBatch batch, int command, int database) {
     if (unlimited) {
       return null;
+    }
+    AclDenial ofDatabase =
+        databases == null ? null : DatabaseAccess.denial(databases, spec, batch, command, database);
+    if (ofDatabase != null) {
+      return ofDatabase;
     }
     if (!allowsCommand(spec, batch, command)) {
       return new AclDenial(AclDenial.Reason.COMMAND, spec, spec.name(), 0);

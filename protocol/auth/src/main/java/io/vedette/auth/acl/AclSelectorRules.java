@@ -10,11 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** A mutable builder that applies ACL rules to a {@link AclSelector}. */
 final class AclSelectorRules {
   private static final CommandTable TABLE = CommandTable.standard();
   static final String UNKNOWN = "Unknown command or category name in ACL";
+  static final String DATABASES = "db=";
   static final String SYNTAX = "Syntax error";
   private static final String USELESS_KEY = useless("allkeys", "resetkeys", "patterns");
   private static final String USELESS_CHANNEL = useless("allchannels", "resetchannels", "channels");
@@ -35,6 +38,9 @@ final class AclSelectorRules {
   boolean allChannels;
   final List<String> channels = new ArrayList<>();
 
+  /** The allowed databases; null for all. */
+  SortedSet<Integer> databases;
+
   private static String useless(String flag, String reset, String what) {
     return "Adding a pattern after the * pattern (or the '"
         + flag
@@ -52,8 +58,9 @@ final class AclSelectorRules {
       case "resetkeys" -> keys(false);
       case "allchannels", "&*" -> channels(true);
       case "resetchannels" -> channels(false);
-      // Valkey 9.1 writes this to ACL files. Here all users can access all databases.
-      case "alldbs" -> {}
+      case "alldbs" -> databases = null;
+      case "resetdbs" -> databases = new TreeSet<>();
+
       default -> applyPattern(rule);
     }
   }
@@ -64,6 +71,7 @@ final class AclSelectorRules {
       case '~' -> addKey(rule.substring(1), KeyAccess.BOTH);
       case '%' -> addKeyWithAccess(rule);
       case '&' -> addChannel(rule.substring(1));
+      case 'd', 'D' -> databases = parseDatabases(rule);
       case '+', '-' -> {
         String name = rule.substring(1).toLowerCase(Locale.ROOT);
         if (name.startsWith("@")) {
@@ -77,6 +85,24 @@ final class AclSelectorRules {
       }
       default -> throw new AccessRuleException(SYNTAX);
     }
+  }
+
+  private static SortedSet<Integer> parseDatabases(String rule) throws AccessRuleException {
+    if (!rule.regionMatches(true, 0, DATABASES, 0, DATABASES.length())) {
+      throw new AccessRuleException(SYNTAX);
+    }
+    SortedSet<Integer> parsed = new TreeSet<>();
+    for (String number : rule.substring(DATABASES.length()).split(",", -1)) {
+      if (!number.matches("-?\\d{1,18}")) {
+        throw new AccessRuleException(SYNTAX);
+      }
+      long index = Long.parseLong(number);
+      if (index < 0 || index > Integer.MAX_VALUE) {
+        throw new AccessRuleException("The provided database ID is out of range");
+      }
+      parsed.add((int) index);
+    }
+    return parsed;
   }
 
   private void allCommands(boolean allowed) {

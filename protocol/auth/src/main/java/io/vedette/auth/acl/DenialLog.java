@@ -12,6 +12,9 @@ import java.util.Map;
  * of a port share one instance.
  */
 public final class DenialLog {
+  /** The reason for a client certificate that names no enabled user. */
+  public static final String CERTIFICATE = "tls-cert";
+
   private static final int COMPARED = 10;
   private static final long SAME_MS = 60_000;
 
@@ -36,7 +39,7 @@ public final class DenialLog {
   /**
    * A denial.
    *
-   * @param reason command, key, channel or auth
+   * @param reason database, command, key, channel, auth or tls-cert
    * @param object the denied command, key or channel
    */
   public record Event(String reason, Context context, String object, String user) {}

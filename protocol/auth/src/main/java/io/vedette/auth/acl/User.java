@@ -47,11 +47,11 @@ public record User(
     return enabled & (needsNoPassword | found);
   }
 
-  /** Returns why the user may not run a command; null if it is allowed. */
-  public AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
+  /** Returns why the user may not run a command in a database; null if it is allowed. */
+  public AclDenial denial(CommandSpec spec, CommandBatch batch, int command, int database) {
     AclDenial nearest = null;
     for (AclSelector selector : selectors) {
-      AclDenial denial = selector.denial(spec, batch, command);
+      AclDenial denial = selector.denial(spec, batch, command, database);
       if (denial == null) {
         return null;
       }
@@ -63,11 +63,12 @@ public record User(
   }
 
   /** Whether the command may read any undeclared key, as SORT's BY and GET require. */
-  public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command) {
+  public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command, int database) {
     return selectors.stream()
         .anyMatch(
             each ->
-                each.allowsAllKeys(KeyAccess.READ) && each.denial(spec, batch, command) == null);
+                each.allowsAllKeys(KeyAccess.READ)
+                    && each.denial(spec, batch, command, database) == null);
   }
 
   /** Whether the user may stay subscribed to a channel or pattern. */

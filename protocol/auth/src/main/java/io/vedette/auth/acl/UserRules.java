@@ -143,6 +143,7 @@ public final class UserRules {
     own.keys(false);
     own.channels(allChannelsByDefault);
     own.apply("-@all");
+    own.apply("alldbs");
     enabled = false;
     skipsSanitizing = false;
     others.clear();

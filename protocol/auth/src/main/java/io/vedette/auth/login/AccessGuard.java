@@ -34,10 +34,16 @@ public final class AccessGuard {
 
   /** Why the client's user may not run a command; null if it may. */
   public AclDenial denial(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+    return denial(client, spec, batch, command, client.nextDatabase());
+  }
+
+  /** Like the other overload, for a script, which can select another database than its client. */
+  public AclDenial denial(
+      ClientState client, CommandSpec spec, CommandBatch batch, int command, int database) {
     Account account = client.account();
     return account == null || account.user().isUnlimited()
         ? null
-        : account.user().denial(spec, batch, command);
+        : account.user().denial(spec, batch, command, database);
   }
 
   /** Like {@link #denial}, but also adds the denial to the ACL log. */
@@ -57,6 +63,10 @@ public final class AccessGuard {
 
   void logAuthFailure(ClientState client, String command, String user) {
     logDenial(client, new DenialLog.Event("auth", client.context(), command, user));
+  }
+
+  void logCertificateFailure(ClientState client, String user) {
+    logDenial(client, new DenialLog.Event(DenialLog.CERTIFICATE, client.context(), "", user));
   }
 
   private void logDenial(ClientState client, DenialLog.Event event) {

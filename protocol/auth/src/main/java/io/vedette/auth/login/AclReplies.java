@@ -101,7 +101,7 @@ public final class AclReplies {
     switch (x.spec().ownName()) {
       case "cat" -> cat(x);
       case "deluser" -> delete(x);
-      case "dryrun" -> dryRun(x);
+      case "dryrun" -> dryRun(x, requester.nextDatabase());
       case "genpass" -> generate(x);
       case "getuser" -> get(x);
       case "help" -> HelpReply.write(x.reply(), "acl", HELP);
@@ -166,7 +166,7 @@ public final class AclReplies {
     x.reply().integer(deleted);
   }
 
-  private void dryRun(Request x) {
+  private void dryRun(Request x, int database) {
     Account account = users.find(latin1(x, 2).getFirst());
     if (account == null) {
       throw new ErrorReply("ERR User '" + x.text(2) + "' not found");
@@ -183,7 +183,7 @@ public final class AclReplies {
     if (!spec.accepts(command.argumentCount(0))) {
       throw new ErrorReply("ERR wrong number of arguments for '" + spec.name() + "' command");
     }
-    AclDenial denial = account.user().denial(spec, command, 0);
+    AclDenial denial = account.user().denial(spec, command, 0, database);
     if (denial == null) {
       x.reply().ok();
     } else {
@@ -225,7 +225,7 @@ public final class AclReplies {
     }
     User user = account.user();
     List<AclSelector> selectors = user.selectors();
-    reply.map(6);
+    reply.map(3 + selectorFields(selectors.getFirst()));
     reply.bulk("flags");
     reply.set(user.flags().size());
     user.flags().forEach(reply::bulk);
@@ -235,7 +235,7 @@ public final class AclReplies {
     reply.bulk("selectors");
     reply.array(selectors.size() - 1);
     for (AclSelector each : selectors.subList(1, selectors.size())) {
-      reply.map(3);
+      reply.map(selectorFields(each));
       selector(reply, each);
     }
   }
@@ -247,6 +247,18 @@ public final class AclReplies {
     bulk(reply, selector.keyRules());
     reply.bulk("channels");
     bulk(reply, selector.channelRules());
+    selector
+        .databaseRule()
+        .ifPresent(
+            rule -> {
+              reply.bulk("databases");
+              reply.bulk(rule.equals("resetdbs") ? "" : rule);
+            });
+  }
+
+  /** The field {@code databases} is left out unless it is used, because older clients reject it. */
+  private static int selectorFields(AclSelector selector) {
+    return selector.databaseRule().isPresent() ? 4 : 3;
   }
 
   private void set(Request x) {

@@ -4,6 +4,7 @@ import io.vedette.auth.acl.Account;
 import io.vedette.auth.acl.PasswordHash;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -79,6 +80,24 @@ public final class Authenticator {
   public void onConnected(ClientState client) {
     client.account(users.defaultUser());
     client.authenticated(!isRequired());
+  }
+
+  /**
+   * Logs a client in as the first enabled user that its verified certificate names. Without such a
+   * user, the client stays the user {@code default}, and the failure is logged.
+   *
+   * @param names not empty
+   */
+  public void onCertificate(ClientState client, List<String> names, AccessGuard access) {
+    for (String name : names) {
+      Account account = users.find(name);
+      if (account != null && account.user().enabled()) {
+        client.account(account);
+        client.authenticated(true);
+        return;
+      }
+    }
+    access.logCertificateFailure(client, names.getFirst());
   }
 
   /** Returns the user's account if the password is correct; otherwise null. */

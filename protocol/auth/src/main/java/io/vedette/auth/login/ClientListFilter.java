@@ -80,6 +80,7 @@ final class ClientListFilter {
       case "user" -> ofUser(value);
       case "db" -> inDatabase(value);
       case "flags" -> withFlags(text);
+      case "capa" -> withCapabilities(text);
       case "addr" -> equalTo(text, ClientState::remoteAddress);
       case "laddr" -> equalTo(text, ClientState::localAddress);
       case "ip" -> equalTo(text, client -> ClientAddress.host(client.remoteAddress()));
@@ -168,6 +169,13 @@ final class ClientListFilter {
       String flags = client.flags();
       return containsAll(flags.isEmpty() ? "N" : flags, wanted);
     };
+  }
+
+  private static Predicate<ClientState> withCapabilities(String wanted) {
+    if (!containsAll("r", wanted)) {
+      throw new ErrorReply("ERR Unknown capa found in the provided filter: " + wanted);
+    }
+    return client -> wanted.isEmpty() || client.acceptsRedirects;
   }
 
   private static boolean containsAll(String flags, String wanted) {

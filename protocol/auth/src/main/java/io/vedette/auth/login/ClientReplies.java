@@ -15,6 +15,7 @@ public final class ClientReplies {
   /** The subcommands that are answered here. */
   public static final List<String> NAMES =
       List.of(
+          "capa",
           "getname",
           "id",
           "info",
@@ -59,6 +60,7 @@ public final class ClientReplies {
    */
   public boolean answer(Request x, ClientState me, Port port, long nowMs) {
     switch (x.spec().ownName()) {
+      case "capa" -> declareCapabilities(x, me);
       case "getname" -> getName(x, me);
       case "id" -> x.reply().integer(me.id());
       case "info" -> x.reply().verbatim(ClientLine.of(me, nowMs));
@@ -103,6 +105,14 @@ public final class ClientReplies {
                                 + DEFAULT_POLICY
                                 + ", "
                                 + ConfirmPolicy.words())));
+    x.reply().ok();
+  }
+
+  /** Unknown capabilities are ignored, so that a client can declare them to any server. */
+  private static void declareCapabilities(Request x, ClientState me) {
+    for (int i = 2; i < x.argumentCount(); i++) {
+      me.acceptsRedirects |= x.is(i, "REDIRECT");
+    }
     x.reply().ok();
   }
 

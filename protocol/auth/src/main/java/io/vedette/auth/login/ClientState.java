@@ -36,6 +36,9 @@ public abstract class ClientState {
   private ConfirmPolicy confirmedBy;
   private boolean wantsMaintenanceNotices;
 
+  /** Whether the client has sent CLIENT CAPA REDIRECT. */
+  boolean acceptsRedirects;
+
   /**
    * A new connection.
    *
@@ -61,6 +64,9 @@ public abstract class ClientState {
 
   /** Whether the client's next command belongs to a transaction. */
   protected abstract boolean isInTransaction();
+
+  /** Returns the database of the client's next command, after any SELECT that MULTI has queued. */
+  protected abstract int nextDatabase();
 
   /** Whether the client has a subscription for which the user lacks permission. */
   protected abstract boolean hasForbiddenSubscription(User user);

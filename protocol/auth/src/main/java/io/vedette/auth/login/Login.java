@@ -27,6 +27,7 @@ public final class Login {
 
   private final Authenticator authenticator;
   private final AccessGuard access;
+  private final Supplier<RedisVersion> reportedVersion;
   private final Supplier<String> mode;
   private final Supplier<String> role;
   private final Supplier<String> zone;
@@ -39,11 +40,13 @@ public final class Login {
   public Login(
       Authenticator authenticator,
       AccessGuard access,
+      Supplier<RedisVersion> reportedVersion,
       Supplier<String> mode,
       Supplier<String> role,
       Supplier<String> zone) {
     this.authenticator = authenticator;
     this.access = access;
+    this.reportedVersion = reportedVersion;
     this.mode = mode;
     this.role = role;
     this.zone = zone;
@@ -136,7 +139,7 @@ public final class Login {
     reply.bulk("server");
     reply.bulk("redis");
     reply.bulk("version");
-    reply.bulk(RedisVersion.REPORTED);
+    reply.bulk(reportedVersion.get().text());
     reply.bulk("proto");
     reply.integer(client.protocol());
     reply.bulk("id");

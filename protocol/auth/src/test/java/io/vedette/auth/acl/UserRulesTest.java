@@ -112,6 +112,17 @@ class UserRulesTest {
         "-@all = auth x = allowed",
         "+get ~x (+set ~y) = set y 1 = allowed",
         "+get ~x (+set ~y) = set x 1 = User ann has no permissions to access the 'x' key",
+        "\"~* +@all db=0,2\" = get k = allowed",
+        "\"~* +@all db=1\" = ping = allowed",
+        "\"~* +@all db=1\" = select 1 = allowed",
+        "\"~* +@all db=1\" = swapdb 1 1 = allowed",
+        "\"~* +@all db=1 alldbs\" = flushall = allowed",
+        "\"~* +@all db=1\" = dbsize = User ann has no permissions to access database 0",
+        "\"~* +@all db=1\" = move k 1 = User ann has no permissions to access database 0",
+        "\"~* +@all db=0\" = move k 4294967296 = User ann has no permissions to access database 4294967296",
+        "\"~* +@all db=0\" = copy k l DB 0 db 3 = User ann has no permissions to access database 3",
+        "\"~* +@all db=0\" = flushall = User ann has no permissions to access database flushall",
+        "\"~* +@all resetdbs (~* +get db=0)\" = set k v = User ann has no permissions to run the 'set' command",
         "+@all -@dangerous = keys * = User ann has no permissions to run the 'keys' command",
       })
   void commandsAreAllowedByTheirNamesKeysAndChannels(String rules, String line, String denial)
@@ -124,7 +135,7 @@ class UserRulesTest {
     if (spec.isContainer()) {
       spec = CommandTable.standard().find(words[0] + "|" + words[1]);
     }
-    AclDenial found = user(rules).denial(spec, batch, 0);
+    AclDenial found = user(rules).denial(spec, batch, 0, 0);
     assertThat(found == null ? null : found.toAdministrator("ann")).isEqualTo(denial);
   }
 

@@ -133,7 +133,7 @@ public final class Dashboard {
     batch.complete();
     return request
         .user()
-        .filter(user -> user.isUnlimited() || user.denial(spec, batch, 0) == null)
+        .filter(user -> user.isUnlimited() || user.denial(spec, batch, 0, 0) == null)
         .isPresent();
   }
 

@@ -33,7 +33,7 @@ public record Usage(String role, String help) {
   public static String version() {
 
     return "v="
-        + RedisVersion.REPORTED
+        + RedisVersion.CURRENT.text()
         + " sha=00000000:0 malloc=jvm bits=64 build="
         + Release.VERSION;
   }

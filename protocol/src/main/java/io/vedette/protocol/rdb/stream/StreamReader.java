@@ -13,8 +13,8 @@ import java.util.OptionalLong;
  * Reads a stream incrementally, and rejects malformed or inconsistent data.
  *
  * <p>Encoding 2 adds the first id, the highest deleted id, and the counts of added and read
- * entries. Encoding 3 adds each consumer's active time. Encoding 4 adds idempotent producer ids,
- * which are skipped. Encoding 5 adds the pending entries that consumers have released.
+ * entries. Encoding 3 adds each consumer's active time. Encoding 4 adds idempotent producers.
+ * Encoding 5 adds the pending entries that consumers have released.
  */
 public final class StreamReader implements RdbDecoder {
   public static final int LISTPACKS = 15;
@@ -23,12 +23,9 @@ public final class StreamReader implements RdbDecoder {
   public static final int LISTPACKS_4 = 26;
   public static final int LISTPACKS_5 = 27;
 
-  /** Names the part of a stream that is not kept, in warnings. */
-  public static final String PRODUCER_STATE = "stream producer IDs or XCFGSET settings";
-
   private static final int ID_BYTES = 16;
-  private static final int DEFAULT_IDMP_DURATION_SECONDS = 100;
-  private static final int DEFAULT_IDMP_MAX_SIZE = 100;
+  public static final int DEFAULT_IDMP_DURATION_SECONDS = 100;
+  public static final int DEFAULT_IDMP_MAX_SIZE = 100;
 
   /** The next part of the stream to read. */
   private enum Section {
@@ -60,6 +57,7 @@ public final class StreamReader implements RdbDecoder {
   private long releasedEntriesLeft;
   private long producersLeft;
   private long producedLeft;
+  private byte[] producer;
 
   /**
    * Creates a reader for one value.
@@ -219,23 +217,21 @@ public final class StreamReader implements RdbDecoder {
     long durationSeconds = in.length();
     long maxSize = in.length();
     producersLeft = in.length();
-    if (producersLeft > 0
-        || durationSeconds != DEFAULT_IDMP_DURATION_SECONDS
-        || maxSize != DEFAULT_IDMP_MAX_SIZE) {
-      in.markSkipped(PRODUCER_STATE);
+    if (durationSeconds == 0 || maxSize == 0) {
+      throw new RdbException("Stream has an IDMP duration or maximum size of 0");
     }
+    visitor.producers(durationSeconds, maxSize);
+
     section = Section.PRODUCER;
   }
 
   private void producer(RdbInput in) throws RdbException, RdbInput.Underflow {
     if (producersLeft == 0) {
-      // Skips the counters of added ids and of duplicates.
-      in.unsigned64();
-      in.unsigned64();
+      visitor.producerCounters(in.unsigned64(), in.unsigned64());
       section = Section.END;
       return;
     }
-    in.string(scratch);
+    producer = in.string();
     producedLeft = in.length();
     producersLeft--;
     section = Section.PRODUCED;
@@ -246,8 +242,7 @@ public final class StreamReader implements RdbDecoder {
       section = Section.PRODUCER;
       return;
     }
-    in.string(scratch);
-    idOfLengths(in);
+    visitor.message(producer, in.string(), idOfLengths(in));
     producedLeft--;
   }
 }

@@ -53,6 +53,15 @@ public interface StreamVisitor {
 
   void endGroup() throws RdbException;
 
+  /** Starts the state of idempotent producers, which follows the groups in newer encodings. */
+  default void producers(long durationSeconds, long maxSize) {}
+
+  /** Receives a message of an idempotent producer. The arrays may be kept. */
+  default void message(byte[] producer, byte[] name, Id entry) {}
+
+  /** Ends the state of idempotent producers. */
+  default void producerCounters(long added, long duplicates) {}
+
   /** Called at the end with the entry count; returns the decoded value. */
   Object end(long entries);
 }

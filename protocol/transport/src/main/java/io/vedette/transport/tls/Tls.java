@@ -8,11 +8,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -159,6 +163,24 @@ public final class Tls {
       case PLAIN -> plain.run();
       case TLS -> accepted.pipeline().addFirst(pace(accepted), failures);
       case EITHER -> accepted.pipeline().addFirst(new FirstByte(plain));
+    }
+  }
+
+  /**
+   * Returns the users that a client's certificate names, if a Netty event reports the successful
+   * end of its handshake. The list is empty unless {@code tls-auth-clients-user} is set.
+   */
+  public List<String> certificateUsers(Channel accepted, Object event) {
+    if (!(event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess())) {
+      return List.of();
+    }
+    try {
+      SSLSession session = accepted.pipeline().get(SslHandler.class).engine().getSession();
+      return CertificateUsers.of(
+          (X509Certificate) session.getPeerCertificates()[0],
+          config.get(TlsDirectives.AUTH_CLIENTS_USER));
+    } catch (SSLPeerUnverifiedException _) {
+      return List.of();
     }
   }
 

@@ -34,6 +34,8 @@ public final class TlsDirectives {
   static final Directive<String> CA_DIRECTORY = Directive.text("tls-ca-cert-dir", "").reread();
   static final Directive<ClientCertificates> AUTH_CLIENTS =
       Directive.choice("tls-auth-clients", ClientCertificates.YES);
+  static final Directive<CertificateUsers.Field> AUTH_CLIENTS_USER =
+      Directive.choice("tls-auth-clients-user", CertificateUsers.Field.OFF);
   static final Directive<String> PROTOCOLS = Directive.text("tls-protocols", "");
   static final Directive<String> CIPHERS = Directive.text("tls-ciphers", "");
   static final Directive<String> CIPHERSUITES = Directive.text("tls-ciphersuites", "");
@@ -101,6 +103,7 @@ public final class TlsDirectives {
             CONTEXT_DIRECTIVES.stream(),
             Stream.<Directive<?>>of(
                 PORT,
+                AUTH_CLIENTS_USER,
                 Directive.yesNo("tls-cluster", false)
                     .noOp(
                         "control traffic between cluster processes is encrypted with"

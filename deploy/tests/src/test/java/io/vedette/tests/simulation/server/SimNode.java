@@ -34,6 +34,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directives;
@@ -322,7 +323,8 @@ public final class SimNode extends SimStatefulProcess {
             (_, _) -> {},
             SettingsReplicationAccess.unconnected(),
             openAdmission(),
-            new EndpointDirectory(host(), config));
+            new EndpointDirectory(host(), config),
+            RedisVersion.CURRENT);
     Endpoint port = shard.copy(host()).orElseThrow().endpoint();
     SimCopy copy =
         new SimCopy(this, port, disk.directory(DIRECTORY + "/" + shard.name()), membership);

@@ -9,6 +9,7 @@ import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.command.CommandError;
 import java.util.HashSet;
 import java.util.Set;
@@ -51,10 +52,20 @@ public final class MultiShardWaits {
     long nowMs = core.wallMicros() / 1000;
     if (StreamRead.is(spec)) {
       StreamRead read = StreamRead.parse(batch, command, spec, nowMs);
+      if (spec.isWrite() && read.options().hasBudget()) {
+        // Shards that wait independently could together deliver more than the budget.
+        return polling(session, CommandText.ofBytes(read.words()), read.options().timeoutMs());
+      }
       return place -> new ReadRequester(core, session, place, read, spec.isWrite()).begin();
     }
     PopCommand pop = PopCommand.parse(batch, command, spec, nowMs);
-    return place -> new PopRequester(core, session, place, pop, silent).begin();
+    return pop.isPolled()
+        ? polling(session, pop.whole(), pop.timeoutMs())
+        : place -> new PopRequester(core, session, place, pop, silent).begin();
+  }
+
+  private Consumer<PendingCommand> polling(ProxySession session, byte[] command, long timeoutMs) {
+    return place -> new PollingRequester(core, session, place, command).begin(timeoutMs);
   }
 
   /**

@@ -9,6 +9,8 @@ import io.vedette.store.command.BlockTimeout;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.PopRequest;
+import io.vedette.store.type.list.MultiMove;
+import io.vedette.store.type.zset.ZMoveCommands;
 import java.util.Set;
 
 /**
@@ -16,11 +18,14 @@ import java.util.Set;
  * command that moves an element, such as BLMOVE, blocks only on its source key.
  */
 final class PopCommand {
-  private static final Set<String> OF_LISTS = Set.of("blpop", "brpop", "blmpop");
-  private static final Set<String> OF_SORTED_SETS = Set.of("bzpopmin", "bzpopmax", "bzmpop");
+  private static final Set<String> OF_LISTS =
+      Set.of("blpop", "brpop", "blmpop", "blmove", "blmovem", "brpoplpush");
+  private static final Set<String> OF_SORTED_SETS =
+      Set.of("bzpopmin", "bzpopmax", "bzmpop", "bzmove");
 
-  private static final Set<String> MOVES = Set.of("blmove", "brpoplpush");
+  private static final Set<String> MOVES = Set.of("blmove", "blmovem", "brpoplpush", "bzmove");
   private static final int FIRST_SIDE = 3;
+  private static final int LIST_MOVE_TIMEOUT = 5;
 
   /** The index of the numkeys argument of BLMPOP and BZMPOP. */
   private static final int NUMKEYS = 2;
@@ -32,6 +37,7 @@ final class PopCommand {
   private final int firstKey;
   private final int keys;
   private final long timeoutMs;
+  private final boolean isPolled;
 
   private PopCommand(
       byte[][] words,
@@ -40,7 +46,9 @@ final class PopCommand {
       boolean countsKeys,
       int firstKey,
       int keys,
-      long timeoutMs) {
+      long timeoutMs,
+      boolean isPolled) {
+    this.isPolled = isPolled;
     this.words = words;
     this.isListPop = isListPop;
     this.moves = moves;
@@ -52,9 +60,7 @@ final class PopCommand {
 
   /** Whether the command is a blocking pop or move. */
   static boolean is(CommandSpec spec) {
-    return OF_LISTS.contains(spec.name())
-        || OF_SORTED_SETS.contains(spec.name())
-        || MOVES.contains(spec.name());
+    return OF_LISTS.contains(spec.name()) || OF_SORTED_SETS.contains(spec.name());
   }
 
   /**
@@ -67,11 +73,18 @@ final class PopCommand {
     Execution arguments = new Execution(null, null, new ReplyBuffer(), _ -> {});
     arguments.begin(batch, command, spec, null, nowMs);
     boolean moves = MOVES.contains(spec.name());
-    boolean isListPop = moves || OF_LISTS.contains(spec.name());
+    boolean isListPop = OF_LISTS.contains(spec.name());
     boolean countsKeys = spec.name().endsWith("mpop");
     int count = batch.argumentCount(command);
     int keys = moves ? 1 : count - 2;
-    for (int side = FIRST_SIDE; moves && side < count - 1; side++) {
+    int timeout =
+        switch (spec.name()) {
+          case "blmpop", "bzmpop" -> 1;
+          case "blmovem" -> LIST_MOVE_TIMEOUT;
+          case "bzmove" -> ZMoveCommands.TIMEOUT;
+          default -> count - 1;
+        };
+    for (int side = FIRST_SIDE; moves && isListPop && side < timeout; side++) {
       if (!arguments.is(side, "LEFT") && !arguments.is(side, "RIGHT")) {
         throw CommandError.SYNTAX;
       }
@@ -82,13 +95,25 @@ final class PopCommand {
                   arguments, NUMKEYS, isListPop ? "LEFT" : "MIN", isListPop ? "RIGHT" : "MAX")
               .keys();
     }
-    long timeoutMs = BlockTimeout.ofSeconds(arguments, countsKeys ? 1 : count - 1);
+    boolean neverBlocks = spec.name().equals("bzmove") && !ZMoveCommands.mayBlock(arguments);
+    long timeoutMs = BlockTimeout.ofSeconds(arguments, timeout);
+    boolean isPolled = neverBlocks;
+    if (spec.name().equals("blmovem")) {
+      MultiMove move = MultiMove.parse(arguments, timeout + 1);
+      isPolled = move.isExact() && move.count() > 1;
+    }
     byte[][] words = new byte[count][];
     for (int i = 0; i < count; i++) {
       words[i] = batch.copy(command, i, Integer.MAX_VALUE);
     }
     int firstKey = countsKeys ? NUMKEYS + 1 : 1;
-    return new PopCommand(words, isListPop, moves, countsKeys, firstKey, keys, timeoutMs);
+    return new PopCommand(
+        words, isListPop, moves, countsKeys, firstKey, keys, neverBlocks ? 1 : timeoutMs, isPolled);
+  }
+
+  /** Whether an element in the source may not be enough for the command to succeed. */
+  boolean isPolled() {
+    return isPolled;
   }
 
   /** Whether the element goes to another key. */

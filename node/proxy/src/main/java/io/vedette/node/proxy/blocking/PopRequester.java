@@ -159,7 +159,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   /** Handles the reply to a move, which ran atomically and without blocking. */
   private void onMove(byte[] bytes, int from, int to) {
-    if (bytes[from] == '_' || bytes[from] == '$' && bytes[from + 1] == '-') {
+    if (ReplyBytes.isNullArray(bytes, from) || bytes[from] == '$' && bytes[from + 1] == '-') {
       pop.onEmptyPop();
     } else if (ShardError.of(bytes, from, to).isRetryable(true)) {
       pop.onPopFailed();

@@ -4,11 +4,11 @@ import io.vedette.node.proxy.upstream.LastEntryId;
 import io.vedette.node.proxy.upstream.ReplyBytes;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.type.stream.ReadBudget;
 import io.vedette.store.type.stream.ReadOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -81,10 +81,10 @@ record StreamRead(byte[][] words, ReadOptions options) {
     }
   }
 
-  /** Merges the shards' replies, with the streams in argument order. */
+  /** Merges the shards' replies in the order of the streams, up to MAXCOUNT and MAXSIZE. */
   ReplyBuffer merge(List<MultiShardRead.Part> parts, int protocol) {
-    byte[][] found = new byte[options.streams()][];
-    int count = 0;
+    byte[][] replies = new byte[options.streams()][];
+    int[] entriesAt = new int[options.streams()];
     for (MultiShardRead.Part part : parts) {
       byte[] reply = part.entries;
       long streams = ReplyBytes.numberOf(reply, 0);
@@ -95,24 +95,28 @@ record StreamRead(byte[][] words, ReadOptions options) {
         while (!isNamed(part.streams[next], reply, name)) {
           next++;
         }
-        int end = endOf(reply, protocol == 3 ? endOf(reply, at) : at);
-        found[part.streams[next++]] = Arrays.copyOfRange(reply, at, end);
-        count++;
-        at = end;
+        int stream = part.streams[next++];
+        replies[stream] = reply;
+        entriesAt[stream] = ReplyScanner.endOf(reply, name);
+        at = ReplyScanner.endOf(reply, entriesAt[stream]);
       }
     }
     ReplyBuffer merged = new ReplyBuffer();
     merged.protocol(protocol);
-    if (protocol == 3) {
-      merged.map(count);
-    } else {
-      merged.array(count);
-    }
-    for (byte[] stream : found) {
-      if (stream != null) {
-        merged.raw(stream);
+    ReadBudget budget = new ReadBudget(options);
+    int begun = merged.beginMapOrPairs();
+    int served = 0;
+    for (int stream = 0; stream < replies.length && !budget.isSpent(); stream++) {
+      if (replies[stream] != null) {
+        if (protocol != 3) {
+          merged.array(2);
+        }
+        merged.bulk(key(stream));
+        merged.raw(budget.take(replies[stream], entriesAt[stream]));
+        served++;
       }
     }
+    merged.endArray(begun, served);
     return merged;
   }
 
@@ -120,13 +124,5 @@ record StreamRead(byte[][] words, ReadOptions options) {
     int from = ReplyBytes.afterLine(reply, name);
     int length = (int) ReplyBytes.numberOf(reply, name);
     return Arrays.equals(key(stream), 0, key(stream).length, reply, from, from + length);
-  }
-
-  private static int endOf(byte[] reply, int from) {
-    try {
-      return new ReplyScanner().scan(reply, from, reply.length);
-    } catch (ProtocolException e) {
-      throw new IllegalStateException("cannot parse a complete reply", e);
-    }
   }
 }

@@ -11,8 +11,9 @@ import io.vedette.store.command.TrackingMode;
  * invalidations to the right client.
  */
 final class ClientTracking extends TrackingMode {
-  private final byte[] untrackedReadsPreface;
-  private final byte[] trackedReadsPreface;
+  /** The prefaces, indexed by whether reads are tracked, then by whether keys are touched. */
+  private final byte[][][] prefaces = new byte[2][2][];
+
   private final long client;
 
   /** The REDIRECT target, possibly on another event loop; null for the client itself. */
@@ -25,22 +26,25 @@ final class ClientTracking extends TrackingMode {
     noLoop = trackingMode.noLoop;
     redirect = trackingMode.redirect;
     prefixes.addAll(trackingMode.prefixes);
-    untrackedReadsPreface = preface(0);
-    trackedReadsPreface = preface(1);
+    int flags = noLoop ? ProxyCommands.AS_NO_LOOP : 0;
+    for (int reads = 0; reads < 2; reads++) {
+      prefaces[reads][0] = preface(client, reads == 1, flags | ProxyCommands.AS_NO_TOUCH);
+      prefaces[reads][1] = preface(client, reads == 1, flags);
+    }
   }
 
-  private byte[] preface(int reads) {
+  static byte[] preface(long client, boolean tracksReads, int flags) {
     return CommandText.of(
         ProxyCommands.VEDETTE,
         ProxyCommands.AS,
         Long.toString(client),
-        Integer.toString(reads),
-        noLoop ? "1" : "0");
+        tracksReads ? "1" : "0",
+        Integer.toString(flags));
   }
 
   /** Returns the request to send directly before the next command; null for none. */
-  byte[] preface() {
-    return wantsReads() ? trackedReadsPreface : noLoop ? untrackedReadsPreface : null;
+  byte[] preface(boolean touchesKeys) {
+    return wantsReads() || noLoop ? prefaces[wantsReads() ? 1 : 0][touchesKeys ? 1 : 0] : null;
   }
 
   /** Returns the request that registers the BCAST prefixes with a shard. */

@@ -6,11 +6,13 @@ import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.RedisVersion;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -179,5 +181,17 @@ final class KnownShards {
     for (ShardState shard : shards) {
       shard.cancelClientWaits(gone);
     }
+  }
+
+  /**
+   * Returns the Redis version of the first master that has reported one. Until then it is the
+   * oldest, which is safe for every client.
+   */
+  RedisVersion redisVersion() {
+    return all()
+        .map(ShardState::redisVersion)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(RedisVersion.LEGACY);
   }
 }

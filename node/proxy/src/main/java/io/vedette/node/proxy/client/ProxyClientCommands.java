@@ -60,6 +60,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
                 call.session().onPolicyChanged();
               });
       case "read-from" -> readFrom(call, me);
+      case "no-touch" -> noTouch(call, me);
       case "unblock" -> unblock(call);
       case "reply" -> reply(call);
       case "tracking" -> track(call, me);
@@ -69,6 +70,14 @@ public final class ProxyClientCommands implements ClientReplies.Port {
       case "help" -> help(call);
       default -> call.error(CommandErrors.impossible(call.spec(), core.routing().topology()));
     }
+  }
+
+  private static void noTouch(LocalCall call, ProxyClientInfo me) {
+    if (!call.is(2, "ON") && !call.is(2, "OFF")) {
+      throw CommandError.SYNTAX;
+    }
+    me.touchesKeys = call.is(2, "OFF");
+    call.out().ok();
   }
 
   private static void readFrom(LocalCall call, ProxyClientInfo me) {
@@ -158,6 +167,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "client",
         "CACHING (YES|NO)",
         "    Enable/disable tracking of the keys for next command in OPTIN/OPTOUT modes.",
+        "CAPA <capability> [<capability> ...]",
+        "    Declare the capabilities of this client.",
         "CONFIRM [<policy>|DEFAULT]",
         "    Set or return the write confirmation policy of the current connection.",
         "GETNAME",
@@ -187,6 +198,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "    Enable/disable RESP3 notifications about failovers and slot migrations.",
         "NO-EVICT (ON|OFF)",
         "    Protect current client connection from eviction.",
+        "NO-TOUCH (ON|OFF)",
+        "    Do not update the LRU/LFU data of keys that this connection accesses.",
         "READ-FROM [MASTER|REPLICA|NEAREST|DEFAULT]",
         "    Set or return the shard copy that serves the reads of the current connection.",
         "REPLY (ON|OFF|SKIP)",

@@ -4,6 +4,7 @@ import io.vedette.auth.acl.User;
 import io.vedette.auth.login.ClientState;
 import io.vedette.auth.login.ClientStats;
 import io.vedette.protocol.reads.ReadFrom;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.client.TrackingReplies;
@@ -14,6 +15,9 @@ import java.util.concurrent.Executor;
  * slightly stale values.
  */
 public final class ProxyClientInfo extends ClientState {
+  private static final byte[] NO_TOUCH_PREFACE =
+      ClientTracking.preface(0, false, ProxyCommands.AS_NO_TOUCH | ProxyCommands.AS_UNTRACKED);
+
   /** Closes the connection. Thread-safe. */
   final Runnable kill;
 
@@ -32,9 +36,16 @@ public final class ProxyClientInfo extends ClientState {
   /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
   public ReadFrom readFrom;
 
+  /** False after CLIENT NO-TOUCH ON. */
+  public boolean touchesKeys = true;
+
   public String lastCommand = "NULL";
   int db;
   int queuedCommands = -1;
+
+  /** The database of the last SELECT that MULTI has queued; negative for none. */
+  int queuedDatabase = -1;
+
   int watchedKeys;
   public int channels;
   int patterns;
@@ -74,6 +85,12 @@ public final class ProxyClientInfo extends ClientState {
     shardChannels = to.count(ChannelKind.SHARD_CHANNEL);
   }
 
+  /** Returns the request to send directly before the client's next command; null for none. */
+  byte[] preface() {
+    byte[] tracked = tracking == null ? null : tracking.preface(touchesKeys);
+    return tracked != null || touchesKeys ? tracked : NO_TOUCH_PREFACE;
+  }
+
   public boolean isTracking() {
     return tracking != null;
   }
@@ -108,6 +125,11 @@ public final class ProxyClientInfo extends ClientState {
   @Override
   public String type() {
     return isSubscriber() ? PUBSUB : NORMAL;
+  }
+
+  @Override
+  protected int nextDatabase() {
+    return queuedDatabase < 0 ? db : queuedDatabase;
   }
 
   @Override
@@ -146,6 +168,7 @@ public final class ProxyClientInfo extends ClientState {
         + (isInTransaction() ? "x" : "")
         + (isBlocked() ? "b" : "")
         + (choice == null ? "" : choice.letters())
-        + (isEvictable() ? "" : "e");
+        + (isEvictable() ? "" : "e")
+        + (touchesKeys ? "" : "T");
   }
 }

@@ -14,6 +14,7 @@ import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.client.OutputLimits;
@@ -222,6 +223,10 @@ public final class ProxyCore implements UpstreamContext {
   /** Returns a counter that changes whenever keys may have moved to another shard. */
   public int handovers() {
     return shards.handovers();
+  }
+
+  public RedisVersion redisVersion() {
+    return shards.redisVersion();
   }
 
   public SlotRouting routing() {

@@ -183,6 +183,7 @@ public final class ProxyTransaction {
   /** Queues a valid SELECT. The session's database changes only if EXEC succeeds. */
   public void queueSelect(CommandBatch batch, int command, int database) {
     selects = true;
+    session.info().queuedDatabase = database;
     deferred().addSelect(count, database);
     queue(batch, command, SlotRouting.ANY_SHARD, false);
   }
@@ -388,6 +389,7 @@ public final class ProxyTransaction {
     count = 0;
     block = null;
     session.info().queuedCommands = -1;
+    session.info().queuedDatabase = -1;
   }
 
   public void discard() {

@@ -36,7 +36,8 @@ public record SessionSnapshot(
     long ageMs,
     ConfirmPolicy confirmedBy,
     boolean maintenanceNoticesEnabled,
-    ReadFrom readFrom) {
+    ReadFrom readFrom,
+    boolean touchesKeys) {
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
     ProxyCore core = session.core();
@@ -57,7 +58,8 @@ public record SessionSnapshot(
         core.nowMs() - info.connectedAtMs(),
         info.confirmedBy(),
         info.wantsMaintenanceNotices(),
-        info.readFrom);
+        info.readFrom,
+        info.touchesKeys);
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -78,7 +80,8 @@ public record SessionSnapshot(
         in.readLong(),
         in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
         in.hasMore() && in.readBoolean(),
-        in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null);
+        in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null,
+        !in.hasMore() || in.readBoolean());
   }
 
   public byte[] toBytes() {
@@ -98,6 +101,7 @@ public record SessionSnapshot(
     out.writeString(confirmedBy == null ? "" : confirmedBy.word());
     out.writeBoolean(maintenanceNoticesEnabled);
     out.writeString(readFrom == null ? "" : readFrom.word());
+    out.writeBoolean(touchesKeys);
     return out.toByteArray();
   }
 
@@ -114,6 +118,7 @@ public record SessionSnapshot(
     info.confirmedBy(confirmedBy);
     info.wantsMaintenanceNotices(maintenanceNoticesEnabled);
     info.readFrom = readFrom;
+    info.touchesKeys = touchesKeys;
     session.hasUsedShards = true;
     session.onPolicyChanged();
     session.select(db);

@@ -100,7 +100,10 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** Merges SLOWLOG GET, keeping the latest entries. Entry IDs are unique only within a shard. */
+  /**
+   * Merges SLOWLOG GET and COMMANDLOG GET, keeping the latest entries. Entry IDs are unique only
+   * within a shard.
+   */
   static final class Slowest extends ByTime {
     Slowest(ProxyCore core, PendingCommand place, int parts, CommandBatch batch, int command) {
       super(core, place, parts, true, maximum(wanted(batch, command)));

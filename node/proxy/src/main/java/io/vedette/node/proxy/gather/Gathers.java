@@ -34,6 +34,25 @@ final class Gathers {
     }
   }
 
+  /** Returns the lowest of the shards' integers: LASTSAVE. */
+  static final class Minimum extends Gather {
+    private long minimum = Long.MAX_VALUE;
+
+    Minimum(ProxyCore core, PendingCommand place, int parts) {
+      super(core, place, parts);
+    }
+
+    @Override
+    void merge(int index, byte[] bytes, int from, int to) {
+      minimum = Math.min(minimum, numberOf(bytes, from));
+    }
+
+    @Override
+    void finish(ReplyBuffer out) {
+      out.integer(minimum);
+    }
+  }
+
   /** Returns one of the shards' identical replies, such as OK or a script's digest. */
   static final class Any extends Gather {
     private byte[] reply;

@@ -187,7 +187,10 @@ public final class Scatter {
           case "pubsub|numsub", "pubsub|shardnumsub" ->
               countsByOwner(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
-          case "slowlog|get" -> new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
+          case "lastsave" -> new Gathers.Minimum(core, place, shards);
+          case "memory|stats" -> new MemoryStatsMerge(core, place, shards);
+          case "slowlog|get", "commandlog|get" ->
+              new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
           case "hotkeys|get" -> new HotKeysMerge(core, place, shards);
           case "latency|latest" -> new DiagnosticsGathers.Events(core, place, shards);
           case "latency|histogram" -> new LatencyHistogramMerge(core, place, shards);

@@ -6,6 +6,7 @@ import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.client.OutputLimits;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,8 @@ import java.util.Map;
  * Exchanges write confirmation policies between an upstream connection and its shard. The shard
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
- * are locked. The shard reports its {@link ReadSettings} and {@link OutputLimits} in the same way
- * as the policies, and announces its handovers.
+ * are locked. The shard reports its {@link ReadSettings}, {@link OutputLimits} and Redis version in
+ * the same way as the policies, and announces its handovers.
  */
 final class ConfirmPolicyExchange {
 
@@ -30,6 +31,9 @@ final class ConfirmPolicyExchange {
   private static final byte[] LIMITS_PUSH =
       ReplyBytes.ascii(">2\r\n$6\r\n" + ProxyCommands.LIMITS_PUSH + "\r\n");
 
+  private static final byte[] VERSION_PUSH =
+      ReplyBytes.ascii(">2\r\n$7\r\n" + ProxyCommands.VERSION_PUSH + "\r\n");
+
   /** The subcommands of every handshake, in the order of their replies. */
   private static final List<String> QUERIES =
       List.of(
@@ -37,6 +41,7 @@ final class ConfirmPolicyExchange {
           ProxyCommands.CONFIRM,
           ProxyCommands.READ_FROM,
           ProxyCommands.LIMITS,
+          ProxyCommands.VERSION,
           ProxyCommands.HANDOVER);
 
   private final ShardState shard;
@@ -71,7 +76,7 @@ final class ConfirmPolicyExchange {
       return isAccepted;
     }
     String query = QUERIES.get(answeredCount++);
-    // A plain Redis server knows no VEDETTE command, and release 0.4 lacks LIMITS and HANDOVER.
+    // A plain Redis server knows no VEDETTE command, and release 0.5 lacks VERSION.
     if (!isAccepted && ShardError.of(bytes, from, to) != ShardError.UNSUPPORTED) {
       return false;
     }
@@ -82,6 +87,8 @@ final class ConfirmPolicyExchange {
       shard.setReadSettings(isText ? ReadSettings.parse(ReplyBytes.textOf(bytes, from)) : null);
     } else if (query.equals(ProxyCommands.LIMITS) && isText) {
       shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
+    } else if (query.equals(ProxyCommands.VERSION) && isText) {
+      setVersion(bytes, from);
     }
     return true;
   }
@@ -99,11 +106,19 @@ final class ConfirmPolicyExchange {
           OutputLimits.parse(ReplyBytes.textOf(bytes, from + LIMITS_PUSH.length)));
       return true;
     }
+    if (ReplyBytes.startsWith(VERSION_PUSH, bytes, from, to)) {
+      setVersion(bytes, from + VERSION_PUSH.length);
+      return true;
+    }
     if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
       return false;
     }
     shard.users(policies(bytes, from + POLICIES_PUSH.length));
     return true;
+  }
+
+  private void setVersion(byte[] bytes, int from) {
+    RedisVersion.parse(ReplyBytes.textOf(bytes, from)).ifPresent(shard::setRedisVersion);
   }
 
   private static Map<String, ConfirmPolicy> policies(byte[] bytes, int from) {

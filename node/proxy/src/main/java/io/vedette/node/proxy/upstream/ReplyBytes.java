@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class ReplyBytes {
   private ReplyBytes() {}
 
-  static byte[] ascii(String text) {
+  public static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 

@@ -4,6 +4,7 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.RedisVersion;
 import io.vedette.store.client.OutputLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class ShardState {
   /** The last known epoch of the master that was replaced, or removed with its shard. */
   private long replacedEpoch;
 
+  private RedisVersion redisVersion;
   private ReadSettings readSettings;
   private OutputLimits outputLimits = OutputLimits.DEFAULT;
 
@@ -219,6 +221,15 @@ public final class ShardState {
 
   void setOutputLimits(OutputLimits outputLimits) {
     this.outputLimits = outputLimits;
+  }
+
+  /** Returns the version that the master reports to clients; null until it is known. */
+  public RedisVersion redisVersion() {
+    return redisVersion;
+  }
+
+  void setRedisVersion(RedisVersion version) {
+    redisVersion = version;
   }
 
   /** Whether any user has a policy. */

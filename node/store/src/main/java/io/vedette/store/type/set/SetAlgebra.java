@@ -2,6 +2,7 @@ package io.vedette.store.type.set;
 
 import io.vedette.store.keyspace.PackedLimits;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +58,47 @@ final class SetAlgebra {
           }
           visitor.member(bytes, at, length);
         });
+  }
+
+  /** Counts the members that only the first set has, up to a limit. */
+  static long diffSize(List<SetValue> sets, long limit) {
+    SetValue first = sets.getFirst();
+    List<SetValue> others = sets.subList(1, sets.size()).stream().filter(Objects::nonNull).toList();
+    long[] count = new long[1];
+    if (first != null && !others.contains(first)) {
+      first.whileTrue(
+          (bytes, at, length) -> {
+            for (SetValue other : others) {
+              if (other.contains(bytes, at, length)) {
+                return true;
+              }
+            }
+            return ++count[0] < limit;
+          });
+    }
+    return count[0];
+  }
+
+  /** Counts the members that any set has, up to a limit. The largest set is not visited. */
+  static long unionSize(PackedLimits limits, List<SetValue> sets, long limit) {
+    List<SetValue> existing = sets.stream().filter(Objects::nonNull).toList();
+    if (existing.isEmpty()) {
+      return 0;
+    }
+    SetValue largest = Collections.max(existing, Comparator.comparingLong(SetValue::elements));
+    SetValue rest = new SetValue();
+    for (SetValue set : existing) {
+      if (set != largest && largest.elements() + rest.elements() < limit) {
+        set.whileTrue(
+            (bytes, at, length) -> {
+              if (!largest.contains(bytes, at, length)) {
+                rest.add(limits, bytes, at, length);
+              }
+              return largest.elements() + rest.elements() < limit;
+            });
+      }
+    }
+    return Math.min(limit, largest.elements() + rest.elements());
   }
 
   static SetValue union(PackedLimits limits, List<SetValue> sets) {

@@ -8,7 +8,7 @@ import io.vedette.store.command.SourceKeys;
 import io.vedette.store.event.EventClass;
 import java.util.List;
 
-/** Implements SINTER, SUNION, SDIFF, their STORE variants, and SINTERCARD. */
+/** Implements SINTER, SUNION, SDIFF, and their STORE and CARD variants. */
 final class SetAlgebraCommands {
   private static final int TARGET = 1;
   private static final int FIRST_SOURCE = 2;
@@ -22,6 +22,8 @@ final class SetAlgebraCommands {
         .register("sintercard", SetAlgebraCommands::interCard)
         .register("sinterstore", SetAlgebraCommands::interStore)
         .register("sunion", SetAlgebraCommands::union)
+        .register("sunioncard", SetAlgebraCommands::unionCard)
+        .register("sdiffcard", SetAlgebraCommands::diffCard)
         .register("sunionstore", SetAlgebraCommands::unionStore)
         .register("sdiff", SetAlgebraCommands::diff)
         .register("sdiffstore", SetAlgebraCommands::diffStore);
@@ -105,24 +107,48 @@ final class SetAlgebraCommands {
     x.reply().integer(result.elements());
   }
 
-  // ---- SINTERCARD
+  // ---- cardinalities
+
+  /**
+   * The arguments of a CARD command.
+   *
+   * @param limit the count at which the command stops
+   */
+  private record CardRequest(List<SetValue> sets, long limit) {
+    static CardRequest parse(Execution x, boolean allowsApproximation) {
+      long keys = x.integerAtLeast(COUNT, 1, "ERR numkeys should be greater than 0");
+      if (keys > x.argumentCount() - COUNT - 1) {
+        throw new CommandError("ERR Number of keys can't be greater than number of args");
+      }
+      int end = COUNT + 1 + (int) keys;
+      long limit = 0;
+      for (int i = end; i < x.argumentCount(); i++) {
+        if (x.is(i, "LIMIT") && i + 1 < x.argumentCount()) {
+          limit = x.integerAtLeast(++i, 0, "ERR LIMIT can't be negative");
+        } else if (!allowsApproximation || !x.is(i, "APPROX")) {
+          throw CommandError.SYNTAX;
+        }
+      }
+      return new CardRequest(
+          SetAlgebraCommands.sets(x, COUNT + 1, end), limit == 0 ? Long.MAX_VALUE : limit);
+    }
+  }
 
   static void interCard(Execution x) {
-    long keys = x.integerAtLeast(COUNT, 1, "ERR numkeys should be greater than 0");
-    if (keys > x.argumentCount() - COUNT - 1) {
-      throw new CommandError("ERR Number of keys can't be greater than number of args");
-    }
-    int end = COUNT + 1 + (int) keys;
-    long limit = 0;
-    for (int i = end; i < x.argumentCount(); i += 2) {
-      if (!x.is(i, "LIMIT") || i + 1 == x.argumentCount()) {
-        throw CommandError.SYNTAX;
-      }
-      limit = x.integerAtLeast(i + 1, 0, "ERR LIMIT can't be negative");
-    }
-    long maximum = limit == 0 ? Long.MAX_VALUE : limit;
+    CardRequest request = CardRequest.parse(x, false);
     long[] count = new long[1];
-    SetAlgebra.inter(sets(x, COUNT + 1, end), (bytes, at, length) -> ++count[0] < maximum);
+    SetAlgebra.inter(request.sets, (bytes, at, length) -> ++count[0] < request.limit);
     x.reply().integer(count[0]);
+  }
+
+  private static void diffCard(Execution x) {
+    CardRequest request = CardRequest.parse(x, false);
+    x.reply().integer(SetAlgebra.diffSize(request.sets, request.limit));
+  }
+
+  /** The result is exact, which also satisfies APPROX. */
+  private static void unionCard(Execution x) {
+    CardRequest request = CardRequest.parse(x, true);
+    x.reply().integer(SetAlgebra.unionSize(x.limits(), request.sets, request.limit));
   }
 }

@@ -41,7 +41,7 @@ final class SortRequest {
     Account account = x.session().client().account();
     if (account != null
         && !account.user().isUnlimited()
-        && !account.user().readsAllKeys(x.spec(), x.batch(), x.commandIndex())) {
+        && !account.user().readsAllKeys(x.spec(), x.batch(), x.commandIndex(), x.session().db())) {
       throw new CommandError(
           "ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
     }

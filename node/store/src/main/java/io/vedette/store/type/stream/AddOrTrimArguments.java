@@ -1,11 +1,10 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.protocol.command.UnsupportedCommands;
-import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import java.util.stream.IntStream;
 
 /** Reads the options of XADD and XTRIM, with Redis's errors in Redis's order. */
 final class AddOrTrimArguments {
@@ -40,7 +39,9 @@ final class AddOrTrimArguments {
   private int limitArgument;
   private ReferencePolicy policy = ReferencePolicy.KEEPREF;
   private int policyArgument;
-  private boolean namesProducer;
+
+  /** The argument index of IDMP or IDMPAUTO; 0 for none. */
+  private int producerOption;
 
   /** The argument index of XADD's ID, which the fields follow. */
   private int idArgument;
@@ -79,6 +80,9 @@ final class AddOrTrimArguments {
       arguments.choosesSequence = StreamIdText.leavesSequenceOpen(x, i);
       arguments.id =
           arguments.choosesSequence ? StreamIdText.parseOpen(x, i) : StreamIdText.parse(x, i);
+      if (arguments.producerOption != 0 && x.session().kind() != ClientKind.MASTER) {
+        throw syntax("IDMP/IDMPAUTO can be used only with auto-generated IDs");
+      }
     }
     arguments.checkThreshold();
     arguments.checkLimit();
@@ -125,26 +129,36 @@ final class AddOrTrimArguments {
     return at;
   }
 
-  /** Skips a master's IDMP or IDMPAUTO option; returns the same as {@link #option}. */
+  /** Parses IDMP or IDMPAUTO; returns the same as {@link #option}. */
   private int producer(int at) {
     int words = x.is(at, "IDMP") ? 3 : x.is(at, "IDMPAUTO") ? 2 : 0;
-    if (words > 0 && x.session().kind() != ClientKind.MASTER) {
-      throw new CommandError(
-          "ERR IDMP and IDMPAUTO are not supported: " + UnsupportedCommands.NO_PRODUCERS);
+    if (words == 0 || at + words > x.argumentCount()) {
+      return at;
     }
-    if (words > 0) {
-      namesProducer = true;
-      x.keyspace().dropped().recordKey(StreamReader.PRODUCER_STATE, x.db().index(), x.copy(1));
+    if (producerOption != 0) {
+      throw syntax("IDMP/IDMPAUTO specified multiple times");
     }
+    if (x.length(at + 1) == 0) {
+      throw syntax((words == 3 ? "IDMP" : "IDMPAUTO") + " requires a non-empty producer ID");
+    }
+    if (words == 3 && x.length(at + 2) == 0) {
+      throw syntax("IDMP requires a non-empty idempotent ID");
+    }
+    producerOption = at;
     return at + words;
   }
 
-  /**
-   * Whether the master found this XADD to be a duplicate (IDMP or IDMPAUTO), in which case it
-   * replicates no explicit ID.
-   */
-  boolean isRepeated() {
-    return namesProducer && id == null;
+  /** Returns the name of the idempotent producer; null if there is none. */
+  byte[] producerName() {
+    return producerOption == 0 ? null : x.copy(producerOption + 1);
+  }
+
+  /** Returns the idempotent ID of a producer's message. */
+  byte[] messageName() {
+    return x.is(producerOption, "IDMP")
+        ? x.copy(producerOption + 2)
+        : ContentId.of(
+            IntStream.range(idArgument + 1, x.argumentCount()).mapToObj(x::copy).toList());
   }
 
   /** Returns the removal that applies the reference policy; null if groups do not matter. */

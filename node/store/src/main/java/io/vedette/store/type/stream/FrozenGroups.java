@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>The format is RDB type 19: the group count, then each group's name, last delivered ID,
  * entries-read counter, pending entries with delivery time and count, and consumers. A consumer has
- * a name, a seen time and its pending IDs.
+ * a name, a seen time and its pending IDs. Later types add its active time.
  */
 final class FrozenGroups {
   /** The next item to write. */
@@ -26,13 +26,15 @@ final class FrozenGroups {
   private static final int DELIVERY_BYTES = 25;
 
   private final List<StreamGroup> groups;
+  private final boolean writesActiveTimes;
   private final byte[] id = new byte[StreamId.BYTES];
   private Section section = Section.START;
   private int group;
   private int consumer;
   private PendingCursor at;
 
-  FrozenGroups(StreamGroups groups) {
+  FrozenGroups(StreamGroups groups, boolean writesActiveTimes) {
+    this.writesActiveTimes = writesActiveTimes;
     this.groups = groups.copy().all();
   }
 
@@ -109,6 +111,9 @@ final class FrozenGroups {
     StreamConsumer written = of.consumers().get(consumer);
     name(out, written);
     out.writeLittleEndian(written.seenTimeMs, Long.BYTES);
+    if (writesActiveTimes) {
+      out.writeLittleEndian(written.activeTimeMs, Long.BYTES);
+    }
     out.length(written.pending.size());
     at = written.pending.first();
     section = Section.CONSUMER_PENDING;

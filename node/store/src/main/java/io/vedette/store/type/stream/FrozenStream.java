@@ -8,7 +8,8 @@ import io.vedette.store.keyspace.FrozenValue;
  * A point-in-time view of a stream.
  *
  * <p>The format is RDB type 19 of Redis 7.0: the node count, each node's 16-byte ID and listpack,
- * the length, the ID metadata, and the groups.
+ * the length, the ID metadata, and the groups. A stream with idempotent producers needs type 26 of
+ * Redis 8.6, which appends them.
  */
 final class FrozenStream implements FrozenValue {
   private static final int NOT_STARTED = -1;
@@ -20,6 +21,10 @@ final class FrozenStream implements FrozenValue {
   private final StreamId maxDeletedId;
   private final long entriesAdded;
   private final FrozenGroups groups;
+
+  /** Null if the stream has no producers. */
+  private final FrozenProducers producers;
+
   private int written = NOT_STARTED;
 
   FrozenStream(StreamValue stream) {
@@ -29,12 +34,13 @@ final class FrozenStream implements FrozenValue {
     firstId = stream.firstId();
     maxDeletedId = stream.maxDeletedId();
     entriesAdded = stream.entriesAdded();
-    groups = new FrozenGroups(stream.groups());
+    producers = stream.producers() == null ? null : new FrozenProducers(stream.producers());
+    groups = new FrozenGroups(stream.groups(), producers != null);
   }
 
   @Override
   public int rdbType() {
-    return StreamReader.LISTPACKS_2;
+    return producers == null ? StreamReader.LISTPACKS_2 : StreamReader.LISTPACKS_4;
   }
 
   @Override
@@ -59,7 +65,9 @@ final class FrozenStream implements FrozenValue {
       out.length(entriesAdded);
       written++;
     }
-    return written <= nodes.length || groups.writeSome(out, left);
+    return written <= nodes.length
+        || groups.writeSome(out, left)
+        || producers != null && producers.writeSome(out, left);
   }
 
   private static void writeNode(RdbWriter out, StreamNode node) {

@@ -17,6 +17,7 @@ final class GroupReadCommand {
 
   private final Execution x;
   private final ReadOptions options;
+  private final ReadBudget budget;
 
   /** For each stream, the ID after which pending entries are read; null for new entries. */
   private final StreamId[] after;
@@ -24,6 +25,7 @@ final class GroupReadCommand {
   private GroupReadCommand(Execution x) {
     this.x = x;
     this.options = ReadOptions.of(x, true);
+    this.budget = new ReadBudget(options);
     this.after = new StreamId[options.streams()];
   }
 
@@ -53,7 +55,7 @@ final class GroupReadCommand {
     ReplyBuffer reply = x.reply();
     int begun = reply.beginMapOrPairs();
     int served = 0;
-    for (int i = 0; i < after.length; i++) {
+    for (int i = 0; i < after.length && !budget.isSpent(); i++) {
       served += serve(i) ? 1 : 0;
     }
     if (served > 0) {
@@ -114,10 +116,13 @@ final class GroupReadCommand {
     }
     reply.bulk(x.bytes(), x.offset(key), x.length(key));
     int list = reply.beginArray();
-    idle.forEach(entry -> claim(found, consumer, effects, entry));
+    int claimed = 0;
+    while (claimed < idle.size() && !budget.isSpent()) {
+      claim(found, consumer, effects, idle.get(claimed++));
+    }
     int entries =
         isNew
-            ? deliver(found, consumer, effects, idle.size())
+            ? deliver(found, consumer, effects, claimed)
             : redeliverPending(found, consumer, effects, from);
     reply.endArray(list, entries);
     found.storeStream();
@@ -134,10 +139,18 @@ final class GroupReadCommand {
   }
 
   private void replyWithHistory(StreamCursor entry, long idleMs, long deliveries) {
+    long before = x.reply().totalBytes();
     x.reply().array(4);
     entry.replyIdAndFields(x.reply());
     x.reply().integer(idleMs);
     x.reply().integer(deliveries);
+    budget.spend(x.reply().totalBytes() - before);
+  }
+
+  private void reply(StreamCursor entry) {
+    long before = x.reply().totalBytes();
+    entry.reply(x.reply());
+    budget.spend(x.reply().totalBytes() - before);
   }
 
   /** Delivers new entries after those that were claimed, and returns the number of both. */
@@ -146,13 +159,13 @@ final class GroupReadCommand {
     StreamGroup group = found.group();
     StreamCursor entries = found.stream().range(group.lastDeliveredId.next(), StreamId.MAX);
     int delivered = claimed;
-    while ((options.count() == 0 || delivered < options.count()) && entries.next()) {
+    while (budget.allows(delivered) && entries.next()) {
       StreamId id = entries.id();
       ReadCount.delivered(found.stream(), group, id);
       if (claims()) {
         replyWithHistory(entries, 0, 0);
       } else {
-        entries.reply(x.reply());
+        reply(entries);
       }
       if (!options.noAck()) {
         group.assign(id, consumer, x.nowMs(), 1);
@@ -175,17 +188,19 @@ final class GroupReadCommand {
     ReplyBuffer reply = x.reply();
     int shown = 0;
     PendingCursor at = consumer.pending.from(from.next());
-    for (; !at.isAtEnd() && (options.count() == 0 || shown < options.count()); at.next()) {
+    for (; !at.isAtEnd() && budget.allows(shown); at.next()) {
       StreamId id = at.id();
       StreamCursor entry = found.stream().find(id);
       if (entry != null) {
-        entry.reply(reply);
+        reply(entry);
         effects.claimed(
             group, consumer, id, x.nowMs(), group.pending.deliveredAgain(id, x.nowMs()));
       } else {
+        long before = reply.totalBytes();
         reply.array(2);
         id.reply(reply);
         reply.nullArray();
+        budget.spend(reply.totalBytes() - before);
       }
       shown++;
     }

@@ -10,6 +10,8 @@ import io.vedette.store.command.Execution;
  * @param firstKey the argument index of the first key
  * @param streams the number of keys; as many IDs follow
  * @param count the maximum number of entries per stream; 0 for all
+ * @param maxCount the maximum number of entries of all streams
+ * @param maxBytes the size of the entries of all streams at which the reply ends
  * @param timeoutMs the blocking timeout; 0 for no limit, {@link #NON_BLOCKING} not to block
  * @param timeoutIndex the argument index of the timeout; 0 for none
  * @param group the argument index of the group, which the consumer follows; 0 for none
@@ -20,6 +22,8 @@ public record ReadOptions(
     int firstKey,
     int streams,
     long count,
+    long maxCount,
+    long maxBytes,
     long timeoutMs,
     int timeoutIndex,
     int group,
@@ -32,6 +36,8 @@ public record ReadOptions(
    */
   public static ReadOptions of(Execution x, boolean grouped) {
     long count = 0;
+    long maxCount = Long.MAX_VALUE;
+    long maxBytes = Long.MAX_VALUE;
     long timeoutMs = NON_BLOCKING;
     int timeoutIndex = 0;
     int group = 0;
@@ -44,17 +50,33 @@ public record ReadOptions(
         timeoutMs = BlockTimeout.ofMillis(x, timeoutIndex);
       } else if (x.is(i, "COUNT") && remaining > 0) {
         count = Math.max(0, x.integer(++i));
+      } else if (x.is(i, "MAXCOUNT") && remaining > 0) {
+        maxCount = x.integerAtLeast(++i, 1, "ERR MAXCOUNT must be a positive integer");
+      } else if (x.is(i, "MAXSIZE") && remaining > 0) {
+        maxBytes = x.integerAtLeast(++i, 1, "ERR MAXSIZE must be a positive integer");
       } else if (x.is(i, "STREAMS") && remaining > 0) {
         requirePairs(remaining, grouped);
         if (grouped && group == 0) {
           throw new CommandError("ERR Missing GROUP option for XREADGROUP");
+        }
+        if (maxCount < count) {
+          throw new CommandError("ERR MAXCOUNT must be greater than or equal to COUNT");
         }
         for (int id = i + 1 + remaining / 2; id < x.argumentCount(); id++) {
           // As in Redis, CLAIM has no effect if any stream is read with an ID other than ">".
           claimIdleMs = is(x, id, '>') ? claimIdleMs : -1;
         }
         return new ReadOptions(
-            i + 1, remaining / 2, count, timeoutMs, timeoutIndex, group, noAck, claimIdleMs);
+            i + 1,
+            remaining / 2,
+            count,
+            maxCount,
+            maxBytes,
+            timeoutMs,
+            timeoutIndex,
+            group,
+            noAck,
+            claimIdleMs);
       } else if (x.is(i, "GROUP") && remaining > 1) {
         requireGrouped(grouped, "GROUP");
         group = i + 1;
@@ -95,6 +117,11 @@ public record ReadOptions(
               + option
               + " option is only supported by XREADGROUP. You called XREAD instead.");
     }
+  }
+
+  /** Whether MAXCOUNT or MAXSIZE makes the result for one stream depend on the earlier ones. */
+  public boolean hasBudget() {
+    return maxCount != Long.MAX_VALUE || maxBytes != Long.MAX_VALUE;
   }
 
   /** Returns the argument index of the ID for a stream, counted from 0. */

@@ -2,6 +2,7 @@ package io.vedette.store.type.stream;
 
 import static io.vedette.store.type.stream.StreamCommands.KEY;
 
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
@@ -57,7 +58,12 @@ final class StreamAddCommand {
       throw ZERO_ID;
     }
     StreamValue stream = x.findForWrite(KEY, StreamValue.KIND);
-    if (stream == null && arguments.createsNothing() || arguments.isRepeated()) {
+    byte[] producer = arguments.producerName();
+    byte[] message = producer == null ? null : arguments.messageName();
+    if (producer != null && given == null && answerRetry(x, stream, producer, message)) {
+      return;
+    }
+    if (stream == null && arguments.createsNothing()) {
       x.reply().nullBulk();
       return;
     }
@@ -70,6 +76,15 @@ final class StreamAddCommand {
       throw TOO_LARGE;
     }
     stream.append(id, fields, x.limits());
+    boolean isFirstMessage = producer != null && stream.producers() == null;
+    if (producer != null) {
+      stream.producers(ProducerCommands.orDefault(x, stream));
+      stream.producers().expireMessages(producer, timeMs(x, id));
+      stream.producers().record(producer, message, id);
+    }
+    if (stream.producers() != null) {
+      stream.producers().expireIdleProducers(timeMs(x, id));
+    }
     TrimRequest trim = arguments.trim();
     EntryRemoval removal = arguments.removal(stream);
     long trimmed =
@@ -83,11 +98,52 @@ final class StreamAddCommand {
     id.reply(x.reply());
     boolean chosen = given == null || arguments.choosesSequence();
     if (removal != null) {
-      untrimmedEffect(x, id, first);
+      untrimmedEffect(x, id, first, producer, message);
       removal.replicate(x);
     } else if (chosen || arguments.omitted() > 0 || trim != null && trim.approximate()) {
       effect(x, arguments, trim, stream, id);
     }
+    if (isFirstMessage && x.hasOwnEffects() && !stream.producers().hasDefaultSettings()) {
+      // The settings come from directives, which a replica or a later restart may not have.
+      // Changing them there forgets the message, so it is recorded again.
+      ProducerCommands.replicateSettings(x, stream.producers());
+      Effects effects = x.effects().together().command(5).arg("XIDMPRECORD").arg(x, KEY);
+      effects.arg(producer).arg(message).arg(id.text());
+    }
+  }
+
+  /**
+   * Replies with the original entry ID if the producer has already added the message. The retry is
+   * replicated like a write, so that its reply also waits until the original is confirmed.
+   *
+   * @return false if the message is new
+   */
+  private static boolean answerRetry(
+      Execution x, StreamValue stream, byte[] producer, byte[] message) {
+    StreamProducers producers = stream == null ? null : stream.producers();
+    StreamId original = producers == null ? null : producers.entryOf(producer, message, x.nowMs());
+    if (original != null) {
+      original.reply(x.reply());
+    } else if (x.session().kind() == ClientKind.MASTER) {
+      // A master replicates a new message with its ID, so this is a retry even if it has expired.
+      x.reply().nullBulk();
+    } else {
+      return false;
+    }
+    if (producers != null) {
+      producers.duplicates++;
+      x.putBackSilently(KEY);
+      x.markChanged();
+    }
+    return true;
+  }
+
+  /**
+   * Returns the time at which an entry was added. A copy that applies the write later, or has a
+   * fast clock, must not expire more messages than its master.
+   */
+  static long timeMs(Execution x, StreamId entry) {
+    return entry.ms() < 0 ? x.nowMs() : Math.min(x.nowMs(), entry.ms());
   }
 
   private static StreamId idFor(Execution x, StreamValue stream, AddOrTrimArguments arguments) {
@@ -127,9 +183,16 @@ final class StreamAddCommand {
     }
   }
 
-  private static void untrimmedEffect(Execution x, StreamId id, int firstField) {
-    Effects effects = x.effects().command(3 + x.argumentCount() - firstField);
-    effects.arg("XADD").arg(x, KEY).arg(id.text());
+  private static void untrimmedEffect(
+      Execution x, StreamId id, int firstField, byte[] producer, byte[] message) {
+    Effects effects =
+        x.effects().command((producer == null ? 3 : 6) + x.argumentCount() - firstField);
+    effects.arg("XADD").arg(x, KEY);
+    if (producer != null) {
+      effects.arg("IDMP").arg(producer).arg(message);
+    }
+    effects.arg(id.text());
+
     for (int i = firstField; i < x.argumentCount(); i++) {
       effects.arg(x, i);
     }

@@ -12,6 +12,7 @@ public final class StreamCommands {
   public static void register(Commands commands) {
     commands.register("xlen", StreamCommands::length);
     GroupCommands.register(commands);
+    ProducerCommands.register(commands);
     StreamWriteCommands.register(commands);
     StreamRangeCommands.register(commands);
     StreamReadCommand.register(commands);

@@ -10,6 +10,7 @@ final class StreamInfoCommand {
   private static final int FULL = 3;
   private static final int COUNT = 4;
   private static final long USUAL_COUNT = 10;
+  private static final int PRODUCER_FIELDS = 6;
 
   private StreamInfoCommand() {}
 
@@ -20,14 +21,12 @@ final class StreamInfoCommand {
   private static void stream(Execution x) {
     StreamValue stream = GroupInfo.stream(x);
     if (x.argumentCount() == FULL) {
-      x.reply().map(10);
-      replyFacts(x.reply(), stream);
+      beginReply(x, stream, 10);
       replyShort(x.reply(), stream);
       return;
     }
     long count = parseFull(x);
-    x.reply().map(9);
-    replyFacts(x.reply(), stream);
+    beginReply(x, stream, 9);
     x.reply().bulk("entries");
     stream
         .range(StreamId.MIN, StreamId.MAX)
@@ -45,6 +44,37 @@ final class StreamInfoCommand {
     }
     long count = counted ? x.integer(COUNT + 1) : USUAL_COUNT;
     return count < 0 ? USUAL_COUNT : count;
+  }
+
+  /** Only a stream with producers has their fields, because older clients reject unknown ones. */
+  private static void beginReply(Execution x, StreamValue stream, int fields) {
+    x.reply().map(stream.producers() == null ? fields : fields + PRODUCER_FIELDS);
+    replyFacts(x.reply(), stream);
+    if (stream.producers() != null) {
+      replyProducers(x.reply(), stream.producers(), x.nowMs());
+    }
+  }
+
+  private static void replyProducers(ReplyBuffer reply, StreamProducers producers, long nowMs) {
+    long liveProducers = 0;
+    long liveMessages = 0;
+    for (int i = 0; i < producers.all().size(); i++) {
+      int messages = producers.liveMessages(producers.all().get(i), nowMs);
+      liveProducers += Math.min(1, messages);
+      liveMessages += messages;
+    }
+    reply.bulk("idmp-duration");
+    reply.integer(producers.durationSeconds());
+    reply.bulk("idmp-maxsize");
+    reply.integer(producers.maxSize());
+    reply.bulk("pids-tracked");
+    reply.integer(liveProducers);
+    reply.bulk("iids-tracked");
+    reply.integer(liveMessages);
+    reply.bulk("iids-added");
+    reply.integer(producers.added);
+    reply.bulk("iids-duplicates");
+    reply.integer(producers.duplicates);
   }
 
   private static void replyFacts(ReplyBuffer reply, StreamValue stream) {

@@ -97,6 +97,30 @@ public final class StreamRdb implements StreamVisitor {
   }
 
   @Override
+  public void producers(long durationSeconds, long maxSize) {
+    stream.producers(
+        new StreamProducers(
+            Math.min(durationSeconds, StreamProducers.MAX_DURATION_SECONDS),
+            Math.min(maxSize, StreamProducers.MAX_SIZE)));
+  }
+
+  @Override
+  public void message(byte[] producer, byte[] name, Id entry) {
+    stream.producers().record(producer, name, of(entry));
+  }
+
+  /** Redis writes this state for every stream. Dropping the default keeps the older encoding. */
+  @Override
+  public void producerCounters(long added, long duplicates) {
+    StreamProducers producers = stream.producers();
+    producers.added = added;
+    producers.duplicates = duplicates;
+    if (producers.all().size() == 0 && added == 0 && producers.hasDefaultSettings()) {
+      stream.producers(null);
+    }
+  }
+
+  @Override
   public Object end(long entries) {
     return stream;
   }

@@ -1,5 +1,6 @@
 package io.vedette.store.type.stream;
 
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -48,7 +49,7 @@ final class StreamReadCommand {
       }
     }
     if (readyStreams > 0) {
-      reply(x, options, after, ready, readyStreams);
+      reply(x, options, after, ready);
       return;
     }
     if (options.timeoutMs() == ReadOptions.NON_BLOCKING
@@ -58,24 +59,34 @@ final class StreamReadCommand {
   }
 
   private static void reply(
-      Execution x, ReadOptions options, StreamId[] after, StreamValue[] ready, int streams) {
-    long maximum = options.count() == 0 ? Long.MAX_VALUE : options.count();
-    boolean asMap = x.reply().protocol() == 3;
-    if (asMap) {
-      x.reply().map(streams);
-    } else {
-      x.reply().array(streams);
-    }
-    for (int i = 0; i < ready.length; i++) {
+      Execution x, ReadOptions options, StreamId[] after, StreamValue[] ready) {
+    ReplyBuffer reply = x.reply();
+    ReadBudget budget = new ReadBudget(options);
+    int begun = reply.beginMapOrPairs();
+    int served = 0;
+    for (int i = 0; i < ready.length && !budget.isSpent(); i++) {
       if (ready[i] != null) {
-        if (!asMap) {
-          x.reply().array(2);
+        if (reply.protocol() != 3) {
+          reply.array(2);
         }
         int key = options.firstKey() + i;
-        x.reply().bulk(x.bytes(), x.offset(key), x.length(key));
-        ready[i].range(after[i].next(), StreamId.MAX).replyAll(x.reply(), maximum);
+        reply.bulk(x.bytes(), x.offset(key), x.length(key));
+        replyEntries(reply, ready[i].range(after[i].next(), StreamId.MAX), budget);
+        served++;
       }
     }
+    reply.endArray(begun, served);
+  }
+
+  private static void replyEntries(ReplyBuffer reply, StreamCursor entries, ReadBudget budget) {
+    int begun = reply.beginArray();
+    int replied = 0;
+    for (; budget.allows(replied) && entries.next(); replied++) {
+      long before = reply.totalBytes();
+      entries.reply(reply);
+      budget.spend(reply.totalBytes() - before);
+    }
+    reply.endArray(begun, replied);
   }
 
   /**

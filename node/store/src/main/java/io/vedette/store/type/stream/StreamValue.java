@@ -26,6 +26,10 @@ public final class StreamValue implements Value {
 
   private final StreamNodes nodes;
   private final StreamGroups groups;
+
+  /** Null until the stream gets an idempotent message or XCFGSET. */
+  private StreamProducers producers;
+
   private long length;
   private StreamId lastId = StreamId.MIN;
   private StreamId firstId = StreamId.MIN;
@@ -66,13 +70,17 @@ public final class StreamValue implements Value {
 
   @Override
   public long memoryBytes() {
-    return OBJECT_BYTES + nodes.memoryBytes() + groups.memoryBytes();
+    return OBJECT_BYTES
+        + nodes.memoryBytes()
+        + groups.memoryBytes()
+        + (producers == null ? 0 : producers.memoryBytes());
   }
 
   @Override
   public StreamValue copy() {
     StreamValue copy = new StreamValue(nodes.copy(), groups.copy());
     copy.length = length;
+    copy.producers = producers == null ? null : producers.copy();
     copy.restoreIds(lastId, firstId, maxDeletedId, entriesAdded);
     return copy;
   }
@@ -121,6 +129,15 @@ public final class StreamValue implements Value {
 
   StreamGroups groups() {
     return groups;
+  }
+
+  /** Returns null if the stream has never had idempotent producers. */
+  StreamProducers producers() {
+    return producers;
+  }
+
+  void producers(StreamProducers newProducers) {
+    producers = newProducers;
   }
 
   StreamNodes nodes() {

@@ -139,13 +139,13 @@ final class MemberSegment {
   }
 
   /** Puts each entry into one of two segments, by its next hash bit. */
-  void splitInto(MemberSegment low, MemberSegment high, MemberLayout layout) {
+  void splitInto(MemberSegment low, MemberSegment high, MemberTable table) {
     long next = Long.MIN_VALUE >>> depth;
     // Compute all hashes first, so that the cache misses overlap.
     long[] hashes = new long[slots.length];
     for (int i = 0; i < slots.length; i++) {
       if (slots[i] != null) {
-        hashes[i] = MemberTable.hash(layout, slots[i]);
+        hashes[i] = table.hash(slots[i]);
       }
     }
     for (int i = 0; i < slots.length; i++) {

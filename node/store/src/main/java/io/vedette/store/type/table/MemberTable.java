@@ -1,9 +1,9 @@
 package io.vedette.store.type.table;
 
+import io.vedette.store.keyspace.HashSeed;
 import io.vedette.store.keyspace.KeyHash;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.SplitBytes;
-import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -30,10 +30,8 @@ public final class MemberTable {
   /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
-  /** The hash seed, chosen once per process and never revealed, to prevent hash flooding. */
-  private static final long SEED = new SecureRandom().nextLong();
-
   private final MemberLayout layout;
+  private final long seed;
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private MemberSegment[] directory;
@@ -64,6 +62,7 @@ public final class MemberTable {
    */
   public MemberTable(MemberLayout layout, long expected) {
     this.layout = layout;
+    this.seed = HashSeed.current();
     int depth = 0;
     while (depth < MAX_INITIAL_DEPTH && (TARGET_SEGMENT_ENTRIES << depth) < expected) {
       depth++;
@@ -81,6 +80,7 @@ public final class MemberTable {
 
   private MemberTable(MemberTable shared) {
     layout = shared.layout;
+    seed = shared.seed;
     directory = shared.directory;
     shift = shared.shift;
     epoch = shared.epoch;
@@ -106,15 +106,15 @@ public final class MemberTable {
     return OBJECT_BYTES + entryBytes + segmentBytes + 8L * directory.length + attachedBytes;
   }
 
-  static long hash(MemberLayout layout, byte[] entry) {
-    return KeyHash.hash(SEED, entry, layout.memberOffset(entry), layout.memberLength(entry));
+  long hash(byte[] entry) {
+    return KeyHash.hash(seed, entry, layout.memberOffset(entry), layout.memberLength(entry));
   }
 
   // ---- access
 
   /** The entry of a member, or null; read-only. */
   public byte[] get(byte[] member, int offset, int length) {
-    long hash = KeyHash.hash(SEED, member, offset, length);
+    long hash = KeyHash.hash(seed, member, offset, length);
     MemberSegment segment = segmentOf(hash);
     int slot = segment.find(hash, layout, member, offset, length);
     return slot < 0 ? null : segment.slots[slot];
@@ -125,7 +125,7 @@ public final class MemberTable {
    * {@link #removeLocated}.
    */
   public byte[] locate(byte[] member, int offset, int length) {
-    locatedHash = KeyHash.hash(SEED, member, offset, length);
+    locatedHash = KeyHash.hash(seed, member, offset, length);
     locatedSegment = segmentOf(locatedHash);
     locatedSlot = locatedSegment.find(locatedHash, layout, member, offset, length);
     return locatedSlot < 0 ? null : locatedSegment.slots[locatedSlot];
@@ -347,7 +347,7 @@ public final class MemberTable {
     int slots = MemberSegment.MAX_SLOTS;
     MemberSegment low = new MemberSegment(depth, segment.prefix, epoch, slots);
     MemberSegment high = new MemberSegment(depth, highPrefix, epoch, slots);
-    segment.splitInto(low, high, layout);
+    segment.splitInto(low, high, this);
     drop(segment);
     adopt(low);
     adopt(high);

@@ -28,6 +28,7 @@ public final class ZSetCommands {
     ZRangeCommands.register(commands);
     ZRemoveRangeCommands.register(commands);
     ZPopCommands.register(commands);
+    ZMoveCommands.register(commands);
     ZCombineCommands.register(commands);
     ZSetIterationCommands.register(commands);
   }

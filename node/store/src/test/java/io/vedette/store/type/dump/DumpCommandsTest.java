@@ -10,9 +10,7 @@ import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.type.Types;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,13 +120,17 @@ class DumpCommandsTest {
         .isEqualTo("-ERR Bad data format");
   }
 
-  @Test
-  void restoreWarnsAboutStreamProducersThatItDrops() {
-    List<String> warnings = new ArrayList<>();
-    redis.keyspace().dropped().reportTo(warnings::add);
-    String stream = "1a 00 00 0000 0000 0000 00 00 4064 4064 01 0170 01 0169 0101 01 00";
-    assertThat(redis.runArguments("RESTORE", "s", "0", payload(14, stream))).isEqualTo("+OK");
-    assertThat(warnings)
-        .containsExactly("Dropped stream producer IDs or XCFGSET settings: key 's' in database 0");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1d 01 02 0161 0162 0e 0e000000 0300 0701 0501 817802 ff",
+        "1f 00 0d 0d000000 0200 816102 816202 ff c005 0178"
+      })
+  void restoresHashesWithATemplateEvenWithoutAChecksum(String hash) {
+    String payload = payload(15, hash);
+    String unchecked =
+        payload.substring(0, payload.length() - Long.BYTES) + "\0".repeat(Long.BYTES);
+    assertThat(redis.runArguments("RESTORE", "h", "0", unchecked)).isEqualTo("+OK");
+    assertThat(redis.run("HGETALL h")).isEqualTo("*4 $1 a $1 5 $1 b $1 x");
   }
 }

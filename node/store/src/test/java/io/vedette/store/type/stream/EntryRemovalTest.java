@@ -2,11 +2,8 @@ package io.vedette.store.type.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandRunner;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,18 +40,5 @@ class EntryRemovalTest {
     redis.run("XACK s h 1 3 4");
     assertThat(redis.run(command)).isEqualTo(reply);
     assertThat(redis.effects()).isEqualTo(effects);
-  }
-
-  @Test
-  void acceptsProducerIdsOnlyFromAMaster() {
-    assertThat(redis.run("XADD s IDMP p i * a b")).contains("not supported");
-    List<String> warnings = new ArrayList<>();
-    redis.keyspace().dropped().reportTo(warnings::add);
-    redis.session().kind(ClientKind.MASTER);
-    redis.run("XADD s IDMP p i 1 a b");
-    redis.run("XADD s IDMP p i * a b");
-    redis.run("XADD s IDMPAUTO p 2 a b");
-    assertThat(warnings).hasSize(3).allMatch(text -> text.contains("producer IDs"));
-    assertThat(redis.run("XLEN s")).isEqualTo(":2");
   }
 }
