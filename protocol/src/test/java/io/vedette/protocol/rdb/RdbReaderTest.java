@@ -149,7 +149,7 @@ class RdbReaderTest {
     assertThatThrownBy(() -> read(dump, 64))
         .isInstanceOf(RdbException.class)
         .hasMessage(
-            "Key 'l' has a value of RDB type 18, which is not supported (Redis RDB version 10)");
+            "Key 'l' has a value of RDB type 18, which is not supported (Redis RDB version 10); delete or convert the key on the original server");
   }
 
   @Test

@@ -233,6 +233,10 @@ record LostWriteCheck(List<String> readCommand, Function<Reply, Finding> replyCl
     if (id >= words.size()) {
       return adds("EXISTS", key);
     }
+    if (words.get(id).equals("*")) {
+      // The retry of an idempotent producer, which added nothing.
+      return new LostWriteCheck(List.of("EXISTS", key), _ -> new Finding(LostWriteStatus.SAME));
+    }
     List<String> fields = words.subList(id + 1, words.size());
     return new LostWriteCheck(
         List.of("XRANGE", key, words.get(id), words.get(id)),

@@ -64,6 +64,12 @@ class LostWriteCheckTest {
     assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
+  @Test
+  void theRetryOfAnIdempotentProducerNeedsNoReplay() {
+    assertThat(today(new Reply.Number(1), "XADD", "s", "IDMP", "p", "m", "*", "f", "v"))
+        .isEqualTo(LostWriteStatus.SAME);
+  }
+
   /**
    * The replicated MAXLEN is the stream's length at the time of the write. Replaying it would
    * delete newer entries.
@@ -73,6 +79,8 @@ class LostWriteCheckTest {
     LostWrite add = write("XADD", "s", "MAXLEN", "=", "1", "LIMIT", "5", "7-0", "f", "v");
     assertThat(LostWriteCheck.of(add).readCommand()).containsExactly("XRANGE", "s", "7-0", "7-0");
     assertThat(LostWriteCheck.again(add)).containsExactly("XADD", "s", "7-0", "f", "v");
+    LostWrite first = write("XADD", "s", "MAXLEN", "1", "IDMP", "p", "m", "7-0", "f", "v");
+    assertThat(LostWriteCheck.again(first)).containsExactly("XADD", "s", "7-0", "f", "v");
     LostWrite plain = write("XADD", "s", "NOMKSTREAM", "7-0", "maxlen", "3");
     assertThat(LostWriteCheck.again(plain)).containsExactly("XADD", "s", "7-0", "maxlen", "3");
     Reply there =

@@ -33,6 +33,7 @@ class CommandDocsIT {
           "hscan",
           "set",
           "xadd",
+          "xread",
           "xreadgroup",
           "xtrim",
           "zinter",

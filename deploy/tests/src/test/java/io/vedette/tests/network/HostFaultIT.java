@@ -124,6 +124,7 @@ class HostFaultIT {
     assertThat(hosts.topology(1)).as("after %d large values", written).isEqualTo(before);
     tell("no failover while " + written + " values of 50 MiB were written", startedNanos);
     assertThat(hosts.callWithLongTimeout(hosts.proxy(1), "DEL", "large"))
+        .as(hosts::logTails)
         .isEqualTo(new Reply.Number(1));
     assertThat(Await.until(START, hosts::isWhole)).isTrue();
   }

@@ -355,6 +355,18 @@ final class TestHosts implements AutoCloseable {
     return found;
   }
 
+  /** Returns the end of each node's and proxy's log, because CI does not keep the files. */
+  String logTails() {
+    StringBuilder tails = new StringBuilder();
+    for (int host = 1; host <= COUNT; host++) {
+      for (String role : List.of("node", "proxy")) {
+        tails.append("\n").append(role).append('-').append(host).append(":\n");
+        tails.append(Launcher.tailOf(log(host, role)));
+      }
+    }
+    return tails.toString();
+  }
+
   private Path log(int host, String role) {
     return directory.resolve(role + "-" + host + ".log");
   }

@@ -48,7 +48,7 @@ class ClientLibrariesIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestDeployment.start("client-libraries", 1);
+    cluster = TestDeployment.start("client-libraries", 1, "confirm-writes=in-sync");
   }
 
   @AfterAll
@@ -99,12 +99,16 @@ class ClientLibrariesIT {
         handOver();
       }
       Running node = cluster.nodeOfMaster(0);
-      CachingClients.walkWithJedis(cluster.proxy(), () -> cluster.kill(node));
+      try {
+        CachingClients.walkWithJedis(cluster.proxy(), () -> cluster.kill(node));
+      } finally {
+        cluster.restart(node);
+      }
+
       assertThat(keys.rest()).hasSize(3000);
       assertThat(members.rest()).hasSize(3000);
       assertThat(client.require(add)).isEqualTo(entry);
       assertThat(client.require("XLEN", "orders")).isEqualTo(new Reply.Number(1));
-      cluster.restart(node);
     }
   }
 

@@ -60,6 +60,13 @@ class MixedReleasesIT {
       replace(sentinel(2));
       replace(cluster.nodeOfMaster(0));
       write("everything replaced");
+      try (RespClient client = cluster.connect()) {
+        assertThat(client.require("INFO", "server").text()).contains("redis_version:7.2.4");
+        client.require("CONFIG", "SET", "redis-version", "8.6.2");
+        await()
+            .atMost(WAIT_TIMEOUT)
+            .until(() -> client.require("INFO", "server").text().contains("redis_version:8.6.2"));
+      }
     } finally {
       cluster.close();
     }

@@ -38,6 +38,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -82,6 +83,7 @@ class SecuredClusterIT {
             "tls-cert-file=" + HOST.resolve("host.crt"),
             "tls-key-file=" + HOST.resolve("host.key"),
             "tls-ca-cert-file=" + HOST.resolve("ca.crt"),
+            "tls-auth-clients-user=CN",
             "requirepass=first");
   }
 
@@ -154,6 +156,39 @@ class SecuredClusterIT {
       for (String hello : List.of("AKKA\1", "VDCT\0\0\0\1\2", "PING\r\n")) {
         assertThat(answer(member.controlPort(), hello)).as("control port of %s", member).isEmpty();
       }
+    }
+  }
+
+  @Test
+  @Order(0)
+  void aCertificateLogsInTheUserThatItNames() {
+    String[] keys = IntStream.range(0, 20).mapToObj(i -> "{k}" + i).toArray(String[]::new);
+    List<Address> ports =
+        List.of(cluster.proxy(), cluster.masterOf(0), cluster.sentinels().getFirst());
+    try (Jedis admin = connect(cluster.proxy(), "first")) {
+      assertThatThrownBy(() -> whoAmI(cluster.proxy())).hasMessageStartingWith("NOAUTH");
+      admin.aclSetUser("client", "on", ">unused", "~*", "+@all");
+      for (Address at : ports) {
+        await().atMost(WAIT_TIMEOUT).ignoreExceptions().until(() -> whoAmI(at).equals("client"));
+      }
+      // A client that has not logged in may send only ten arguments.
+      try (Jedis atCopy = connect(cluster.masterOf(0), null)) {
+        assertThat(atCopy.aclDryRun("client", "MGET", keys)).isEqualTo("OK");
+      }
+      admin.aclDelUser("client");
+      for (Address at : List.of(cluster.proxy(), cluster.masterOf(0))) {
+        await()
+            .atMost(WAIT_TIMEOUT)
+            .untilAsserted(
+                () -> assertThatThrownBy(() -> whoAmI(at)).hasMessageStartingWith("NOAUTH"));
+      }
+      await().atMost(WAIT_TIMEOUT).until(() -> whoAmI(ports.getLast()).equals("default"));
+    }
+  }
+
+  private static String whoAmI(Address at) {
+    try (Jedis jedis = connect(at, null)) {
+      return jedis.aclWhoAmI();
     }
   }
 

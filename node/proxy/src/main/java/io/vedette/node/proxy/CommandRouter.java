@@ -325,6 +325,8 @@ final class CommandRouter implements CommandDispatch {
       if (word.equalsIgnoreCase("BLOCK")) {
         return true;
       }
+      // The names of the group and the consumer are not keywords.
+      i += word.equalsIgnoreCase("GROUP") ? 2 : 0;
     }
     return false;
   }

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.vedette.node.engine.client.ClientInputQueue;
+import io.vedette.node.engine.runtime.CertificateLogin;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardMessage;
-import io.vedette.node.subsystem.acl.CertificateLogin;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -63,6 +63,9 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   /** Whether the socket is now a multiplexed connection, which this client must not close. */
   private boolean isMux;
 
+  /** Lifts the limits on input, which can arrive before the shard has handled the login. */
+  private boolean isCertified;
+
   ClientConnection(PortContext port, ShardInbox shard) {
     super(LOG);
     this.port = port;
@@ -86,6 +89,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   protected void onCertificate(List<String> users) {
+    isCertified = true;
     shard.tell(new CertificateLogin(client.session(), users));
   }
 
@@ -144,7 +148,9 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   private boolean mayRun() {
-    return client.session().authenticated() || !port.settings().passwordRequired.getAsBoolean();
+    return client.session().authenticated()
+        || isCertified
+        || !port.settings().passwordRequired.getAsBoolean();
   }
 
   /** Parses the commands in the input received so far. */

@@ -15,6 +15,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.admission.SlotGuard;
+import io.vedette.node.engine.runtime.CertificateLogin;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.protocol.command.CommandCategory;
 import java.util.List;

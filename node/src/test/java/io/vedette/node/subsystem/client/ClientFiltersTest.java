@@ -67,7 +67,7 @@ class ClientFiltersTest {
         "ID 2 0; -ERR client-id should be greater than 0",
         "FLAGS Q; -ERR Unknown flags found in the provided filter: Q",
         "NOT-MAXAGE 1; -ERR syntax error",
-        "NAME worker CAPA r; -ERR syntax error",
+        "NAME worker OTHER r; -ERR syntax error",
       })
   void anInvalidFilterKillsNoClient(String filters, String error) {
     assertThat(operator.send("CLIENT KILL " + filters)).isEqualTo(error);

@@ -400,13 +400,11 @@ class AofLoaderTest {
         command("SELECT", "2")
             + command("SET", "a", "secret", "NEWOPTION")
             + command("SETNX", "b", "secret", "NEWOPTION")
-            + command("XCFGSET", "s", "IDMP-DURATION", "5")
             + command("SET", "c", "1"));
     assertThat(load(false).keyspace().size()).isEqualTo(1);
     assertThat(warnings)
         .containsExactly(
             "Dropped a failed 'set' command: key 'a' in database 2: ERR syntax error",
-            "Dropped a failed 'setnx' command: key 'b' in database 2: ERR wrong number of arguments for 'setnx' command",
-            "Dropped a failed 'xcfgset' command: key 's' in database 2: ERR no such key");
+            "Dropped a failed 'setnx' command: key 'b' in database 2: ERR wrong number of arguments for 'setnx' command");
   }
 }

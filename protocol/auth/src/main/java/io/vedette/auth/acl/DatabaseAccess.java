@@ -36,6 +36,7 @@ final class DatabaseAccess {
       case "select" -> access.inArgument(1);
       case "swapdb" -> either(access.inArgument(1), access.inArgument(2));
       case "flushall" -> new AclDenial(AclDenial.Reason.DATABASE, spec, spec.name(), 0);
+      case "cluster|getkeysinslot", "cluster|countkeysinslot" -> access.of(0);
       case "move" -> either(access.of(selected), access.inArgument(MOVE_TARGET));
       case "copy" -> either(access.of(selected), access.inCopyOptions());
       default -> usesSelected(spec) ? access.of(selected) : null;

@@ -117,6 +117,7 @@ class UserRulesTest {
         "\"~* +@all db=1\" = select 1 = allowed",
         "\"~* +@all db=1\" = swapdb 1 1 = allowed",
         "\"~* +@all db=1 alldbs\" = flushall = allowed",
+        "\"~* +@all db=1\" = cluster getkeysinslot 1 1 = User ann has no permissions to access database 0",
         "\"~* +@all db=1\" = dbsize = User ann has no permissions to access database 0",
         "\"~* +@all db=1\" = move k 1 = User ann has no permissions to access database 0",
         "\"~* +@all db=0\" = move k 4294967296 = User ann has no permissions to access database 4294967296",
@@ -155,9 +156,16 @@ class UserRulesTest {
     return UserRules.apply(NOBODY, List.of(rules.split(" ")), false);
   }
 
-  @Test
-  void acceptsValkeysAlldbsButRejectsPerDatabaseRules() {
-    assertThat(new Users().replace(List.of("user a on alldbs +@all"))).isEmpty();
-    assertThat(new Users().replace(List.of("user a on db=1 +@all"))).hasSize(1);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "db=2,1,2 | resetchannels db=1,2 -@all",
+        "resetdbs | resetchannels resetdbs -@all",
+        "db=1 alldbs | resetchannels -@all",
+        "db=1 reset | resetchannels -@all"
+      })
+  void databaseRulesAreListedOnlyIfTheyRestrict(String rules, String listed) throws Exception {
+    assertThat(user(rules).rights()).isEqualTo(listed);
   }
 }

@@ -35,7 +35,7 @@ public final class TlsDirectives {
   static final Directive<ClientCertificates> AUTH_CLIENTS =
       Directive.choice("tls-auth-clients", ClientCertificates.YES);
   static final Directive<CertificateUsers.Field> AUTH_CLIENTS_USER =
-      Directive.choice("tls-auth-clients-user", CertificateUsers.Field.OFF);
+      Directive.choice("tls-auth-clients-user", CertificateUsers.Field.OFF).lenientInFiles();
   static final Directive<String> PROTOCOLS = Directive.text("tls-protocols", "");
   static final Directive<String> CIPHERS = Directive.text("tls-ciphers", "");
   static final Directive<String> CIPHERSUITES = Directive.text("tls-ciphersuites", "");

@@ -103,7 +103,7 @@ final class StreamAddCommand {
     } else if (chosen || arguments.omitted() > 0 || trim != null && trim.approximate()) {
       effect(x, arguments, trim, stream, id);
     }
-    if (isFirstMessage && x.hasOwnEffects() && !stream.producers().hasDefaultSettings()) {
+    if (isFirstMessage && x.hasOwnEffects()) {
       // The settings come from directives, which a replica or a later restart may not have.
       // Changing them there forgets the message, so it is recorded again.
       ProducerCommands.replicateSettings(x, stream.producers());

@@ -11,10 +11,11 @@ import io.vedette.store.keyspace.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Implements the commands that move members, with their scores, to another sorted set. They are
- * replicated as ZADD and ZREM, which older servers understand.
+ * replicated as ZADD and a removal, which older servers understand.
  */
 public final class ZMoveCommands {
   private static final int SOURCE = 1;
@@ -153,8 +154,12 @@ public final class ZMoveCommands {
       x.reply().bulk(member.name);
       ScoreText.reply(x.reply(), member.score);
     }
-    effects.command(2 + members.size()).arg("ZREM").arg(x, SOURCE);
-    members.forEach(member -> effects.arg(member.name));
+    if (event.equals("zrem")) {
+      effects.command(2 + members.size()).arg("ZREM").arg(x, SOURCE);
+      members.forEach(member -> effects.arg(member.name));
+    } else {
+      effects.command(3).arg(event.toUpperCase(Locale.ROOT)).arg(x, SOURCE).arg(members.size());
+    }
     x.putBack(TARGET, target);
     x.notify(EventClass.ZSET, "zadd", TARGET);
     x.putBackAfterRemoval(SOURCE, source, EventClass.ZSET, event);

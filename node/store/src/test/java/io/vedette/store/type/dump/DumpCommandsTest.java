@@ -102,11 +102,11 @@ class DumpCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "15, 1d 00, RDB type 29 is not supported (Redis RDB version 15)",
+    "16, 22 00, RDB type 34 is not supported (Redis RDB version 16)",
     "13, f3 00, RDB opcode 243 is not supported (Redis RDB version 13)",
     // Type 24 is a hash in Redis only.
     "81, 18 e703000000000000 01 00 0161 0162, RDB type 24 is not supported (Valkey RDB version 81)",
-    "15, 00 0176 00, unknown data follows the value of RDB type 0 (Redis RDB version 15)"
+    "16, 00 0176 00, unknown data follows the value of RDB type 0 (Redis RDB version 16)"
   })
   void anUnreadableNewerPayloadIsExplained(int version, String hex, String reason) {
     assertThat(redis.runArguments("RESTORE", "k", "0", payload(version, hex)))

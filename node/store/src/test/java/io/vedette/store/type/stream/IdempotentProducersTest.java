@@ -81,6 +81,16 @@ class IdempotentProducersTest {
   }
 
   @Test
+  void aReplicaIgnoresItsOwnDefaults() {
+    replica.keyspace().limits().streamIdmpMaxSize = 1;
+    for (String message : List.of("i", "j")) {
+      add(master, "IDMP p " + message);
+      replicate();
+    }
+    assertThat(add(replica, "IDMP p i")).isEqualTo(FIRST);
+  }
+
+  @Test
   void anEntryInTheFutureExpiresNoMessage() {
     add(master, "IDMP p i");
     master.run("XADD s 9999999999999-0 f v");
@@ -106,9 +116,10 @@ class IdempotentProducersTest {
   @Test
   void aCopyIsIndependent() {
     add(master, "IDMP p i");
-    master.run("COPY s t");
-    add(master, "IDMP p j");
-    assertThat(master.run("XINFO STREAM t")).contains("iids-tracked :1 ");
+    Object entry = master.keyspace().database(0).peek(new byte[] {'s'}, 0, 1);
+    StreamValue copy = StreamValue.KIND.of(entry).copy();
+    add(master, "IDMP q j");
+    assertThat(copy.producers().all().size()).isEqualTo(1);
   }
 
   @Test

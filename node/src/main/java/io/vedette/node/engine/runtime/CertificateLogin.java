@@ -1,6 +1,5 @@
-package io.vedette.node.subsystem.acl;
+package io.vedette.node.engine.runtime;
 
-import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.store.command.Session;
 import java.util.List;
 
