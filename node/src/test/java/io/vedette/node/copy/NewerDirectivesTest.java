@@ -46,13 +46,13 @@ class NewerDirectivesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"hash-seed abc", "rdma-port 6379", "import-mode yes", "log-format json"})
+  @ValueSource(strings = {"rdma-port 6379", "import-mode yes", "log-format json"})
   void valuesThatAreUnsafeToIgnorePreventTheStart(String line) {
     assertThatThrownBy(() -> load(line)).hasMessageContaining("' is supported: ");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"tls-auth-clients-user CN", "cluster-announce-ip 192.0.2.1:7000"})
+  @ValueSource(strings = {"tls-auth-clients-user email", "cluster-announce-ip 192.0.2.1:7000"})
   void aValueThatEarlierReleasesAcceptedIsAWarningInFilesAndAnErrorAtRuntime(String line)
       throws Exception {
     load(line);

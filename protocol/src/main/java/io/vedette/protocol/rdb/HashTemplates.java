@@ -1,5 +1,6 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.resp.Decimal;

@@ -1,5 +1,7 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
+
 /** Skips module values in an RDB, which are self-describing sequences of typed items. */
 public final class ModuleValue {
   static final int END = 0;

@@ -1,5 +1,7 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
+
 /**
  * Decodes the RDB values of one type. If a value's bytes have not all arrived, the decoder is
  * called again from the start of the value, so it must modify nothing except the value that it

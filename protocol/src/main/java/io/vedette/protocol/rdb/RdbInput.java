@@ -1,5 +1,6 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -1,5 +1,7 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
+
 /**
  * An {@link RdbVisitor} that receives values as serialized {@code RESTORE} payloads. Its
  * {@linkplain #decoder decoders} only validate the values.

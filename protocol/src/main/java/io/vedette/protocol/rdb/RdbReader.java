@@ -1,5 +1,6 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 

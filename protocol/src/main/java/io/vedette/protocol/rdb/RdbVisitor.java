@@ -1,5 +1,7 @@
 package io.vedette.protocol.rdb;
 
+import io.vedette.protocol.rdb.error.RdbException;
+
 /**
  * Receives what an {@link RdbReader} finds, in the order of the file. Slices are valid during the
  * call only.

@@ -3,6 +3,7 @@ package io.vedette.protocol.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.vedette.protocol.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.check.RdbValueType;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.vedette.backup;
 
 import io.vedette.backup.storage.BackupStorage;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.check.RdbCheck;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;

@@ -1,8 +1,8 @@
 package io.vedette.cli.check;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.check.RdbCheck;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.vedette.cli.importer;
 
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.Arrays;

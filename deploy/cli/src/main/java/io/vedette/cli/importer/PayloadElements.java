@@ -2,11 +2,11 @@ package io.vedette.cli.importer;
 
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.stream.StreamReader;

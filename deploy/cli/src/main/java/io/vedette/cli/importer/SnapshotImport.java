@@ -1,12 +1,12 @@
 package io.vedette.cli.importer;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbPayloadVisitor;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.vedette.cli.importer;
 
 import io.vedette.protocol.rdb.Crc64;
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.Arrays;
 import java.util.List;
 

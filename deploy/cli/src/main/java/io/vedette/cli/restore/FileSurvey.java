@@ -2,9 +2,9 @@ package io.vedette.cli.restore;
 
 import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.importer.ModuleData;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.script.LibraryHeader;

@@ -1,12 +1,12 @@
 package io.vedette.cli.restore;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /** Validates the values of an RDB file without keeping them, and reports each key. */
 abstract class KeyVisitor implements RdbVisitor {

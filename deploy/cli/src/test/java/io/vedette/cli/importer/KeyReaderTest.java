@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.client.Reply;
 import io.vedette.protocol.rdb.DumpPayload;
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.protocol.rdb.FunctionPayload;
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;

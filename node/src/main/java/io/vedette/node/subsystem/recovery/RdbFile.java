@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.RdbDraft;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;

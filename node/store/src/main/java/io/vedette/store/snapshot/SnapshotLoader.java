@@ -2,10 +2,10 @@ package io.vedette.store.snapshot;
 
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.keyspace.BulkLoad;
 import io.vedette.store.keyspace.CachedScript;

@@ -3,8 +3,8 @@ package io.vedette.store.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Keyspace;

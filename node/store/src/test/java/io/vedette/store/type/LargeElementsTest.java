@@ -3,7 +3,7 @@ package io.vedette.store.type;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.Database;

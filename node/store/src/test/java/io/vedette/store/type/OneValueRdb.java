@@ -3,10 +3,10 @@ package io.vedette.store.type;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.Value;

@@ -1,10 +1,10 @@
 package io.vedette.protocol.rdb.check;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /** A visitor for {@code RdbReader} that validates and counts everything in an RDB. */
 public final class RdbCheck implements RdbVisitor {

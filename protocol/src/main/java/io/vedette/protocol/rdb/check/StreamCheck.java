@@ -1,7 +1,7 @@
 package io.vedette.protocol.rdb.check;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.stream.StreamVisitor;
 import java.util.HashSet;
 import java.util.OptionalLong;

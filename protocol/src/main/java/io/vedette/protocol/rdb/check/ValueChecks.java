@@ -2,9 +2,9 @@ package io.vedette.protocol.rdb.check;
 
 import io.vedette.protocol.rdb.ModuleValue;
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.hash.HashFieldsReader;
 import io.vedette.protocol.rdb.packed.Intset;
 import io.vedette.protocol.rdb.packed.Listpack;

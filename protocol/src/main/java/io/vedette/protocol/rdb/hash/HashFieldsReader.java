@@ -2,10 +2,10 @@ package io.vedette.protocol.rdb.hash;
 
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbDialect;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.resp.Decimal;

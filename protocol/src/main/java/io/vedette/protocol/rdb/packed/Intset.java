@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /**
  * Reads an intset: a 4-byte integer width (2, 4 or 8), a 4-byte count, and the integers in

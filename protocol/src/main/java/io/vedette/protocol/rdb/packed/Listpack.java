@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /**
  * Reads a listpack: a 4-byte size, a 2-byte count, the entries, and {@code 0xff}. Each entry is

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /** A bounds-checked reader for the fields that the compact encodings have in common. */
 final class PackedBytes {

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /** Receives the entries of a compact encoding, such as a listpack, in order. */
 public interface PackedVisitor {

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /**
  * Validates the listpack of a stream node. Its header has the entry count, the deleted count, the

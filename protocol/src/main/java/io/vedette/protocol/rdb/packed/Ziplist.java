@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /**
  * Reads a ziplist (before Redis 7): a 4-byte size, the 4-byte offset of the last entry, a 2-byte

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb.packed;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 
 /**
  * Reads a zipmap (before Redis 2.6): a 1-byte count, length-prefixed fields and values, and {@code

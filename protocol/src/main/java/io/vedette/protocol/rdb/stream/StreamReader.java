@@ -1,9 +1,9 @@
 package io.vedette.protocol.rdb.stream;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.packed.StreamListpack;
 import io.vedette.protocol.rdb.stream.StreamVisitor.Id;
 import java.nio.ByteBuffer;

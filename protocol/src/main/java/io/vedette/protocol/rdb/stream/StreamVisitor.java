@@ -1,7 +1,7 @@
 package io.vedette.protocol.rdb.stream;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.util.OptionalLong;
 
 /**

@@ -3,9 +3,9 @@ package io.vedette.protocol.rdb.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.rdb.Crc64;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.testkit.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;

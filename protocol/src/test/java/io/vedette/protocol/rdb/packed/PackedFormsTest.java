@@ -3,7 +3,7 @@ package io.vedette.protocol.rdb.packed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

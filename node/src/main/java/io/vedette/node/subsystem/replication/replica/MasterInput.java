@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication.replica;
 
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.SnapshotSize;
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.replication.replica;
 
 import io.vedette.protocol.psync.PayloadHeader;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbVisitor;
+import io.vedette.protocol.rdb.error.RdbException;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -2,9 +2,9 @@ package io.vedette.store.type.dump;
 
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbInput;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;

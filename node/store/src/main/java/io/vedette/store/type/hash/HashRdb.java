@@ -2,11 +2,11 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbDialect;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.hash.HashFieldsReader;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;

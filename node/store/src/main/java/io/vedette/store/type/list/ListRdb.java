@@ -1,10 +1,10 @@
 package io.vedette.store.type.list;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbInput;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;

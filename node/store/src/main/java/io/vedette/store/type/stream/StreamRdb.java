@@ -1,8 +1,8 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.protocol.rdb.RdbDecoder;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.rdb.stream.StreamVisitor;
 import java.util.OptionalLong;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.rdb.RdbDialect;
-import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackedLimits;

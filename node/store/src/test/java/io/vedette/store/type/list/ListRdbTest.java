@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.OneValueRdb;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.vedette.protocol.rdb;
+package io.vedette.protocol.rdb.error;
 
 /** Thrown when RDB data is malformed or uses an unsupported feature. */
 public final class RdbException extends Exception {
