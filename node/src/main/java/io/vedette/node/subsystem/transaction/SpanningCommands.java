@@ -105,10 +105,14 @@ final class SpanningCommands {
         }
       }
     }
-    // A pattern of SORT may read the destination.
+    return readsDestination(command) ? new HashSet<>() : keys;
+  }
+
+  /** Whether a pattern of SORT, or NX or XX of ZMOVEMEMBER, may read the destination. */
+  private static boolean readsDestination(TransactionCommand command) {
     return command.spec().hasUndeclaredKeys() && hasPatterns(command.call())
-        ? new HashSet<>()
-        : keys;
+        || command.spec().name().equals("zmovemember")
+            && !command.call().text(3).equalsIgnoreCase("MEMBERS");
   }
 
   private static boolean hasPatterns(Call call) {
