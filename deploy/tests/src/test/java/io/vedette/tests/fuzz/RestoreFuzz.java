@@ -28,7 +28,8 @@ public final class RestoreFuzz {
     StandaloneKeyspace keys = new StandaloneKeyspace();
     RespReply restored = keys.run("RESTORE", "k", "0", text(payload));
     if (restored.isError()) {
-      require(restored.text().equals(REFUSED), restored.text());
+      // The error for a payload of a newer version also gives the reason.
+      require(restored.text().startsWith(REFUSED), restored.text());
       require(keys.run("TYPE", "k").text().equals("none"), "refused and yet there");
       return;
     }
