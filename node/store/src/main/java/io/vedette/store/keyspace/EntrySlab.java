@@ -29,7 +29,7 @@ final class EntrySlab {
   private final MoveListener listener;
   private final long[] holes = new long[MAX_HOLES];
   private int holeCount;
-  private byte[][] chunks;
+  private SplitArray<byte[]> chunks;
   private long capacity = 1;
 
   /** The cells below this index are in use or are holes. */
@@ -39,12 +39,13 @@ final class EntrySlab {
     this.cellBytes = cellBytes;
     this.chunkShift = 31 - Integer.numberOfLeadingZeros(MAX_CHUNK_BYTES / cellBytes);
     this.listener = listener;
-    this.chunks = new byte[][] {new byte[cellBytes]};
+    this.chunks = new SplitArray<>(1);
+    chunks.set(0, new byte[cellBytes]);
   }
 
   /** Returns the array that holds a cell. It is valid until the next allocation or release. */
   byte[] chunk(long cell) {
-    return chunks[(int) (cell >>> chunkShift)];
+    return chunks.get((int) (cell >>> chunkShift));
   }
 
   /** Returns the position of a cell in its chunk. */
@@ -75,14 +76,14 @@ final class EntrySlab {
   private void grow() {
     int next = (int) (capacity >>> chunkShift);
     if (next == 0) {
-      chunks[0] = Arrays.copyOf(chunks[0], 2 * chunks[0].length);
+      chunks.set(0, Arrays.copyOf(chunks.get(0), 2 * chunks.get(0).length));
       capacity *= 2;
       return;
     }
-    if (next == chunks.length) {
-      chunks = Arrays.copyOf(chunks, 2 * next);
+    if (next == chunks.length()) {
+      chunks = chunks.copyOf(2 * next);
     }
-    chunks[next] = new byte[cellBytes << chunkShift];
+    chunks.set(next, new byte[cellBytes << chunkShift]);
     capacity += 1 << chunkShift;
   }
 
@@ -111,7 +112,7 @@ final class EntrySlab {
     // One empty chunk stays, so that a slab whose size hovers at a boundary does not allocate.
     while (capacity - end >= 2 << chunkShift) {
       capacity -= 1 << chunkShift;
-      chunks[(int) (capacity >>> chunkShift)] = null;
+      chunks.set((int) (capacity >>> chunkShift), null);
     }
   }
 }

@@ -34,7 +34,7 @@ final class EntryTable {
   final SlabAllocator slabs = new SlabAllocator(this::onMoved);
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
-  private Segment[] directory;
+  private SplitArray<Segment> directory;
 
   /** Arrays that splits reuse, so that a growing table leaves no garbage between its chunks. */
   private long[] spareSlots;
@@ -77,7 +77,7 @@ final class EntryTable {
     this.seed = seed;
     shift = 64 - Math.max(1, depth);
     segments = 1 << depth;
-    directory = new Segment[1 << 64 - shift];
+    directory = new SplitArray<>(1 << 64 - shift);
     for (int i = 0; i < segments; i++) {
       link(new Segment(slabs, depth, depth == 0 ? 0 : (long) i << 64 - depth, 0));
     }
@@ -122,7 +122,7 @@ final class EntryTable {
   }
 
   Segment segmentOf(long hash) {
-    return directory[(int) (hash >>> shift)];
+    return directory.get((int) (hash >>> shift));
   }
 
   long size() {
@@ -169,7 +169,7 @@ final class EntryTable {
 
   /** Like {@link #memoryBytes}, but excludes the entries. */
   long ownBytes() {
-    return segments * Segment.BYTES + 8L * directory.length;
+    return segments * Segment.BYTES + 8L * directory.length();
   }
 
   /** Must be called before the entry in a slot changes, so that a running snapshot can save it. */
@@ -401,10 +401,10 @@ final class EntryTable {
   }
 
   private void doubleDirectory() {
-    Segment[] doubled = new Segment[Math.multiplyExact(directory.length, 2)];
-    for (int i = 0; i < directory.length; i++) {
-      doubled[2 * i] = directory[i];
-      doubled[2 * i + 1] = directory[i];
+    SplitArray<Segment> doubled = new SplitArray<>(Math.multiplyExact(directory.length(), 2));
+    for (int i = 0; i < directory.length(); i++) {
+      doubled.set(2 * i, directory.get(i));
+      doubled.set(2 * i + 1, directory.get(i));
     }
     directory = doubled;
     shift--;
@@ -414,7 +414,7 @@ final class EntryTable {
     int from = (int) (segment.prefix >>> shift);
     int until = from + span(segment);
     for (int i = from; i < until; i++) {
-      directory[i] = segment;
+      directory.set(i, segment);
     }
   }
 
@@ -425,11 +425,11 @@ final class EntryTable {
   /** The segment after this one in the order of prefixes; null after the last. */
   Segment after(Segment segment) {
     int next = (int) (segment.prefix >>> shift) + span(segment);
-    return next < directory.length ? directory[next] : null;
+    return next < directory.length() ? directory.get(next) : null;
   }
 
   Segment first() {
-    return directory[0];
+    return directory.get(0);
   }
 
   /** Visits every entry in the order of prefixes; see {@link Database#forEach}. */
@@ -445,7 +445,7 @@ final class EntryTable {
 
   /** Returns the number of slots if every directory entry had its own segment. */
   long places() {
-    return (long) directory.length * Segment.SLOTS;
+    return (long) directory.length() * Segment.SLOTS;
   }
 
   /** Returns log2 of the number of directory entries that point to the segment. */

@@ -190,7 +190,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
       return copy;
     }
     MemberLayout layout = MemberLayout.BEFORE_VALUE;
-    MemberTable live = new MemberTable(layout);
+    MemberTable live = MemberTable.withSlabs(layout, 0);
     table()
         .forEach(
             entry -> {

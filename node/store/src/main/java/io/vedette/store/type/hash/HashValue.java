@@ -92,7 +92,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   boolean contains(byte[] field, int offset, int length) {
     return isPacked()
         ? findPacked(field, offset, length) != PackedList.NONE
-        : table.get(field, offset, length) != null;
+        : table.contains(field, offset, length);
   }
 
   /** A copy of a field's value; null if there is no such field. */
@@ -189,14 +189,17 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       unpack();
     }
     if (!isPacked()) {
-      byte[] old = table.locate(field, offset, length);
-      boolean isLarge = SplitBytes.isLarge(valueLength);
-      table.putLocated(
-          MemberLayout.beforeValue(
-              field, offset, length, value, valueOffset, isLarge ? 0 : valueLength),
-          isLarge ? SplitBytes.copyOf(value, valueOffset, valueLength) : null);
-      return old == null;
+      boolean exists = table.tryLocate(field, offset, length);
+      if (SplitBytes.isLarge(valueLength)) {
+        table.putLocated(
+            MemberLayout.beforeValue(field, offset, length, value, valueOffset, 0),
+            SplitBytes.copyOf(value, valueOffset, valueLength));
+      } else {
+        table.putLocated(field, offset, length, value, valueOffset, valueLength);
+      }
+      return !exists;
     }
+
     int at = valuePlace(field, offset, length);
     boolean isNew = at == PackedList.NONE;
     edited(
@@ -229,7 +232,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   /** Converts the listpack to a hash table. */
   void unpack() {
-    MemberTable made = new MemberTable(MemberLayout.BEFORE_VALUE, elements());
+    MemberTable made = MemberTable.withSlabs(MemberLayout.BEFORE_VALUE, elements());
     forEach(
         (field, at, length, value, valueAt, valueLength) ->
             made.put(MemberLayout.beforeValue(field, at, length, value, valueAt, valueLength)));

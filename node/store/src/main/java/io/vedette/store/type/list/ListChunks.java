@@ -1,9 +1,9 @@
 package io.vedette.store.type.list;
 
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitArray;
 import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
-import java.util.Arrays;
 
 /**
  * The chunks of a large list, in a ring buffer that grows at both ends.
@@ -16,7 +16,7 @@ final class ListChunks {
   /** Returned instead of a position if the chunk was removed. */
   static final int GONE = -1;
 
-  private static final int OBJECT_BYTES = 48;
+  private static final int OBJECT_BYTES = 48 + SplitArray.OBJECT_BYTES;
 
   /** A chunk that shrinks to the size limit divided by this is merged with a neighbour. */
   private static final int MERGE_DIVISOR = 4;
@@ -24,7 +24,7 @@ final class ListChunks {
   /** A growing chunk reserves at most the list's size divided by this. */
   private static final int SPARE_DIVISOR = 16;
 
-  private ListChunk[] ring = new ListChunk[4];
+  private SplitArray<ListChunk> ring = new SplitArray<>(4);
   private int head;
   private int size;
   private int epoch;
@@ -47,7 +47,7 @@ final class ListChunks {
   /** Recomputes {@link #memoryBytes} by visiting every chunk. */
   long countedMemoryBytes() {
     long counted = OBJECT_BYTES + PackedEntry.arrayBytes(4 * Integer.BYTES);
-    counted += (long) (ring.length - 4) * Integer.BYTES;
+    counted += (long) (ring.length() - 4) * Integer.BYTES;
     for (int i = 0; i < size; i++) {
       counted += get(i).memoryBytes();
     }
@@ -56,20 +56,20 @@ final class ListChunks {
 
   /** Returns a chunk, which must not be modified. */
   ListChunk get(int index) {
-    return ring[head + index & ring.length - 1];
+    return ring.get(head + index & ring.length() - 1);
   }
 
   // ---- the ring
 
   private void set(int index, ListChunk chunk) {
-    ring[head + index & ring.length - 1] = chunk;
+    ring.set(head + index & ring.length() - 1, chunk);
   }
 
   private void ensureCapacity() {
-    if (size == ring.length) {
-      ListChunk[] larger = new ListChunk[size * 2];
+    if (size == ring.length()) {
+      SplitArray<ListChunk> larger = new SplitArray<>(size * 2);
       for (int i = 0; i < size; i++) {
-        larger[i] = get(i);
+        larger.set(i, get(i));
       }
       bytes += (long) size * Integer.BYTES;
       ring = larger;
@@ -81,7 +81,7 @@ final class ListChunks {
   private void add(int index, ListChunk chunk) {
     ensureCapacity();
     if (index < size - index) {
-      head = head - 1 & ring.length - 1;
+      head = head - 1 & ring.length() - 1;
       size++;
       for (int i = 0; i < index; i++) {
         set(i, get(i + 1));
@@ -106,7 +106,7 @@ final class ListChunks {
         set(i, get(i - 1));
       }
       set(0, null);
-      head = head + 1 & ring.length - 1;
+      head = head + 1 & ring.length() - 1;
     } else {
       for (int i = index; i < size - 1; i++) {
         set(i, get(i + 1));
@@ -274,10 +274,10 @@ final class ListChunks {
   // ---- views
 
   /** Returns a point-in-time view of the chunks. */
-  ListChunk[] freeze() {
-    ListChunk[] chunks = new ListChunk[size];
+  SplitArray<ListChunk> freeze() {
+    SplitArray<ListChunk> chunks = new SplitArray<>(size);
     for (int i = 0; i < size; i++) {
-      chunks[i] = get(i);
+      chunks.set(i, get(i));
     }
     epoch++;
     return chunks;
@@ -286,8 +286,8 @@ final class ListChunks {
   /** Returns a copy that shares the chunks by copy-on-write. */
   ListChunks copy() {
     ListChunks copy = new ListChunks();
-    ListChunk[] chunks = freeze();
-    copy.ring = Arrays.copyOf(chunks, ring.length);
+    SplitArray<ListChunk> chunks = freeze();
+    copy.ring = chunks.copyOf(ring.length());
     copy.size = size;
     copy.epoch = epoch;
     copy.elements = elements;

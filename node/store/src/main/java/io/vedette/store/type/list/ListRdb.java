@@ -11,6 +11,7 @@ import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.SplitArray;
 import io.vedette.store.keyspace.SplitBytes;
 
 /** Reads and writes the RDB encodings of lists. It also reads those of older Redis versions. */
@@ -62,10 +63,10 @@ public final class ListRdb {
 
   /** A point-in-time view of a large list, written as one RDB node per chunk. */
   static final class FrozenChunks implements FrozenValue {
-    private final ListChunk[] chunks;
+    private final SplitArray<ListChunk> chunks;
     private int next;
 
-    FrozenChunks(ListChunk[] chunks) {
+    FrozenChunks(SplitArray<ListChunk> chunks) {
       this.chunks = chunks;
     }
 
@@ -77,15 +78,15 @@ public final class ListRdb {
     @Override
     public boolean writeSome(RdbWriter out, int budgetBytes) {
       if (next == 0) {
-        out.length(chunks.length);
+        out.length(chunks.length());
       }
-      for (long left = budgetBytes; left > 0 && next < chunks.length; next++) {
-        byte[] listpack = chunks[next].toListpack();
+      for (long left = budgetBytes; left > 0 && next < chunks.length(); next++) {
+        byte[] listpack = chunks.get(next).toListpack();
         out.length(PACKED_NODE);
         out.writeString(listpack, 0, listpack.length);
         left -= listpack.length;
       }
-      return next < chunks.length;
+      return next < chunks.length();
     }
   }
 

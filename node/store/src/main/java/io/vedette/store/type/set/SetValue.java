@@ -76,7 +76,7 @@ public final class SetValue extends PackableValue {
     }
     return members <= limits.setMaxListpackEntries
         ? new SetValue(PackedForm.SET, PackedList.empty(), 0)
-        : new SetValue(new MemberTable(MemberLayout.WHOLE, members));
+        : new SetValue(MemberTable.withSlabs(MemberLayout.WHOLE, members));
   }
 
   private boolean isIntegers() {
@@ -95,12 +95,12 @@ public final class SetValue extends PackableValue {
     }
     return SplitBytes.isLarge(length)
         ? locate(LargeMembers.entry(member, offset, length))
-        : table.get(member, offset, length) != null;
+        : table.contains(member, offset, length);
   }
 
   /** Locates an entry's slot in the table; returns whether the table has an equal entry. */
   private boolean locate(byte[] entry) {
-    return table.locate(entry, 0, entry.length) != null;
+    return table.tryLocate(entry, 0, entry.length);
   }
 
   /** Returns the member of a table entry, which is a copy if it is large; read-only. */
@@ -137,20 +137,20 @@ public final class SetValue extends PackableValue {
   private static boolean addTo(MemberTable table, byte[] member, int offset, int length) {
     if (SplitBytes.isLarge(length)) {
       byte[] entry = LargeMembers.entry(member, offset, length);
-      boolean isNew = table.locate(entry, 0, entry.length) == null;
+      boolean isNew = !table.tryLocate(entry, 0, entry.length);
       if (isNew) {
         table.putLocated(entry, SplitBytes.copyOf(member, offset, length));
       }
       return isNew;
     }
-    boolean found = table.locate(member, offset, length) != null;
+    boolean found = table.tryLocate(member, offset, length);
     if (!found) {
-      table.putLocated(Arrays.copyOfRange(member, offset, offset + length));
+      table.putLocated(member, offset, length, member, 0, 0);
     }
     return !found;
   }
 
-  /** Adds all members of another set. Two large sets share the members' arrays. */
+  /** Adds all members of another set. Two large sets share their long members. */
   void addAll(PackedLimits limits, SetValue other) {
     if (isPacked() || other.isPacked()) {
       other.forEach((bytes, at, length) -> add(limits, bytes, at, length));
@@ -221,7 +221,7 @@ public final class SetValue extends PackableValue {
 
   /** Converts the set to a hash table. */
   void unpack() {
-    MemberTable made = new MemberTable(MemberLayout.WHOLE, elements());
+    MemberTable made = MemberTable.withSlabs(MemberLayout.WHOLE, elements());
     forEach((bytes, at, length) -> addTo(made, bytes, at, length));
     table = made;
     form = PackedForm.SET;

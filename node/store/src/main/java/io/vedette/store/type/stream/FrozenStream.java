@@ -3,6 +3,7 @@ package io.vedette.store.type.stream;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.SplitArray;
 
 /**
  * A point-in-time view of a stream.
@@ -14,7 +15,7 @@ import io.vedette.store.keyspace.FrozenValue;
 final class FrozenStream implements FrozenValue {
   private static final int NOT_STARTED = -1;
 
-  private final StreamNode[] nodes;
+  private final SplitArray<StreamNode> nodes;
   private final long length;
   private final StreamId lastId;
   private final StreamId firstId;
@@ -46,18 +47,18 @@ final class FrozenStream implements FrozenValue {
   @Override
   public boolean writeSome(RdbWriter out, int budgetBytes) {
     if (written == NOT_STARTED) {
-      out.length(nodes.length);
+      out.length(nodes.length());
       written = 0;
     }
     int left = budgetBytes;
-    while (written < nodes.length && left > 0) {
-      StreamNode node = nodes[written];
+    while (written < nodes.length() && left > 0) {
+      StreamNode node = nodes.get(written);
       writeNode(out, node);
       left -= node.size() + StreamId.BYTES;
       // Let written nodes be garbage collected.
-      nodes[written++] = null;
+      nodes.set(written++, null);
     }
-    if (written == nodes.length && left > 0) {
+    if (written == nodes.length() && left > 0) {
       out.length(length);
       writeId(out, lastId);
       writeId(out, firstId);
@@ -65,7 +66,7 @@ final class FrozenStream implements FrozenValue {
       out.length(entriesAdded);
       written++;
     }
-    return written <= nodes.length
+    return written <= nodes.length()
         || groups.writeSome(out, left)
         || producers != null && producers.writeSome(out, left);
   }

@@ -1,7 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.keyspace.PackedEntry;
-import java.util.Arrays;
+import io.vedette.store.keyspace.SplitArray;
 
 /**
  * The nodes of a stream in ID order, in an array with free space on both sides.
@@ -11,10 +11,10 @@ import java.util.Arrays;
  * released.
  */
 final class StreamNodes {
-  private static final int OBJECT_BYTES = 48;
+  private static final int OBJECT_BYTES = 48 + SplitArray.OBJECT_BYTES;
   private static final int MIN_ROOM = 2;
 
-  private StreamNode[] nodes = new StreamNode[MIN_ROOM];
+  private SplitArray<StreamNode> nodes = new SplitArray<>(MIN_ROOM);
   private int from;
   private int to;
   private int epoch;
@@ -29,24 +29,24 @@ final class StreamNodes {
 
   /** Returns a node, which must not be modified. */
   StreamNode get(int index) {
-    return nodes[from + index];
+    return nodes.get(from + index);
   }
 
   /** Returns the last node, which must not be modified; null if there is none. */
   StreamNode last() {
-    return from == to ? null : nodes[to - 1];
+    return from == to ? null : nodes.get(to - 1);
   }
 
   /** Estimate of the heap in use. */
   long memoryBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length * Integer.BYTES) + nodeBytes;
+    return OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length() * Integer.BYTES) + nodeBytes;
   }
 
   /** Recomputes {@link #memoryBytes} by visiting every node. */
   long countedMemoryBytes() {
-    long counted = OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length * Integer.BYTES);
+    long counted = OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length() * Integer.BYTES);
     for (int i = from; i < to; i++) {
-      counted += nodes[i].memoryBytes();
+      counted += nodes.get(i).memoryBytes();
     }
     return counted;
   }
@@ -65,7 +65,7 @@ final class StreamNodes {
     int high = to;
     while (low < high) {
       int middle = low + high >>> 1;
-      StreamNode node = nodes[middle];
+      StreamNode node = nodes.get(middle);
       if (StreamId.compare(node.ms, node.seq, ms, seq) <= 0) {
         low = middle + 1;
       } else {
@@ -76,46 +76,38 @@ final class StreamNodes {
   }
 
   void addLast(StreamNode node) {
-    if (to == nodes.length) {
+    if (to == nodes.length()) {
       ensureCapacity();
     }
-    nodes[to++] = node;
+    nodes.set(to++, node);
     radixTreeNodes = 0;
     nodeBytes += node.memoryBytes();
   }
 
   private void ensureCapacity() {
-    int size = to - from;
-    // Compact only if half of the array is free, which keeps the amortized cost constant.
-    boolean moves = from >= nodes.length / 2 && from > 0;
-    StreamNode[] target = moves ? nodes : new StreamNode[nodes.length * 2];
-    System.arraycopy(nodes, from, target, 0, size);
-    if (moves) {
-      Arrays.fill(nodes, size, to, null);
-    }
-    nodes = target;
+    // Keep the length if half of the array is free, which keeps the amortized cost constant.
+    resize(from >= nodes.length() / 2 && from > 0 ? nodes.length() : nodes.length() * 2);
+  }
+
+  private void resize(int length) {
+    nodes = nodes.copyOfRange(from, to, length);
+    to -= from;
     from = 0;
-    to = size;
   }
 
   void remove(int index) {
     int at = from + index;
-    nodeBytes -= nodes[at].memoryBytes();
+    nodeBytes -= nodes.get(at).memoryBytes();
     radixTreeNodes = 0;
     if (at - from < to - 1 - at) {
-      System.arraycopy(nodes, from, nodes, from + 1, at - from);
-      nodes[from++] = null;
+      SplitArray.copy(nodes, from, nodes, from + 1, at - from);
+      nodes.set(from++, null);
     } else {
-      System.arraycopy(nodes, at + 1, nodes, at, to - 1 - at);
-      nodes[--to] = null;
+      SplitArray.copy(nodes, at + 1, nodes, at, to - 1 - at);
+      nodes.set(--to, null);
     }
-    if (nodes.length > MIN_ROOM && to - from <= nodes.length / 8) {
-      int size = to - from;
-      StreamNode[] smaller = new StreamNode[Math.max(MIN_ROOM, nodes.length / 4)];
-      System.arraycopy(nodes, from, smaller, 0, size);
-      nodes = smaller;
-      from = 0;
-      to = size;
+    if (nodes.length() > MIN_ROOM && to - from <= nodes.length() / 8) {
+      resize(Math.max(MIN_ROOM, nodes.length() / 4));
     }
   }
 
@@ -126,11 +118,11 @@ final class StreamNodes {
 
   /** Returns a writable node. Call {@link #changed} afterwards. */
   StreamNode own(int index) {
-    StreamNode node = nodes[from + index];
+    StreamNode node = nodes.get(from + index);
     nodeBytes -= node.memoryBytes();
     if (node.epoch != epoch || node instanceof LargeEntryNode) {
       node = node.copy(epoch);
-      nodes[from + index] = node;
+      nodes.set(from + index, node);
     }
     return node;
   }
@@ -141,18 +133,18 @@ final class StreamNodes {
   }
 
   /** Returns a point-in-time view of the nodes. */
-  StreamNode[] freeze() {
+  SplitArray<StreamNode> freeze() {
     epoch++;
-    return Arrays.copyOfRange(nodes, from, to);
+    return nodes.copyOfRange(from, to, size());
   }
 
   /** Returns a copy that shares the nodes by copy-on-write. */
   StreamNodes copy() {
     StreamNodes copy = new StreamNodes();
     copy.nodes = freeze();
-    copy.to = copy.nodes.length;
-    if (copy.nodes.length == 0) {
-      copy.nodes = new StreamNode[MIN_ROOM];
+    copy.to = copy.nodes.length();
+    if (copy.nodes.length() == 0) {
+      copy.nodes = new SplitArray<>(MIN_ROOM);
     }
     copy.epoch = epoch;
     copy.nodeBytes = nodeBytes;

@@ -3,7 +3,7 @@ package io.vedette.store.type.table;
 import io.vedette.store.keyspace.Bytes;
 import java.util.Arrays;
 
-/** Describes where the member lies in a {@link MemberTable} entry, which is one byte array. */
+/** Describes where the member lies in a {@link MemberTable} entry. */
 public enum MemberLayout {
   /** The member is the whole entry. Used by sets. */
   WHOLE,
@@ -17,12 +17,17 @@ public enum MemberLayout {
   private static final int SCORE_BYTES = 8;
 
   public int memberOffset(byte[] entry) {
+    return memberOffset(entry, 0);
+  }
+
+  /** Returns the position of the member of an entry that starts within an array. */
+  int memberOffset(byte[] bytes, int from) {
     return switch (this) {
-      case WHOLE -> 0;
-      case AFTER_8_BYTES -> SCORE_BYTES;
+      case WHOLE -> from;
+      case AFTER_8_BYTES -> from + SCORE_BYTES;
       case BEFORE_VALUE -> {
-        int at = 0;
-        while (entry[at] < 0) {
+        int at = from;
+        while (bytes[at] < 0) {
           at++;
         }
         yield at + 1;
@@ -31,14 +36,19 @@ public enum MemberLayout {
   }
 
   public int memberLength(byte[] entry) {
+    return memberLength(entry, 0, entry.length);
+  }
+
+  /** Returns the length of the member of an entry that lies within an array. */
+  int memberLength(byte[] bytes, int from, int entryLength) {
     return switch (this) {
-      case WHOLE -> entry.length;
-      case AFTER_8_BYTES -> entry.length - SCORE_BYTES;
+      case WHOLE -> entryLength;
+      case AFTER_8_BYTES -> entryLength - SCORE_BYTES;
       case BEFORE_VALUE -> {
-        int length = entry[0] & 0x7f;
-        int at = 0;
-        for (int bits = 7; entry[at] < 0; bits += 7) {
-          length |= (entry[++at] & 0x7f) << bits;
+        int length = bytes[from] & 0x7f;
+        int at = from;
+        for (int bits = 7; bytes[at] < 0; bits += 7) {
+          length |= (bytes[++at] & 0x7f) << bits;
         }
         yield length;
       }
@@ -61,18 +71,36 @@ public enum MemberLayout {
       byte[] value,
       int valueOffset,
       int valueLength) {
-    int head = memberLength < 0x80 ? 1 : (38 - Integer.numberOfLeadingZeros(memberLength)) / 7;
-    byte[] entry = new byte[Math.addExact(head + memberLength, valueLength)];
-    int rest = memberLength;
-    int at = 0;
-    while (rest >= 0x80) {
-      entry[at++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    entry[at++] = (byte) rest;
-    System.arraycopy(member, memberOffset, entry, at, memberLength);
-    System.arraycopy(value, valueOffset, entry, at + memberLength, valueLength);
+    byte[] entry = new byte[BEFORE_VALUE.entryLength(memberLength, valueLength)];
+    int at = BEFORE_VALUE.writeMember(entry, 0, member, memberOffset, memberLength);
+    System.arraycopy(value, valueOffset, entry, at, valueLength);
     return entry;
+  }
+
+  /** Returns the length of an entry. Only {@link #BEFORE_VALUE} has a value. */
+  int entryLength(int memberLength, int valueLength) {
+    int headBytes =
+        switch (this) {
+          case WHOLE -> 0;
+          case AFTER_8_BYTES -> SCORE_BYTES;
+          case BEFORE_VALUE -> (38 - Integer.numberOfLeadingZeros(memberLength | 1)) / 7;
+        };
+    return Math.addExact(headBytes + memberLength, valueLength);
+  }
+
+  /** Writes the member of an entry that starts at {@code from}; returns the position after it. */
+  int writeMember(byte[] into, int from, byte[] member, int offset, int length) {
+    if (this == BEFORE_VALUE) {
+      int at = from;
+      int rest = length;
+      for (; rest >= 0x80; rest >>>= 7) {
+        into[at++] = (byte) (rest | 0x80);
+      }
+      into[at] = (byte) rest;
+    }
+    int at = memberOffset(into, from);
+    System.arraycopy(member, offset, into, at, length);
+    return at + length;
   }
 
   /** A copy of an entry's member. */
@@ -81,8 +109,9 @@ public enum MemberLayout {
     return Arrays.copyOfRange(entry, from, from + memberLength(entry));
   }
 
-  boolean hasMember(byte[] entry, byte[] member, int offset, int length) {
-    return memberLength(entry) == length
-        && Bytes.equal(entry, memberOffset(entry), member, offset, length);
+  boolean hasMember(
+      byte[] bytes, int from, int entryLength, byte[] member, int offset, int length) {
+    return memberLength(bytes, from, entryLength) == length
+        && Bytes.equal(bytes, memberOffset(bytes, from), member, offset, length);
   }
 }

@@ -45,7 +45,7 @@ final class MemberScan {
         Math.max(MIN_HOMES, Math.min(wanted, Long.MAX_VALUE / 16) * MAX_HOMES_PER_ENTRY);
     while (wanted > 0 && homesLeft > 0) {
       int end = Math.min(segment.capacity(), home + stride);
-      wanted -= visitHomes(segment, home, end, visitor);
+      wanted -= visitHomes(table, segment, home, end, visitor);
       homesLeft -= end - home;
       home = end;
       if (home >= segment.capacity()) {
@@ -68,7 +68,7 @@ final class MemberScan {
 
   /** Visits the entries whose home slot is in a range, probing to the end of the cluster. */
   private static int visitHomes(
-      MemberSegment segment, int from, int until, Consumer<byte[]> visitor) {
+      MemberTable table, MemberSegment segment, int from, int until, Consumer<byte[]> visitor) {
     int visited = 0;
     int width = until - from;
     int capacity = segment.capacity();
@@ -78,7 +78,7 @@ final class MemberScan {
       if (tag != 0) {
         int home = segment.home(tag);
         if (home >= from && home < until) {
-          visitor.accept(segment.slots[slot]);
+          visitor.accept(table.entry(segment, slot));
           visited++;
         }
       } else if (i >= width) {

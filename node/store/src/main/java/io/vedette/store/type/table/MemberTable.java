@@ -3,6 +3,7 @@ package io.vedette.store.type.table;
 import io.vedette.store.keyspace.HashSeed;
 import io.vedette.store.keyspace.KeyHash;
 import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.SplitArray;
 import io.vedette.store.keyspace.SplitBytes;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -12,8 +13,10 @@ import java.util.random.RandomGenerator;
  * hashing: a full segment splits in two, and the table is never rehashed as a whole.
  *
  * <p>An entry is one byte array, which is stored without copying and is replaced rather than
- * modified. {@link #copy} therefore shares everything by copy-on-write: a segment or directory from
- * an older epoch than the table's is cloned before it changes.
+ * modified. Only a large table {@linkplain #withSlabs with slabs} copies its short entries.
+ *
+ * <p>{@link #copy} shares everything by copy-on-write: a segment, slab or directory from an older
+ * epoch than the table's is cloned before it changes.
  *
  * <p>Confined to one thread. A copy may be read on that thread at any later time.
  */
@@ -25,27 +28,40 @@ public final class MemberTable {
   private static final long TARGET_SEGMENT_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 20;
-  private static final int OBJECT_BYTES = 96;
+  private static final int OBJECT_BYTES = 104 + SplitArray.OBJECT_BYTES;
+
+  /**
+   * The segment depth from which entries are stored in slabs: about 7,000 entries. In a smaller
+   * table, partly empty chunks can cost more than slabs save.
+   */
+  private static final int MIN_SLAB_DEPTH = 5;
 
   /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
   private final MemberLayout layout;
+  private final boolean allowsSlabs;
   private final long seed;
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
-  private MemberSegment[] directory;
+  private SplitArray<MemberSegment> directory;
 
   private int shift;
   private int epoch;
   private int directoryEpoch;
   private int size;
   private int segments;
+
+  /** The size of the entries that are arrays. */
   private long entryBytes;
+
   private long segmentBytes;
 
   /** Null unless an entry has an attachment. */
   private Attachments attachments;
+
+  /** Null until the table is large enough. */
+  private MemberSlabs slabs;
 
   /** What {@link #locate} found, for {@link #putLocated} and {@link #removeLocated}. */
   private long locatedHash;
@@ -61,7 +77,20 @@ public final class MemberTable {
    * @param expected the number of entries for which the table is presized
    */
   public MemberTable(MemberLayout layout, long expected) {
+    this(layout, expected, false);
+  }
+
+  /**
+   * Creates a table that may copy entries into and out of {@link MemberSlabs}. The caller must not
+   * rely on the identity of an entry's array, unless the entry has an attachment.
+   */
+  public static MemberTable withSlabs(MemberLayout layout, long expected) {
+    return new MemberTable(layout, expected, true);
+  }
+
+  private MemberTable(MemberLayout layout, long expected, boolean allowsSlabs) {
     this.layout = layout;
+    this.allowsSlabs = allowsSlabs;
     this.seed = HashSeed.current();
     int depth = 0;
     while (depth < MAX_INITIAL_DEPTH && (TARGET_SEGMENT_ENTRIES << depth) < expected) {
@@ -72,7 +101,7 @@ public final class MemberTable {
       capacity *= 2;
     }
     shift = 64 - Math.max(1, depth);
-    directory = new MemberSegment[1 << 64 - shift];
+    directory = new SplitArray<>(1 << 64 - shift);
     for (int i = 0; i < 1 << depth; i++) {
       adopt(new MemberSegment(depth, depth == 0 ? 0 : (long) i << 64 - depth, epoch, capacity));
     }
@@ -80,6 +109,7 @@ public final class MemberTable {
 
   private MemberTable(MemberTable shared) {
     layout = shared.layout;
+    allowsSlabs = shared.allowsSlabs;
     seed = shared.seed;
     directory = shared.directory;
     shift = shared.shift;
@@ -90,6 +120,7 @@ public final class MemberTable {
     entryBytes = shared.entryBytes;
     segmentBytes = shared.segmentBytes;
     attachments = shared.attachments;
+    slabs = shared.slabs;
   }
 
   public MemberLayout layout() {
@@ -103,11 +134,28 @@ public final class MemberTable {
   /** Estimate of the heap that table and entries occupy. */
   public long memoryBytes() {
     long attachedBytes = attachments == null ? 0 : attachments.memoryBytes();
-    return OBJECT_BYTES + entryBytes + segmentBytes + 8L * directory.length + attachedBytes;
+    long slabBytes = slabs == null ? 0 : slabs.memoryBytes();
+    return OBJECT_BYTES
+        + entryBytes
+        + slabBytes
+        + segmentBytes
+        + 8L * directory.length()
+        + attachedBytes;
   }
 
   long hash(byte[] entry) {
     return KeyHash.hash(seed, entry, layout.memberOffset(entry), layout.memberLength(entry));
+  }
+
+  long hash(int address) {
+    byte[] chunk = slabs.chunk(address);
+    int from = slabs.offset(address);
+    int length = layout.memberLength(chunk, from, MemberSlabs.length(address));
+    return KeyHash.hash(seed, chunk, layout.memberOffset(chunk, from), length);
+  }
+
+  byte[] entry(MemberSegment segment, int slot) {
+    return segment.entry(slot, slabs);
   }
 
   // ---- access
@@ -116,41 +164,34 @@ public final class MemberTable {
   public byte[] get(byte[] member, int offset, int length) {
     long hash = KeyHash.hash(seed, member, offset, length);
     MemberSegment segment = segmentOf(hash);
-    int slot = segment.find(hash, layout, member, offset, length);
-    return slot < 0 ? null : segment.slots[slot];
+    int slot = segment.find(hash, layout, slabs, member, offset, length);
+    return slot < 0 ? null : entry(segment, slot);
+  }
+
+  public boolean contains(byte[] member, int offset, int length) {
+    long hash = KeyHash.hash(seed, member, offset, length);
+    return segmentOf(hash).find(hash, layout, slabs, member, offset, length) >= 0;
   }
 
   /**
-   * Like {@link #get}, but remembers the slot for an immediately following {@link #putLocated} or
-   * {@link #removeLocated}.
+   * Like {@link #contains}, but remembers the slot for an immediately following {@link #putLocated}
+   * or {@link #removeLocated}.
    */
-  public byte[] locate(byte[] member, int offset, int length) {
+  public boolean tryLocate(byte[] member, int offset, int length) {
     locatedHash = KeyHash.hash(seed, member, offset, length);
     locatedSegment = segmentOf(locatedHash);
-    locatedSlot = locatedSegment.find(locatedHash, layout, member, offset, length);
-    return locatedSlot < 0 ? null : locatedSegment.slots[locatedSlot];
+    locatedSlot = locatedSegment.find(locatedHash, layout, slabs, member, offset, length);
+    return locatedSlot >= 0;
+  }
+
+  /** Like {@link #tryLocate}, but returns the entry, or null; read-only. */
+  public byte[] locate(byte[] member, int offset, int length) {
+    return tryLocate(member, offset, length) ? entry(locatedSegment, locatedSlot) : null;
   }
 
   /** Puts an entry of the member that was {@linkplain #locate located} last. */
   public void putLocated(byte[] entry) {
-    MemberSegment segment = own(locatedSegment);
-    locatedSegment = null;
-    entryBytes += PackedEntry.arrayBytes(entry.length);
-    if (locatedSlot >= 0) {
-      forget(segment.slots[locatedSlot]);
-      segment.slots[locatedSlot] = entry;
-      return;
-    }
-    while (segment.isFull()) {
-      if (segment.capacity() < MemberSegment.MAX_SLOTS) {
-        resize(segment, 2 * segment.capacity());
-      } else {
-        split(segment);
-        segment = segmentOf(locatedHash);
-      }
-    }
-    segment.add(locatedHash, entry);
-    size++;
+    putLocated(entry, null);
   }
 
   /**
@@ -159,10 +200,77 @@ public final class MemberTable {
    * @param attachment stays with the entry until it is replaced or removed; may be null
    */
   public void putLocated(byte[] entry, SplitBytes attachment) {
-    putLocated(entry);
+    makeRoomForLocated();
+    if (attachment == null && belongsInSlab(locatedSegment, entry.length)) {
+      int address = addressForLocated(entry.length);
+      System.arraycopy(entry, 0, slabs.ownChunk(address), slabs.offset(address), entry.length);
+      storeLocated(null, address);
+      return;
+    }
+    storeLocated(entry, 0);
     if (attachment != null) {
       ownAttachments().add(entry, attachment);
     }
+  }
+
+  /**
+   * Like {@link #putLocated(byte[])}, but copies the member and its value. An entry that goes into
+   * a slab needs no temporary array.
+   */
+  public void putLocated(
+      byte[] member, int offset, int length, byte[] value, int valueOffset, int valueLength) {
+    makeRoomForLocated();
+    int entryLength = layout.entryLength(length, valueLength);
+    boolean isInSlab = belongsInSlab(locatedSegment, entryLength);
+    int address = isInSlab ? addressForLocated(entryLength) : 0;
+    byte[] into = isInSlab ? slabs.ownChunk(address) : new byte[entryLength];
+    int at = layout.writeMember(into, isInSlab ? slabs.offset(address) : 0, member, offset, length);
+    System.arraycopy(value, valueOffset, into, at, valueLength);
+    storeLocated(isInSlab ? null : into, address);
+  }
+
+  /** Makes the located segment writable, with a free slot if the member is new. */
+  private void makeRoomForLocated() {
+    while (locatedSlot < 0 && locatedSegment.isFull()) {
+      if (locatedSegment.capacity() < MemberSegment.MAX_SLOTS) {
+        resize(locatedSegment, 2 * locatedSegment.capacity());
+      } else {
+        split(locatedSegment);
+      }
+      locatedSegment = segmentOf(locatedHash);
+    }
+    locatedSegment = own(locatedSegment);
+  }
+
+  /** Puts an array into the located member's slot, or an address if the array is null. */
+  private void storeLocated(byte[] array, int address) {
+    MemberSegment segment = locatedSegment;
+    locatedSegment = null;
+    char tag = MemberSegment.tag(locatedHash);
+    if (locatedSlot < 0) {
+      int slot = segment.freeSlot(tag);
+      set(segment, slot, array, address);
+      segment.occupy(slot, tag);
+      size++;
+      return;
+    }
+    byte[] oldArray = segment.array(locatedSlot);
+    int oldAddress = oldArray == null ? segment.address(locatedSlot) : 0;
+    if (array != null || oldArray != null || address != oldAddress) {
+      set(segment, locatedSlot, array, address);
+      release(oldArray, oldAddress);
+    }
+  }
+
+  private void set(MemberSegment segment, int slot, byte[] array, int address) {
+    long before = segment.heapBytes();
+    if (array != null) {
+      segment.setArray(slot, array);
+      entryBytes += PackedEntry.arrayBytes(array.length);
+    } else {
+      segment.setAddress(slot, address);
+    }
+    segmentBytes += segment.heapBytes() - before;
   }
 
   /** Returns the attachment of an entry in this table, or null; read-only. */
@@ -170,11 +278,15 @@ public final class MemberTable {
     return attachments == null ? null : attachments.get(entry);
   }
 
-  /** Stops counting an entry that leaves the table, and removes its attachment. */
-  private void forget(byte[] entry) {
-    entryBytes -= PackedEntry.arrayBytes(entry.length);
-    if (attachment(entry) != null) {
-      ownAttachments().remove(entry);
+  /** Frees an entry that has left its slot: an array, or an address if the array is null. */
+  private void release(byte[] array, int address) {
+    if (array == null) {
+      releaseCell(address);
+      return;
+    }
+    entryBytes -= PackedEntry.arrayBytes(array.length);
+    if (attachment(array) != null) {
+      ownAttachments().remove(array);
       attachments = attachments.isEmpty() ? null : attachments;
     }
   }
@@ -192,9 +304,11 @@ public final class MemberTable {
   public void removeLocated() {
     MemberSegment segment = own(locatedSegment);
     locatedSegment = null;
-    forget(segment.slots[locatedSlot]);
+    byte[] array = segment.array(locatedSlot);
+    int address = array == null ? segment.address(locatedSlot) : 0;
     segment.removeAt(locatedSlot);
     size--;
+    release(array, address);
     if (segment.depth > 0) {
       mergeIfSparse(segment);
     } else if (segment.count <= segment.capacity() / 8
@@ -223,7 +337,7 @@ public final class MemberTable {
   public byte[] random(RandomGenerator random) {
     // Pick by index if the table is sparse. It keeps its directory when it shrinks, so nearly all
     // random draws would hit empty slots.
-    long places = (long) directory.length * MemberSegment.MAX_SLOTS;
+    long places = (long) directory.length() * MemberSegment.MAX_SLOTS;
     if (places > (long) size * (SLOW_DRAWS + segments)) {
       return ranked(random.nextInt(size));
     }
@@ -234,22 +348,22 @@ public final class MemberTable {
       if (weightBits > 0 && random.nextLong() >>> 1 >>> 63 - weightBits != 0) {
         continue;
       }
-      byte[] entry = segment.slots[random.nextInt(segment.capacity())];
-      if (entry != null) {
-        return entry;
+      int slot = random.nextInt(segment.capacity());
+      if (segment.isUsed(slot)) {
+        return entry(segment, slot);
       }
     }
   }
 
   /** Returns the entry at this index in iteration order. */
   private byte[] ranked(int rank) {
-    MemberSegment segment = directory[0];
+    MemberSegment segment = directory.get(0);
     int before = rank;
     while (before >= segment.count) {
       before -= segment.count;
       segment = after(segment);
     }
-    return segment.ranked(before);
+    return entry(segment, segment.slotOfRank(before));
   }
 
   /**
@@ -275,7 +389,7 @@ public final class MemberTable {
 
   /** Returns an iterator that is invalid once the table changes. */
   public MemberWalk walk() {
-    return new MemberWalk(directory, shift);
+    return new MemberWalk(directory, shift, slabs);
   }
 
   /** Returns a copy-on-write copy in constant time. */
@@ -284,16 +398,72 @@ public final class MemberTable {
     return new MemberTable(this);
   }
 
+  // ---- slabs
+
+  private boolean belongsInSlab(MemberSegment segment, int entryLength) {
+    return allowsSlabs && segment.depth >= MIN_SLAB_DEPTH && ownSlabs().hasRoomFor(entryLength);
+  }
+
+  private MemberSlabs ownSlabs() {
+    if (slabs == null) {
+      slabs = new MemberSlabs(epoch);
+    } else if (slabs.epoch != epoch) {
+      slabs = slabs.copy(epoch);
+    }
+    return slabs;
+  }
+
+  /** Returns the located entry's own cell if it has this length, and otherwise a new cell. */
+  private int addressForLocated(int length) {
+    boolean fitsInPlace =
+        locatedSlot >= 0
+            && locatedSegment.array(locatedSlot) == null
+            && MemberSlabs.length(locatedSegment.address(locatedSlot)) == length;
+    return fitsInPlace ? locatedSegment.address(locatedSlot) : slabs.allocate(length);
+  }
+
+  /** Frees a cell. The slab's last entry moves into it, so that the slab stays dense. */
+  private void releaseCell(int address) {
+    int last = ownSlabs().last(address);
+    if (last != address) {
+      long hash = hash(last);
+      MemberSegment segment = own(segmentOf(hash));
+      slabs.copyLastTo(address);
+      int slot = segment.findAddress(hash, last);
+      // A write that ran out of memory can leave a cell without a slot.
+      if (slot >= 0) {
+        segment.setAddress(slot, address);
+      }
+    }
+    slabs.releaseLast(MemberSlabs.length(address));
+  }
+
+  /** Moves the entries of a writable segment into slabs, as far as they belong there. */
+  private void moveToSlabs(MemberSegment segment) {
+    for (int slot = 0; slot < segment.capacity(); slot++) {
+      byte[] array = segment.array(slot);
+      if (array != null && belongsInSlab(segment, array.length) && attachment(array) == null) {
+        int address = slabs.allocate(array.length);
+        System.arraycopy(array, 0, slabs.ownChunk(address), slabs.offset(address), array.length);
+        set(segment, slot, null, address);
+        release(array, 0);
+      }
+    }
+    long before = segment.heapBytes();
+    segment.dropUnusedArrays();
+    segmentBytes += segment.heapBytes() - before;
+  }
+
   // ---- structure
 
   MemberSegment segmentOf(long hash) {
-    return directory[(int) (hash >>> shift)];
+    return directory.get((int) (hash >>> shift));
   }
 
   /** The segment after this one in the order of prefixes; null after the last. */
   MemberSegment after(MemberSegment segment) {
     int next = (int) (segment.prefix >>> shift) + span(segment, shift);
-    return next < directory.length ? directory[next] : null;
+    return next < directory.length() ? directory.get(next) : null;
   }
 
   static int span(MemberSegment segment, int shift) {
@@ -312,30 +482,32 @@ public final class MemberTable {
 
   private void link(MemberSegment segment) {
     if (directoryEpoch != epoch) {
-      directory = directory.clone();
+      directory = directory.copyOf(directory.length());
       directoryEpoch = epoch;
     }
     int from = (int) (segment.prefix >>> shift);
     int until = from + span(segment, shift);
     for (int i = from; i < until; i++) {
-      directory[i] = segment;
+      directory.set(i, segment);
     }
   }
 
   private void adopt(MemberSegment segment) {
     link(segment);
     segments++;
-    segmentBytes += MemberSegment.heapBytes(segment.capacity());
+    segmentBytes += segment.heapBytes();
   }
 
   private void drop(MemberSegment segment) {
     segments--;
-    segmentBytes -= MemberSegment.heapBytes(segment.capacity());
+    segmentBytes -= segment.heapBytes();
   }
 
   private void resize(MemberSegment segment, int capacity) {
-    segmentBytes += MemberSegment.heapBytes(capacity) - MemberSegment.heapBytes(segment.capacity());
-    segment.resize(capacity);
+    MemberSegment resized = new MemberSegment(segment.depth, segment.prefix, epoch, capacity);
+    resized.addAll(segment);
+    adopt(resized);
+    drop(segment);
   }
 
   private void split(MemberSegment segment) {
@@ -351,6 +523,10 @@ public final class MemberTable {
     drop(segment);
     adopt(low);
     adopt(high);
+    if (allowsSlabs && depth == MIN_SLAB_DEPTH) {
+      moveToSlabs(low);
+      moveToSlabs(high);
+    }
   }
 
   private void mergeIfSparse(MemberSegment segment) {
@@ -373,10 +549,10 @@ public final class MemberTable {
   }
 
   private void doubleDirectory() {
-    MemberSegment[] doubled = new MemberSegment[Math.multiplyExact(directory.length, 2)];
-    for (int i = 0; i < directory.length; i++) {
-      doubled[2 * i] = directory[i];
-      doubled[2 * i + 1] = directory[i];
+    SplitArray<MemberSegment> doubled = new SplitArray<>(Math.multiplyExact(directory.length(), 2));
+    for (int i = 0; i < directory.length(); i++) {
+      doubled.set(2 * i, directory.get(i));
+      doubled.set(2 * i + 1, directory.get(i));
     }
     directory = doubled;
     directoryEpoch = epoch;

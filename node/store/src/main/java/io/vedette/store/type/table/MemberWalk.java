@@ -1,34 +1,38 @@
 package io.vedette.store.type.table;
 
+import io.vedette.store.keyspace.SplitArray;
+
 /** Iterates over a {@link MemberTable}. */
 public final class MemberWalk {
-  private final MemberSegment[] directory;
+  private final SplitArray<MemberSegment> directory;
   private final int shift;
+  private final MemberSlabs slabs;
   private MemberSegment segment;
   private int nextSegment;
   private int nextSlot;
 
-  MemberWalk(MemberSegment[] directory, int shift) {
+  MemberWalk(SplitArray<MemberSegment> directory, int shift, MemberSlabs slabs) {
+    this.slabs = slabs;
     this.directory = directory;
     this.shift = shift;
-    this.segment = directory[0];
+    this.segment = directory.get(0);
     this.nextSegment = MemberTable.span(segment, shift);
   }
 
   /** The next entry, read-only; null at the end. */
   public byte[] next() {
     for (; ; ) {
-      byte[][] slots = segment.slots;
-      while (nextSlot < slots.length) {
-        byte[] entry = slots[nextSlot++];
-        if (entry != null) {
-          return entry;
+      while (nextSlot < segment.capacity()) {
+        int slot = nextSlot++;
+        if (segment.isUsed(slot)) {
+          return segment.entry(slot, slabs);
         }
       }
-      if (nextSegment >= directory.length) {
+
+      if (nextSegment >= directory.length()) {
         return null;
       }
-      segment = directory[nextSegment];
+      segment = directory.get(nextSegment);
       nextSegment += MemberTable.span(segment, shift);
       nextSlot = 0;
     }
