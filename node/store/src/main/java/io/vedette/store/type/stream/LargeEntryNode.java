@@ -23,7 +23,7 @@ final class LargeEntryNode extends StreamNode {
       return node;
     }
     StreamNode placeholder =
-        StreamNode.of(node.epoch, new StreamId(node.ms, node.seq), EntryFields.NONE);
+        StreamNode.of(node.epoch, new StreamId(node.ms, node.seq), EntryFields.NONE, null);
     placeholder.append(node.lastId(), EntryFields.NONE);
     placeholder.trim();
     return new LargeEntryNode(placeholder, SplitBytes.copyOf(node.bytes(), 0, node.size()));

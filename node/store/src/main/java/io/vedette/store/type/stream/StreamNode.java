@@ -37,6 +37,8 @@ sealed class StreamNode permits LargeEntryNode {
   /** A node's capacity doubles up to this size, and then grows by half. */
   private static final int USUAL_BYTES = 4096;
 
+  private static final int MAX_REUSED_BYTES = 2 * USUAL_BYTES;
+
   private static final int OBJECT_BYTES = 48;
 
   /** The stream's copy-on-write generation when the node was created; see {@link StreamNodes}. */
@@ -65,11 +67,20 @@ sealed class StreamNode permits LargeEntryNode {
     deleted = other.deleted;
   }
 
-  /** Creates an empty node with the ID and field names of its first entry. */
-  static StreamNode of(int epoch, StreamId id, EntryFields fields) {
+  /**
+   * Creates an empty node with the ID and field names of its first entry.
+   *
+   * @param spare an array that {@link #trim} has released, or null. Reusing it saves the copies of
+   *     a growing array, which are three times the node's final size.
+   */
+  static StreamNode of(int epoch, StreamId id, EntryFields fields, byte[] spare) {
     int room =
         HEADER_BYTES + 1 + MASTER_ELEMENTS * ELEMENT_OVERHEAD_BYTES + maxEntryBytes(fields, false);
-    StreamNode node = new StreamNode(epoch, id.ms(), id.seq(), new byte[room], HEADER_BYTES + 1);
+    boolean isReused = spare != null && room <= spare.length && spare.length <= MAX_REUSED_BYTES;
+    byte[] bytes = isReused ? spare : new byte[room];
+    Arrays.fill(bytes, 0, HEADER_BYTES, (byte) 0);
+    StreamNode node = new StreamNode(epoch, id.ms(), id.seq(), bytes, HEADER_BYTES + 1);
+
     int count = fields.count();
     int at = PackedElement.write(node.bytes, HEADER_BYTES, 0);
     at = PackedElement.write(node.bytes, at, 0);
@@ -251,11 +262,14 @@ sealed class StreamNode permits LargeEntryNode {
     return size < bytes.length;
   }
 
-  /** Releases spare capacity. */
-  void trim() {
-    if (hasSpareCapacity()) {
-      bytes = Arrays.copyOf(bytes, size);
+  /** Releases spare capacity; returns the former array, or null if there was none to release. */
+  byte[] trim() {
+    if (!hasSpareCapacity()) {
+      return null;
     }
+    byte[] former = bytes;
+    bytes = Arrays.copyOf(bytes, size);
+    return former;
   }
 
   // ---- the array

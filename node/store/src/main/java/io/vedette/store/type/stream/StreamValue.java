@@ -184,17 +184,18 @@ public final class StreamValue implements Value {
   /** Adds an entry, whose id must be above {@link #lastId}. */
   void append(StreamId id, EntryFields fields, PackedLimits limits) {
     StreamNode tail = nodes.last();
+    byte[] spare = null;
     if (tail != null && isFull(tail, fields, limits)) {
       if (tail.hasSpareCapacity()) {
         // A node that a view shares must be copied before it is trimmed.
         StreamNode full = nodes.own(nodes.size() - 1);
-        full.trim();
+        spare = full.trim();
         nodes.changed(full);
       }
       tail = null;
     }
     if (tail == null) {
-      StreamNode made = StreamNode.of(nodes.epoch(), id, fields);
+      StreamNode made = StreamNode.of(nodes.epoch(), id, fields, spare);
       made.append(id, fields);
       nodes.addLast(LargeEntryNode.ifLarge(made));
     } else {
