@@ -44,6 +44,12 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   /** Unexecuted input at which reading from the client stops. */
   private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
+  /**
+   * The input at which a batch ends although more can be read. A pipeline of large commands then
+   * uses several pooled batches instead of growing one.
+   */
+  private static final int FULL_BATCH_BYTES = 32 * 1024;
+
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final PortContext port;
@@ -118,6 +124,8 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       if (value != null && value.length() - value.missing() > maxQueryBytes(mayRun)) {
         rejectInput();
         channel.close();
+      } else if (receiving.size() > 0 && receiving.bufferedBytes() >= FULL_BATCH_BYTES) {
+        parseRemainingInput();
       }
     }
   }

@@ -11,6 +11,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.client.ConnectionOwner;
 import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.store.command.ClientSocket;
 import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class ClientConnectionTest {
   private static final String LONG_SET =
       "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000\r\n" + "x".repeat(20_000) + "\r\n";
+
+  private static final int READ_BYTES = 16 * 1024;
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final TestInbox<ShardMessage> shard = TestInbox.create();
@@ -145,5 +148,23 @@ class ClientConnectionTest {
       part.release();
     }
     return text.toString().replace("\r\n", " ").strip();
+  }
+
+  @Test
+  void aLongPipelineIsSplitIntoBatchesOfBoundedSize() {
+    receive("AUTH secret\r\n");
+    runShard();
+    sent();
+    byte[] pipeline = LONG_SET.repeat(40).getBytes(US_ASCII);
+    ClientSocket socket = rig.clients.sessions().iterator().next().socket();
+    for (int at = 0; at < pipeline.length; at += READ_BYTES) {
+      int length = Math.min(READ_BYTES, pipeline.length - at);
+      channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(pipeline, at, length).slice());
+      assertThat(socket.arriving() == null ? 0 : socket.arriving().bufferedBytes())
+          .isLessThan(64 * 1024);
+    }
+    channel.pipeline().fireChannelReadComplete();
+    runShard();
+    assertThat(sent()).isEqualTo("+OK ".repeat(40).strip());
   }
 }
