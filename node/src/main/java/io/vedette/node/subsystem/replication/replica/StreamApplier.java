@@ -22,7 +22,9 @@ import java.nio.charset.StandardCharsets;
  * bytes.
  */
 public final class StreamApplier {
-  private static final int KEEP_HELD_BYTES = 64 * 1024;
+  /** Enough for the MULTI block around a batch of exactly-once writes, and its index. */
+  private static final int KEEP_HELD_BYTES = 128 * 1024;
+
   private static final int MAX_REQUEST_BYTES = 32;
   private static final long NO_CALLBACK_OFFSET = Long.MAX_VALUE;
 
@@ -89,50 +91,51 @@ public final class StreamApplier {
   }
 
   private void applyAndHold(CommandBatch batch) {
-    int complete = batch.size() == 0 ? 0 : batch.rawEnd(batch.size() - 1);
-    if (held.bufferedBytes() == 0) {
-      int applied = applyWhole(batch);
-      if (applied < complete && unsupported == null) {
-        hold(batch, applied, complete);
+    int first = 0;
+    if (held.bufferedBytes() > 0) {
+      int exec = nextExec(batch, 0);
+      first = Math.min(exec + 1, batch.size());
+      batch.visit(0, endOf(batch, first), heldCommandCollector);
+      if (exec == batch.size()) {
+        // Parsing the held bytes for every batch would take quadratic time.
+        return;
       }
-      return;
+      applyHeld();
     }
-    batch.visit(0, complete, heldCommandCollector);
-    if (nextExec(batch, 0) == batch.size()) {
-      // Parsing the held bytes for every batch would take quadratic time.
-      return;
-    }
-    CommandBatch joined = parsed(held);
-    held = new CommandBatch();
-    int applied = applyWhole(joined);
-    int end = joined.bufferedBytes();
-    if (applied < end && unsupported == null) {
-      hold(joined, applied, end);
+    if (unsupported == null) {
+      int applied = applyWhole(batch, first);
+      int complete = endOf(batch, batch.size());
+      if (applied < complete && unsupported == null) {
+        batch.visit(applied, complete, heldCommandCollector);
+      }
     }
   }
 
-  private CommandBatch parsed(CommandBatch bytes) {
-    CommandBatch fresh = new CommandBatch();
-    fresh.append(bytes.bytes(), 0, bytes.bufferedBytes());
+  /** Returns the position after the first commands of a batch. */
+  private static int endOf(CommandBatch batch, int commands) {
+    return commands == 0 ? 0 : batch.rawEnd(commands - 1);
+  }
+
+  /** Applies the held transaction, which has received its EXEC. */
+  private void applyHeld() {
     try {
-      parser.parse(fresh, RespLimits.AUTHENTICATED);
+      parser.parse(held, RespLimits.AUTHENTICATED);
+      applyWhole(held, 0);
     } catch (ProtocolException e) {
       throw new IllegalStateException(
           "cannot parse commands that were parsed successfully before", e);
+    } finally {
+      held.clear(KEEP_HELD_BYTES);
     }
-    return fresh;
   }
 
-  private void hold(CommandBatch batch, int from, int to) {
-    held.clear(KEEP_HELD_BYTES);
-    batch.visit(from, to, heldCommandCollector);
-  }
-
-  /** Executes up to an unfinished transaction; returns where the applied bytes end. */
-  private int applyWhole(CommandBatch batch) {
-    int logged = 0;
-    int applied = 0;
-    int next = 0;
+  /**
+   * Executes from a command up to an unfinished transaction; returns where the applied bytes end.
+   */
+  private int applyWhole(CommandBatch batch, int first) {
+    int logged = endOf(batch, first);
+    int applied = logged;
+    int next = first;
     while (next < batch.size()) {
       if (is(batch, next, 0, "MULTI")) {
         int exec = nextExec(batch, next + 1);

@@ -212,4 +212,35 @@ class StreamApplierTest {
         .isLessThan(50L * text.length());
     assertThat(executed).hasSize(20_000);
   }
+
+  @Test
+  void aBatchThatCompletesATransactionIsNotCopied() throws ProtocolException {
+    StreamApplier counting =
+        new StreamApplier(
+            log,
+            new ReplicatedCommandExecutor() {
+              @Override
+              public boolean supports(CommandBatch batch, int command) {
+                return true;
+              }
+
+              @Override
+              public void execute(CommandBatch batch, int command, int database) {}
+            });
+    String text =
+        resp("EXEC") + resp("MULTI", "SET key value", "EXEC").repeat(1_000) + resp("MULTI");
+    CommandBatch batch = new CommandBatch();
+    batch.append(text.getBytes(StandardCharsets.US_ASCII), 0, text.length());
+    new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    feed(counting, resp("MULTI") + text, text.length());
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+
+    counting.apply(batch);
+
+    // The log may allocate for its one copy.
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes)
+        .isLessThan(2L * text.length());
+    assertThat(log.offset()).isEqualTo(2L * text.length());
+  }
 }
