@@ -26,8 +26,11 @@ import javax.management.openmbean.CompositeData;
  * when necessary. It is not used for an embedded server.
  */
 public final class SoftHeapLimit {
-  /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
-  private static final long MIN_HEADROOM_BYTES = 256L << 20;
+  /** The minimum headroom for garbage. ZGC keeps more than 32 MB of it in reserve. */
+  private static final long MIN_HEADROOM_BYTES = 96L << 20;
+
+  /** The headroom holds the allocations of one second, up to this size. */
+  private static final long MAX_RATE_HEADROOM_BYTES = 256L << 20;
 
   /**
    * The further headroom for each millisecond that a full collection takes. A heap of slabs is
@@ -42,7 +45,7 @@ public final class SoftHeapLimit {
    * Monitoring the collector costs 50 ms of CPU time, so it starts only when the heap reaches this
    * size or half of its maximum.
    */
-  private static final long FROM_BYTES = 192L << 20;
+  private static final long FROM_BYTES = 128L << 20;
 
   private static final long CHECK_INTERVAL_NS = 1_000_000_000;
 
@@ -76,7 +79,7 @@ public final class SoftHeapLimit {
   private long allocatedBytes;
 
   /** Bytes allocated per second. It at most halves each second, to smooth bursty load. */
-  private long rateBytes;
+  private volatile long rateBytes;
 
   private long cpuNs;
 
@@ -160,6 +163,8 @@ public final class SoftHeapLimit {
     if (!follows && heap.totalMemory() + pageBytes >= Math.min(FROM_BYTES, heap.maxMemory() / 2)) {
       follows = true;
       follow();
+    } else if (follows) {
+      aim();
     }
     if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
         || estimate.isMeasurementDue(monotonicMs())) {
@@ -246,9 +251,9 @@ public final class SoftHeapLimit {
     aim();
   }
 
-  private void aim() {
-    long wanted = of(aliveBytes, fullGcMs, pageBytes, Runtime.getRuntime().maxMemory());
-    if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, MIN_HEADROOM_BYTES / 8)) {
+  private synchronized void aim() {
+    long wanted = of(aliveBytes, rateBytes, fullGcMs, pageBytes, Runtime.getRuntime().maxMemory());
+    if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, MIN_HEADROOM_BYTES / 4)) {
       goalBytes = wanted;
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
           .setVMOption(OPTION, Long.toString(wanted));
@@ -259,14 +264,17 @@ public final class SoftHeapLimit {
    * Returns the target heap size.
    *
    * @param aliveBytes the live data on the heap
+   * @param rateBytes the allocation per second
    * @param fullGcMs the duration of the last full collection
    * @param outsideBytes the off-heap memory, for which the heap leaves room
    * @param limitBytes the maximum heap size
    */
-  static long of(long aliveBytes, long fullGcMs, long outsideBytes, long limitBytes) {
+  static long of(
+      long aliveBytes, long rateBytes, long fullGcMs, long outsideBytes, long limitBytes) {
     long left = Math.min(limitBytes, Math.max(MIN_BYTES, limitBytes - outsideBytes));
     long headroomBytes =
-        MIN_HEADROOM_BYTES + Math.min(aliveBytes / 2, fullGcMs * HEADROOM_BYTES_PER_GC_MS);
+        Math.clamp(rateBytes, MIN_HEADROOM_BYTES, MAX_RATE_HEADROOM_BYTES)
+            + Math.min(aliveBytes / 2, fullGcMs * HEADROOM_BYTES_PER_GC_MS);
     return Math.min(left, aliveBytes + headroomBytes);
   }
 }
