@@ -167,7 +167,7 @@ run() {
   case $role in
     server | node | proxy)
       # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
-      jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
+      jvm+=(-Xss8m -XX:-DontCompileHugeMethods "-XX:CompileCommandFile=${BASH_SOURCE[0]%/*}/jit-commands")
       # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.
       jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)

@@ -1,6 +1,7 @@
 package io.vedette.node;
 
 import io.vedette.node.copy.DatabaseSettings;
+import io.vedette.node.machine.CompilerPriority;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
@@ -47,6 +48,7 @@ public final class NodeMain {
         }
         default -> throw new ConfigException("usage: server|node|proxy ...");
       }
+      CompilerPriority.lower();
     } catch (Exception | Error e) {
       StartupFailure.exit(role, e);
     }

@@ -12,11 +12,15 @@ import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.RedisProtocol;
@@ -24,6 +28,8 @@ import redis.clients.jedis.RedisProtocol;
 /** Tests {@code vedette server} as a drop-in replacement for {@code redis-server}. */
 @Tag("quick")
 class ServerIT {
+  private static final int MAX_NICE = 19;
+
   private static TestServer server;
 
   @BeforeAll
@@ -171,5 +177,31 @@ class ServerIT {
       process.signal("KILL");
     }
     return Launcher.tailOf(log);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theJitCompilersRunAtALowerPriorityThanTheEventLoops() {
+    assertThat(
+            Await.until(
+                Duration.ofSeconds(60),
+                () -> niceOf("C2 Compiler") == Math.min(MAX_NICE, niceOf("loop") + 10)))
+        .isTrue();
+  }
+
+  /** Returns the nice value of one of the server's threads. */
+  private static int niceOf(String threadPrefix) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + server.process().pid() + "/task"))) {
+      for (Path thread : threads.sorted().toList()) {
+        String stat = Files.readString(thread.resolve("stat"));
+        if (stat.contains("(" + threadPrefix)) {
+          return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]);
+        }
+      }
+      throw new AssertionError("no thread is named " + threadPrefix);
+    } catch (IOException _) {
+      // A thread has exited meanwhile.
+      return Integer.MIN_VALUE;
+    }
   }
 }
