@@ -406,12 +406,15 @@ public final class CommandBatch {
       bytes = new byte[INITIAL_BYTES];
       offsets = new int[INITIAL_ARGUMENTS];
       lengths = new int[INITIAL_ARGUMENTS];
+      firstArgument = new int[INITIAL_COMMANDS];
+      rawStart = new int[INITIAL_COMMANDS];
+      rawEnd = new int[INITIAL_COMMANDS];
     }
   }
 
   /** Frees most unused capacity. For a pooled batch that has to wait with little input. */
   public void trim() {
-    if (bytes.length - limit > Math.max(limit, MAX_WAITING_SPARE_BYTES)) {
+    if (bytes.length - limit > Math.max(3L * limit, MAX_WAITING_SPARE_BYTES)) {
       bytes = Arrays.copyOf(bytes, Math.max(limit, INITIAL_BYTES));
     }
   }

@@ -188,6 +188,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       parse(mayRun);
     }
     if (receiving != null && !awaitsLogin() && receiving.receivedBytes() > maxQueryBytes(mayRun)) {
+      rejectInput();
       channel.close();
     }
   }

@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 public final class SplitArray<T> {
   /** The size of an instance without its elements. */
-  public static final int OBJECT_BYTES = 32;
+  public static final int OBJECT_BYTES = 40;
 
   private static final int PIECE_SHIFT = 13;
   static final int PIECE_LENGTH = 1 << PIECE_SHIFT;
@@ -22,7 +22,19 @@ public final class SplitArray<T> {
   /** Null if the elements fit in one piece. */
   private final Object[][] pieces;
 
+  /** Marks the pieces that belong to another array; null if there are none. */
+  private final boolean[] isShared;
+
+  private SplitArray(SplitArray<T> frozen) {
+    this.length = frozen.length;
+    this.onlyPiece = null;
+    this.pieces = frozen.pieces.clone();
+    this.isShared = new boolean[pieces.length];
+    Arrays.fill(isShared, true);
+  }
+
   public SplitArray(int length) {
+    this.isShared = null;
     this.length = length;
     this.onlyPiece = length <= PIECE_LENGTH ? new Object[length] : null;
     this.pieces = onlyPiece == null ? new Object[Math.ceilDiv(length, PIECE_LENGTH)][] : null;
@@ -39,13 +51,22 @@ public final class SplitArray<T> {
     return pieces == null ? onlyPiece : pieces[index >>> PIECE_SHIFT];
   }
 
+  private Object[] ownPiece(int index) {
+    int piece = index >>> PIECE_SHIFT;
+    if (isShared != null && isShared[piece]) {
+      pieces[piece] = pieces[piece].clone();
+      isShared[piece] = false;
+    }
+    return piece(index);
+  }
+
   @SuppressWarnings("unchecked") // Only set and copy store elements.
   public T get(int index) {
     return (T) (pieces == null ? onlyPiece[index] : piece(index)[index & PIECE_LENGTH - 1]);
   }
 
   public void set(int index, T element) {
-    piece(index)[pieces == null ? index : index & PIECE_LENGTH - 1] = element;
+    ownPiece(index)[pieces == null ? index : index & PIECE_LENGTH - 1] = element;
   }
 
   /** Returns a new array of this length that starts with the elements of a range. */
@@ -60,6 +81,14 @@ public final class SplitArray<T> {
     return copyOfRange(0, Math.min(length, newLength), newLength);
   }
 
+  /**
+   * Returns a copy that clones each piece before its first change. This array must not change any
+   * more.
+   */
+  public SplitArray<T> copyOnWrite() {
+    return pieces == null ? copyOf(length) : new SplitArray<>(this);
+  }
+
   /** Like {@link System#arraycopy}. The ranges may overlap. */
   public static <T> void copy(
       SplitArray<T> source, int from, SplitArray<T> target, int to, int count) {
@@ -72,8 +101,8 @@ public final class SplitArray<T> {
               ? Math.min(left, Math.min(from + left - 1 & mask, to + left - 1 & mask) + 1)
               : Math.min(left, PIECE_LENGTH - Math.max(from + done & mask, to + done & mask));
       int at = isBackward ? left - step : done;
-      System.arraycopy(
-          source.piece(from + at), from + at & mask, target.piece(to + at), to + at & mask, step);
+      Object[] into = target.ownPiece(to + at);
+      System.arraycopy(source.piece(from + at), from + at & mask, into, to + at & mask, step);
       left -= step;
     }
   }

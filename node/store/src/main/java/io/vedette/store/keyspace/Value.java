@@ -23,6 +23,14 @@ public interface Value {
   /** Estimate of the heap that this value occupies; must not depend on counting its elements. */
   long memoryBytes();
 
+  /**
+   * Returns a running total of the bytes that writes have cloned in addition to the elements that
+   * they replaced, because a view or copy shared them.
+   */
+  default long clonedBytes() {
+    return 0;
+  }
+
   /** Returns an independent copy. */
   Value copy();
 

@@ -53,6 +53,9 @@ final class SnapshotEntries implements SnapshotConsumer {
     /** The bytes that writes have replaced in a large value since it was queued. */
     long replacedBytes;
 
+    /** The last {@link Value#clonedBytes} that {@link #replacedBytes} includes. */
+    long clonedBytes;
+
     boolean isRemoved;
     boolean isOffHeap;
 
@@ -92,6 +95,7 @@ final class SnapshotEntries implements SnapshotConsumer {
       Value live = ((ObjectEntry) entry).value();
       Waiting large = new Waiting(inDatabase, entry, live.freeze());
       large.live = live;
+      large.clonedBytes = live.clonedBytes();
       large.isOffHeap = live instanceof StringValue string && string.pages() != null;
       largeValues.put(live, large);
       waiting.add(large);
@@ -127,6 +131,8 @@ final class SnapshotEntries implements SnapshotConsumer {
     large.isRemoved = newBytes == 0;
     if (oldBytes > 0 && newBytes > 0) {
       large.replacedBytes += Math.max(0, oldBytes - newBytes) + overwrittenBytes(large, newBytes);
+      large.replacedBytes += value.clonedBytes() - large.clonedBytes;
+      large.clonedBytes = value.clonedBytes();
     }
     retainedBytes += large.retainedBytes();
   }

@@ -35,8 +35,15 @@ class SplitArrayTest {
 
       Integer[] moved = model.clone();
       System.arraycopy(moved, from, moved, to, count);
-      SplitArray.copy(array, from, array, to, count);
-      assertThat(content(array)).as("seed %d", seed).isEqualTo(moved);
+      SplitArray<Integer> changed = array.copyOnWrite();
+      SplitArray.copy(changed, from, changed, to, count);
+      if (length > 0) {
+        int index = position(length - 1);
+        moved[index] = -1;
+        changed.set(index, -1);
+      }
+      assertThat(content(changed)).as("seed %d", seed).isEqualTo(moved);
+      assertThat(content(array)).as("seed %d", seed).isEqualTo(model);
     }
   }
 

@@ -192,4 +192,29 @@ class SnapshotEntriesTest {
     finish(walk);
     assertThat(snapshots.retainedBytes()).isZero();
   }
+
+  @Test
+  void countsTheSlabsThatWritesCloneAndStillWritesTheOldMembers() throws Exception {
+    int members = 20_000;
+    for (int i = 0; i < members; i++) {
+      redis.run("HSET hash f" + i + " " + "a".repeat(100));
+      redis.run("SADD set m" + i);
+    }
+    byte[] then = keyspace.digest(Types::value);
+    SnapshotSource.Walk walk = begin();
+    redis.run("HSET hash new value");
+    redis.run("SADD set new");
+    assertThat(snapshots.retainedBytes()).isLessThan(1_000);
+
+    // Only a twentieth of the members changes, but nearly every chunk holds one of them.
+    for (int i = 0; i < members; i += 20) {
+      redis.run("HSET hash f" + i + " " + "b".repeat(100));
+      redis.run("SREM set m" + i);
+    }
+    assertThat(snapshots.retainedBytes()).isGreaterThan(members * 100L);
+    while (walk.walk(1_000, 1 << 20)) {
+      redis.run("HDEL hash f" + random.nextInt(members));
+    }
+    assertThat(loaded()).as("seed %d", seed).isEqualTo(then);
+  }
 }

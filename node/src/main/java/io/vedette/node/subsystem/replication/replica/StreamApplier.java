@@ -120,7 +120,10 @@ public final class StreamApplier {
   private void applyHeld() {
     try {
       parser.parse(held, RespLimits.AUTHENTICATED);
-      applyWhole(held, 0);
+      if (applyWhole(held, 0) == 0 && unsupported == null) {
+        // An inline command has no raw bytes, so it was not copied.
+        unsupported = "inline EXEC";
+      }
     } catch (ProtocolException e) {
       throw new IllegalStateException(
           "cannot parse commands that were parsed successfully before", e);

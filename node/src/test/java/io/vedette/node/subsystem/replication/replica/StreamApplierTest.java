@@ -243,4 +243,12 @@ class StreamApplierTest {
         .isLessThan(2L * text.length());
     assertThat(log.offset()).isEqualTo(2L * text.length());
   }
+
+  @Test
+  void stopsIfAnInlineCommandEndsAHeldTransaction() throws ProtocolException {
+    assertThat(feed(resp("MULTI", "SET a 1"), 1000)).isNull();
+    assertThat(feed("EXEC\r\n" + resp("SET b 2"), 1000)).isEqualTo("inline EXEC");
+    assertThat(executed).isEmpty();
+    assertThat(log.offset()).isZero();
+  }
 }

@@ -182,7 +182,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     return removed;
   }
 
-  /** Returns a hash with only the live fields. */
+  /** Returns a hash with only the live fields. It shares their memory. */
   HashValue liveCopy(long nowMs) {
     if (isPacked()) {
       ExpiringHash copy = copy();
@@ -190,15 +190,14 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
       return copy;
     }
     MemberLayout layout = MemberLayout.BEFORE_VALUE;
-    MemberTable live = MemberTable.withSlabs(layout, 0);
+    MemberTable live = table().copy();
     table()
         .forEach(
             entry -> {
               int at = layout.memberOffset(entry);
               int length = layout.memberLength(entry);
-              if (!isExpired(entry, at, length, nowMs)) {
-                live.locate(entry, at, length);
-                live.putLocated(entry, table().attachment(entry));
+              if (isExpired(entry, at, length, nowMs)) {
+                live.remove(entry, at, length);
               }
             });
     return new HashValue(live);

@@ -345,6 +345,11 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   }
 
   @Override
+  public long clonedBytes() {
+    return isPacked() ? 0 : table.clonedBytes();
+  }
+
+  @Override
   public HashValue copy() {
     return isPacked()
         ? new HashValue(Arrays.copyOfRange(bytes(), from(), bytes().length), 0)

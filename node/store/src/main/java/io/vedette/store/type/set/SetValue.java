@@ -355,6 +355,11 @@ public final class SetValue extends PackableValue {
   }
 
   @Override
+  public long clonedBytes() {
+    return isPacked() ? 0 : table.clonedBytes();
+  }
+
+  @Override
   public SetValue copy() {
     return isPacked()
         ? new SetValue(form, Arrays.copyOfRange(bytes(), from(), bytes().length), 0)

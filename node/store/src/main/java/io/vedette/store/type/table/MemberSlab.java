@@ -43,7 +43,7 @@ final class MemberSlab {
 
   /** Returns a writable copy for a newer copy-on-write generation. */
   MemberSlab copy(int inEpoch) {
-    MemberSlab copy = new MemberSlab(inEpoch, cellBytes, chunks.copyOf(chunks.length()), capacity);
+    MemberSlab copy = new MemberSlab(inEpoch, cellBytes, chunks.copyOnWrite(), capacity);
     copy.size = size;
     copy.sharedChunks.set(0, chunkCount());
     return copy;

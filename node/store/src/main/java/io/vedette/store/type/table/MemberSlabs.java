@@ -25,6 +25,7 @@ final class MemberSlabs {
   private final MemberSlab[] slabs;
 
   private long bytes;
+  private long clonedBytes;
 
   MemberSlabs(int epoch) {
     this(epoch, new MemberSlab[MAX_ENTRY_BYTES], OBJECT_BYTES);
@@ -38,11 +39,18 @@ final class MemberSlabs {
 
   /** Returns a writable copy for a newer copy-on-write generation. */
   MemberSlabs copy(int inEpoch) {
-    return new MemberSlabs(inEpoch, slabs.clone(), bytes);
+    MemberSlabs copy = new MemberSlabs(inEpoch, slabs.clone(), bytes);
+    copy.clonedBytes = clonedBytes;
+    return copy;
   }
 
   long memoryBytes() {
     return bytes;
+  }
+
+  /** Returns a running total of the chunks that were cloned to change an entry. */
+  long clonedBytes() {
+    return clonedBytes;
   }
 
   static int length(int address) {
@@ -68,7 +76,10 @@ final class MemberSlabs {
 
   /** Returns the array that holds an entry, for writing. */
   byte[] ownChunk(int address) {
-    return own(length(address)).ownChunk(cell(address));
+    byte[] before = chunk(address);
+    byte[] own = own(length(address)).ownChunk(cell(address));
+    clonedBytes += own == before ? 0 : own.length;
+    return own;
   }
 
   /** Returns the position of an entry in its chunk. */

@@ -143,6 +143,11 @@ public final class MemberTable {
         + attachedBytes;
   }
 
+  /** Returns a running total of the bytes in slabs that writes have cloned. */
+  public long clonedBytes() {
+    return slabs == null ? 0 : slabs.clonedBytes();
+  }
+
   long hash(byte[] entry) {
     return KeyHash.hash(seed, entry, layout.memberOffset(entry), layout.memberLength(entry));
   }
@@ -482,7 +487,7 @@ public final class MemberTable {
 
   private void link(MemberSegment segment) {
     if (directoryEpoch != epoch) {
-      directory = directory.copyOf(directory.length());
+      directory = directory.copyOnWrite();
       directoryEpoch = epoch;
     }
     int from = (int) (segment.prefix >>> shift);
