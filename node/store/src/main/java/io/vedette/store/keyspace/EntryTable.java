@@ -242,6 +242,9 @@ final class EntryTable {
               && after.value() instanceof PartlyExpiring
                   != before.value() instanceof PartlyExpiring;
       reportChange(before, oldBytes, keepsFields ? oldBytes : 0);
+      if (keepsFields && snapshot != null) {
+        snapshot.onValueConverted(before.value(), ((ObjectEntry) entry).value());
+      }
       Entry.end(old);
     }
   }

@@ -21,6 +21,9 @@ public interface SnapshotConsumer {
    */
   default void onValueChanged(Value value, long oldBytes, long newBytes) {}
 
+  /** Reports that another value object has taken over the elements of a value. */
+  default void onValueConverted(Value before, Value after) {}
+
   /** Whether the consumer has yet to write some of the entries that it has received. */
   default boolean hasWaiting() {
     return false;

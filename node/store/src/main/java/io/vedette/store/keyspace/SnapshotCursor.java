@@ -125,6 +125,11 @@ public final class SnapshotCursor {
     consumer.onValueChanged(value, oldBytes, newBytes);
   }
 
+  /** See {@link SnapshotConsumer#onValueConverted}. */
+  void onValueConverted(Value before, Value after) {
+    consumer.onValueConverted(before, after);
+  }
+
   /** Passes an entry to the consumer before it is modified. */
   void take(int database, Object entry) {
     consumer.entry(database, entry);

@@ -253,6 +253,11 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     }
 
     @Override
+    public void onValueConverted(Value before, Value after) {
+      entries.onValueConverted(before, after);
+    }
+
+    @Override
     public boolean hasWaiting() {
       return entries.hasWaiting();
     }

@@ -137,6 +137,16 @@ final class SnapshotEntries implements SnapshotConsumer {
     retainedBytes += large.retainedBytes();
   }
 
+  @Override
+  public void onValueConverted(Value before, Value after) {
+    Waiting large = largeValues.remove(before);
+    if (large != null) {
+      large.live = after;
+      large.clonedBytes = after.clonedBytes();
+      largeValues.put(after, large);
+    }
+  }
+
   /**
    * Estimates the bytes that one write replaces: an average element of a collection, or the part of
    * a string that is copied on write.

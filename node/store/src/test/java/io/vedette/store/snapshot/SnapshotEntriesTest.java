@@ -217,4 +217,15 @@ class SnapshotEntriesTest {
     }
     assertThat(loaded()).as("seed %d", seed).isEqualTo(then);
   }
+
+  @Test
+  void aHashIsStillCountedAfterItsFirstFieldExpiry() {
+    redis.run("HSET page small v data " + "v".repeat(300_000));
+    SnapshotSource.Walk walk = begin();
+    redis.run("HEXPIRE page 99 FIELDS 1 small");
+    redis.run("DEL page");
+    assertThat(snapshots.retainedBytes()).isGreaterThan(300_000L);
+    finish(walk);
+    assertThat(snapshots.retainedBytes()).isZero();
+  }
 }
