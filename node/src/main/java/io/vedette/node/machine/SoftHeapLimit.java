@@ -26,7 +26,7 @@ import javax.management.openmbean.CompositeData;
  * when necessary. It is not used for an embedded server.
  */
 public final class SoftHeapLimit {
-  /** The minimum headroom for garbage. ZGC keeps more than 32 MB of it in reserve. */
+  /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
   private static final long MIN_HEADROOM_BYTES = 96L << 20;
 
   /** The headroom holds the allocations of one second, up to this size. */
