@@ -13,6 +13,7 @@ import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteChange;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
@@ -81,6 +82,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   /** Requests a step of recovery. The reply is the reason for a rejection; empty if accepted. */
   record Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) implements Input {}
+
+  record ChangeSite(SiteChange change) implements Input {}
 
   enum CancelReshard implements Input {
     INSTANCE
@@ -234,6 +237,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       }
       case Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) -> {
         replyTo.tell(core.requestRecovery(request, nowMs));
+        perform(core.tick(nowMs));
+      }
+      case ChangeSite(SiteChange change) -> {
+        core.requestSiteChange(change, nowMs);
         perform(core.tick(nowMs));
       }
       case CancelReshard _ -> {

@@ -11,8 +11,11 @@ import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.sentinel.api.CopyQuery;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
@@ -77,6 +80,16 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   @Override
   public BackupStatus backupStatus() {
     return backups.status();
+  }
+
+  @Override
+  public SiteStatus siteStatus() {
+    return backups.siteStatus();
+  }
+
+  @Override
+  public Refusal requestSite(SiteRequest request) {
+    return backups.requestSite(request);
   }
 
   @Override

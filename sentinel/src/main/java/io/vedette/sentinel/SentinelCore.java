@@ -17,6 +17,7 @@ import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -303,6 +304,11 @@ public final class SentinelCore {
   public Optional<String> requestRecovery(RecoveryRequest request, long nowMs) {
     tickScheduler.alert(nowMs);
     return reconciler.recoveryRequests().request(request, nowMs);
+  }
+
+  /** Requests a change of the site. The effects are returned by the next {@link #tick}. */
+  public void requestSiteChange(SiteChange change, long nowMs) {
+    reconciler.siteChanges().request(change, nowMs);
   }
 
   /** Rebalances shard copies onto new nodes without waiting for a period of stability. */

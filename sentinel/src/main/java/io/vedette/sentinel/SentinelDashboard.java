@@ -11,6 +11,8 @@ import io.vedette.http.dashboard.DashboardQueries;
 import io.vedette.http.dashboard.DashboardSource;
 import io.vedette.http.dashboard.DashboardViewer;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.json.Json;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.api.SizeSettings;
@@ -122,11 +124,20 @@ final class SentinelDashboard implements DashboardSource {
     json.putAll(stats);
     BackupStatus backups = control.backupStatus();
     json.put("backups", backups.summary());
+    SiteStatus site = control.siteStatus();
+    json.put("site", site.isInUse() ? site.summary() : "");
+    List<Object> problemReasons = new ArrayList<>((List<?>) stats.get("troubles"));
     if (!backups.error().isEmpty()) {
-      List<Object> problemReasons = new ArrayList<>((List<?>) stats.get("troubles"));
       problemReasons.add("backups are failing: " + backups.error());
-      json.put("troubles", problemReasons);
     }
+    if (!site.error().isEmpty()) {
+      problemReasons.add("the standby is failing: " + site.error());
+    }
+    if (site.role() == SiteRole.FENCED) {
+      problemReasons.add("another site was promoted, so this cluster refuses writes");
+    }
+    json.put("troubles", problemReasons);
+
     json.put("use", known);
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
 
@@ -171,11 +172,18 @@ final class SentinelGuardian {
     answerStopRequests(control);
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
-    recovery.thenAccept(state -> followGroup(state.committed()));
+    Consumer<Topology> topologies =
+        topology -> {
+          followGroup(topology);
+          backups.onTopology(topology);
+        };
+    recovery.thenAccept(state -> topologies.accept(state.committed()));
     recovery.whenComplete(
         (state, failure) -> {
           wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
-          backups.start(() -> SentinelRoutes.look(control, views -> views));
+          backups.start(
+              () -> SentinelRoutes.look(control, views -> views),
+              change -> sentinel.tell(new SentinelActor.ChangeSite(change)));
           open(system, port, state, failure);
         });
     return new SentinelEffectsAdapter(
@@ -185,7 +193,7 @@ final class SentinelGuardian {
         transport,
         SentinelEffectsAdapter.greeting(authPass, config.id()),
         control,
-        this::followGroup,
+        topologies,
         () -> {
           new RemovalMarker(settings.dir()).write();
           control.shutdown();

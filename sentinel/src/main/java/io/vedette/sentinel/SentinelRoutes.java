@@ -39,6 +39,7 @@ final class SentinelRoutes {
             _ ->
                 look(control, views -> SentinelMetrics.of(views, events))
                     .thenApply(metrics -> BackupMetrics.collect(control.backupStatus(), metrics))
+                    .thenApply(metrics -> BackupMetrics.collect(control.siteStatus(), metrics))
                     .thenApply(JvmMetrics::collect)
                     .thenApply(MetricSet::answer))
         .get(

@@ -65,6 +65,8 @@ public final class SentinelSettings {
           AgreedSetting.UNSET,
           AgreedSetting.UNSET,
           Integer.MAX_VALUE);
+  static final Directive<String> STANDBY_OF =
+      Directive.text("standby-of", "").unless(BackupSettings::destinationError);
   static final Directive<String> DIR = Directive.text("dir", "");
   static final Directive<String> AUTH_PASS = Directive.password("auth-pass");
 
@@ -97,6 +99,8 @@ public final class SentinelSettings {
           BackupSettings.RETENTION_GRACE,
           BackupSettings.ARCHIVE,
           BackupSettings.ARCHIVE_INTERVAL,
+          BackupSettings.STANDBY_DELAY,
+          STANDBY_OF,
           DIR,
           LoginDirectives.REQUIREPASS,
           AUTH_PASS,
@@ -136,6 +140,11 @@ public final class SentinelSettings {
       if (settings.values.isDefault(needed)) {
         throw new ConfigException("the required directive '" + needed.name() + "' is missing");
       }
+    }
+    if (!settings.get(STANDBY_OF).isEmpty()
+        && !settings.get(BackupSettings.DESTINATION).isEmpty()) {
+      throw new ConfigException(
+          "standby-of also sets the destination, which both sites share; remove backup-destination");
     }
     return settings;
   }
@@ -204,7 +213,11 @@ public final class SentinelSettings {
 
   /** Returns the backup settings of the configuration file, by directive. */
   Map<String, String> backupDefaults() {
-    return values.matching(BackupQueries.SETTINGS);
+    Map<String, String> defaults = new TreeMap<>(values.matching(BackupQueries.SETTINGS));
+    if (!get(STANDBY_OF).isEmpty()) {
+      defaults.put(BackupSettings.DESTINATION.name(), get(STANDBY_OF));
+    }
+    return defaults;
   }
 
   /**
@@ -234,7 +247,8 @@ public final class SentinelSettings {
           get(BALANCE_AFTER),
           get(UNCLEAN_ELECTION_AFTER),
           get(MAJORITY_ELECTION_AFTER),
-          get(ControlDirectives.ZONE));
+          get(ControlDirectives.ZONE),
+          !get(STANDBY_OF).isEmpty());
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

@@ -59,7 +59,8 @@ class SentinelActorTest {
         0,
         0,
         0,
-        "");
+        "",
+        false);
   }
 
   @TempDir Path dir;

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "[2] Needs 'enable-drills yes' on the node.",
       "[3] Creates a temporary cluster; needs root and xfsprogs."
     },
-    subcommands = {ChaosCommand.class, RestoreDrillCommand.class},
+    subcommands = {ChaosCommand.class, RestoreDrillCommand.class, SiteDrillCommand.class},
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -108,7 +108,8 @@ public final class MasterDrillCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (fault == null) {
-      throw new ParameterException(spec.commandLine(), "specify a FAULT, chaos or restore");
+      throw new ParameterException(
+          spec.commandLine(), "specify a FAULT, chaos, restore or lose-site");
     }
     MasterFault wanted =
         Arrays.stream(MasterFault.values())
@@ -121,7 +122,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
                             + fault
                             + "'; choose from "
                             + String.join(", ", new Faults())
-                            + ", chaos, restore"));
+                            + ", chaos, restore, lose-site"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
     output.requireWritable();
     DrillReport report = wanted.isPowerLoss() ? withoutPower(options) : inUse(options);

@@ -50,6 +50,7 @@ import io.vedette.node.subsystem.replication.SharedBacklog;
 import io.vedette.node.subsystem.script.ScriptSubsystem;
 import io.vedette.node.subsystem.server.ServerSubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownSubsystem;
+import io.vedette.node.subsystem.site.SiteSubsystem;
 import io.vedette.node.subsystem.slots.CommandPath;
 import io.vedette.node.subsystem.slots.SlotsSubsystem;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
@@ -289,12 +290,14 @@ public final class CopyAssembly {
               adapters.peers().orElseGet(this::peerConnector),
               () -> control.control().role() == CopyRole.MASTER);
       add(new ExactlyOnceSubsystem(copy, internal));
+      add(new SiteSubsystem(copy, control.control(), replication));
       CutSubsystem cuts =
           add(
               new CutSubsystem(
                   copy,
                   cutHolds,
                   replication,
+                  confirm,
                   slots.migrationState(),
                   internal,
                   replicationSubsystem.snapshots()::isTaken));

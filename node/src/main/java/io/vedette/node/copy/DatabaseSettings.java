@@ -2,6 +2,7 @@ package io.vedette.node.copy;
 
 import io.vedette.control.BackupQueries;
 import io.vedette.node.subsystem.control.ClusterDirectives;
+import io.vedette.node.subsystem.control.SiteGuard;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.runtime.config.ConfigSet;
@@ -39,7 +40,7 @@ public final class DatabaseSettings {
   /** Lazy holder: loaded on first use. */
   private static final class Known {
     static final Directives DIRECTIVES =
-        CopyDirectives.with(List.of(ClusterDirectives.CLUSTER_CLIENTS));
+        CopyDirectives.with(List.of(ClusterDirectives.CLUSTER_CLIENTS, SiteGuard.MAX_ARCHIVE_LAG));
   }
 
   private final ConfigSet config;

@@ -163,10 +163,15 @@ public final class ServingState implements CopyState, Subsystem {
   /**
    * Refuses reads on a fenced master. A handover does not wait for the lease to expire, so the new
    * master may already accept writes. With keymiss events enabled, reads through a proxy are
-   * refused too, because those events would no longer reach the proxies' subscribers.
+   * refused too, because those events would no longer reach the proxies' subscribers. A standby
+   * also refuses reads while it is syncing.
    */
   @Override
   public Refusal fencedReadRefusal(Session client) {
+    Refusal syncing = control == null ? null : control.site().readRefusal();
+    if (syncing != null) {
+      return syncing;
+    }
     return control != null
             && control.isHandingOver()
             && (confirm.guardsReads(client)
@@ -198,6 +203,12 @@ public final class ServingState implements CopyState, Subsystem {
       Refusal roleError = roleRefusal(isAdmitted);
       if (roleError != null) {
         return roleError;
+      }
+    }
+    if (control != null && control.role() == CopyRole.MASTER) {
+      Refusal siteError = control.site().writeRefusal(clock.lastLeaseMs());
+      if (siteError != null) {
+        return siteError;
       }
     }
     if (replication.guards().lacksReplicas()) {

@@ -5,6 +5,7 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.ShutdownGate;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.node.subsystem.control.ClusterDirectives;
+import io.vedette.node.subsystem.control.SiteGuard;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
@@ -67,6 +68,7 @@ public final class NodeDirectives {
         TRUNK_MIN_COPIES,
         DrillSubsystem.ENABLE_DRILLS,
         ClusterDirectives.CLUSTER_CLIENTS,
+        SiteGuard.MAX_ARCHIVE_LAG,
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.COALESCE_US,

@@ -18,7 +18,8 @@ public final class BackupQueries {
           "backup-retention",
           "backup-retention-grace",
           "backup-archive",
-          "backup-archive-interval");
+          "backup-archive-interval",
+          "backup-standby-delay");
 
   /** Takes patterns, and returns a {@code name value} line for each matching setting. */
   public static final String GET = "backup-config-get";
@@ -28,6 +29,9 @@ public final class BackupQueries {
 
   /** Returns the status of the backup job as one sentinel sees it. */
   public static final String STATUS = "backup-status";
+
+  /** Passes the arguments of {@code SENTINEL STANDBY} to the sentinel that runs the backup job. */
+  public static final String SITE_REQUEST = "site-request";
 
   /**
    * The error for a user with limited permissions. All permissions are required because the backup

@@ -17,6 +17,10 @@ public enum ErrorCode {
   NOMASTERLINK("NOMASTERLINK", Retry.NONE),
   INPROG("INPROG", Retry.NONE),
   NOGOODSLAVE("NOGOODSLAVE", Retry.NONE),
+  /**
+   * No copy of this cluster accepts the write. It precedes the shorter prefix, which it contains.
+   */
+  READONLY_SITE("READONLY This cluster", Retry.NONE),
   READONLY("READONLY", Retry.IN_ORDER),
   LOADING("LOADING", Retry.IN_ORDER),
   MASTERDOWN("MASTERDOWN", Retry.IN_ORDER),

@@ -19,6 +19,7 @@ import java.util.Set;
  *     that it does not own, whichever client sends them
  * @param databaseId tells this database from others of the same name; or {@link #NO_ID}
  * @param sentinels the voting sentinels; or {@link SentinelGroup#NONE}
+ * @param site whether the cluster is a primary or a standby
  */
 public record Topology(
     TopologyVersion version,
@@ -26,7 +27,8 @@ public record Topology(
     List<SlotMove> moves,
     int handovers,
     long databaseId,
-    SentinelGroup sentinels) {
+    SentinelGroup sentinels,
+    Site site) {
   /** The number of shards that the proxy's SCAN cursor can address. */
   public static final int MAX_SHARDS = 1024;
 
@@ -69,7 +71,7 @@ public record Topology(
   /** Creates a topology without a database ID. */
   public Topology(
       TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
-    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE);
+    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE, Site.INITIAL);
   }
 
   /** Creates a topology in which no slot is migrating or has ever changed owner. */
@@ -171,15 +173,34 @@ public record Topology(
 
   /** Returns this topology with a different list of shards. */
   public Topology withShards(List<Shard> newShards) {
-    return new Topology(version, newShards, moves, handovers, databaseId, sentinels);
+    return new Topology(version, newShards, moves, handovers, databaseId, sentinels, site);
   }
 
   public Topology withDatabaseId(long id) {
-    return new Topology(version, shards, moves, handovers, id, sentinels);
+    return new Topology(version, shards, moves, handovers, id, sentinels, site);
   }
 
   public Topology withSentinels(SentinelGroup group) {
-    return new Topology(version, shards, moves, handovers, databaseId, group);
+    return new Topology(version, shards, moves, handovers, databaseId, group, site);
+  }
+
+  public Topology withSite(Site newSite) {
+    return new Topology(version, shards, moves, handovers, databaseId, sentinels, newSite);
+  }
+
+  /** Returns this topology with one more change of slot owners. */
+  public Topology afterHandover() {
+    return new Topology(version, shards, moves, handovers + 1, databaseId, sentinels, site);
+  }
+
+  /** Returns the slots of each shard, in shard order. */
+  public List<SlotSet> slots() {
+    return shards.stream().map(Shard::slots).toList();
+  }
+
+  /** Returns the epoch of each shard, in shard order. */
+  public List<Long> epochs() {
+    return shards.stream().map(Shard::epoch).toList();
   }
 
   public TopologyStamp stamp() {
@@ -188,10 +209,10 @@ public record Topology(
 
   /** Returns this topology with a different list of slot migrations. */
   public Topology with(List<SlotMove> otherMoves) {
-    return new Topology(version, shards, otherMoves, handovers, databaseId, sentinels);
+    return new Topology(version, shards, otherMoves, handovers, databaseId, sentinels, site);
   }
 
   public Topology at(TopologyVersion newVersion) {
-    return new Topology(newVersion, shards, moves, handovers, databaseId, sentinels);
+    return new Topology(newVersion, shards, moves, handovers, databaseId, sentinels, site);
   }
 }

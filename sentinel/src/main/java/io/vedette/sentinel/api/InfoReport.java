@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.sentinel.view.SentinelViews;
@@ -60,11 +61,13 @@ final class InfoReport {
   }
 
   /** Returns the Sentinel section for a Vedette database. */
-  static Map<String, Object> ofDatabase(SentinelViews views, BackupStatus backups) {
+  static Map<String, Object> ofDatabase(
+      SentinelViews views, BackupStatus backups, SiteStatus site) {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("vedette_topology", views.topology().version());
     more.put("vedette_disk", views.diskStall().isEmpty() ? "ok" : "stalled, " + views.diskStall());
     more.putAll(backups.fields());
+    more.putAll(site.fields());
     return ofMasters(views.infoLines(), views.tiltMs(), 0, 0, more);
   }
 

@@ -1,8 +1,11 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.view.SentinelViews;
@@ -82,6 +85,11 @@ public interface SentinelControl {
   BackupConfig backupConfig();
 
   BackupStatus backupStatus();
+
+  SiteStatus siteStatus();
+
+  /** Requests a change of the site's role; returns why it is refused, or null. */
+  Refusal requestSite(SiteRequest request);
 
   /** Returns how many milliseconds each unresponsive peer has been silent, by control address. */
   Map<Endpoint, Long> silentPeers();

@@ -1,10 +1,12 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.control.message.Role;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
@@ -47,6 +49,7 @@ final class SentinelSubcommands {
                 sub("recover", this::recover),
                 sub("leave", this::leave),
                 sub("stay", this::stay),
+                sub("standby", this::standby),
                 sub("spread", this::spread),
                 sub("is-master-down-by-addr", this::replyIsMasterDown),
                 sub("reset", this::reset),
@@ -210,6 +213,17 @@ final class SentinelSubcommands {
       return;
     }
     context.control().recover(request, deferReply(session));
+  }
+
+  private void standby(SentinelSession session, String[] args, ReplyBuffer out) {
+    Optional<SiteRequest> request = SiteRequest.parse(List.of(args).subList(2, args.length));
+    Refusal refusal =
+        request.isEmpty() ? SiteRequest.USAGE : context.control().requestSite(request.get());
+    if (refusal == null) {
+      out.ok();
+    } else {
+      out.error(refusal.reply());
+    }
   }
 
   /** Returns the callback that replies with an error, or with OK if there is none. */

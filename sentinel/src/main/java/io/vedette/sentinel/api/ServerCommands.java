@@ -50,7 +50,11 @@ final class ServerCommands {
         (views, reply) ->
             reply.verbatim(
                 new InfoReport(
-                        facts, InfoReport.ofDatabase(views, context.control().backupStatus()))
+                        facts,
+                        InfoReport.ofDatabase(
+                            views,
+                            context.control().backupStatus(),
+                            context.control().siteStatus()))
                     .render(sections)));
   }
 

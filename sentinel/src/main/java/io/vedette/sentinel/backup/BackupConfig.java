@@ -6,6 +6,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,10 +86,28 @@ public final class BackupConfig {
    * @throws InvalidValueException if a later release has set a value that this one does not know
    */
   BackupSettings current() throws InvalidValueException {
+    return BackupSettings.of(parse());
+  }
+
+  /** Like {@link #current}, for {@code backup-standby-delay}. */
+  Duration standbyDelay() throws InvalidValueException {
+    return parse().get(BackupSettings.STANDBY_DELAY);
+  }
+
+  private ConfigSet parse() throws InvalidValueException {
     List<String> pairs = new ArrayList<>();
     get(List.of("*")).forEach((name, value) -> pairs.addAll(List.of(name, value)));
     ConfigSet values = new ConfigSet(DIRECTIVES);
     values.change(pairs, false);
-    return BackupSettings.of(values);
+    return values;
+  }
+
+  /**
+   * Makes the destination of the configuration file a database-wide setting, unless there is one.
+   */
+  void publishDestination(String destination) {
+    if (!databaseSettings.get().containsKey(BackupSettings.DESTINATION.name())) {
+      publisher.accept(BackupSettings.DESTINATION.name(), destination);
+    }
   }
 }

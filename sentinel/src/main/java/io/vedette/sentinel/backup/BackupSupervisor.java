@@ -1,5 +1,6 @@
 package io.vedette.sentinel.backup;
 
+import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.schedule.BackupJob;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.backup.schedule.BackupStatus;
@@ -9,17 +10,26 @@ import io.vedette.backup.schedule.RunnerChoice.State;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops this sentinel's {@link BackupJob}. While a destination is set, it polls the
- * other sentinels for {@link RunnerChoice} and for the status of the job. It has a thread of its
- * own, which never touches the destination and sleeps while backups are off.
+ * Starts and stops this sentinel's {@link SiteJob} and, on a primary site, its {@link BackupJob}.
+ * While a destination is set, it polls the other sentinels for {@link RunnerChoice} and for the
+ * status of the job. It has a thread of its own, which never touches the destination and sleeps
+ * while backups are off.
  */
 public final class BackupSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger("Backup");
@@ -43,18 +54,23 @@ public final class BackupSupervisor {
    */
   private static final int START_ROUNDS = 3;
 
+  private static final String NO_RUNNER = "no sentinel runs the backup job at the moment";
   private static final String NO_MAJORITY =
       "this sentinel has no topology or no contact with a majority of the sentinels";
 
   /** A sentinel's answer to {@link BackupQueries#STATUS}. */
-  private record Report(State state, BackupStatus status, long receivedNs) {
+  private record Report(State state, BackupStatus status, SiteStatus site, long receivedNs) {
+    Report(State state, BackupStatus status) {
+      this(state, status, SiteStatus.NONE, 0);
+    }
+
     static Report parse(String text) {
       State state = State.valueOf(text.lines().findFirst().orElseThrow());
-      return new Report(state, BackupStatus.parse(text), System.nanoTime());
+      return new Report(state, BackupStatus.parse(text), SiteStatus.parse(text), System.nanoTime());
     }
 
     String text() {
-      return state + "\n" + lines(status.fields(), ":");
+      return state + "\n" + lines(status.fields(), ":") + "\n" + lines(site.fields(), ":");
     }
   }
 
@@ -67,14 +83,21 @@ public final class BackupSupervisor {
   private final Map<Endpoint, Report> peers = new ConcurrentHashMap<>();
   private final GapCounter gaps = new GapCounter();
   private volatile BackupStatus status = BackupStatus.OFF;
-  private volatile Report own = new Report(State.INELIGIBLE, BackupStatus.OFF, 0);
+  private volatile Report own = new Report(State.INELIGIBLE, BackupStatus.OFF);
   private Supplier<CompletableFuture<SentinelViews>> views;
 
   /** The settings that were read last; null before the first round. */
   private BackupSettings seen;
 
-  /** Null unless this sentinel runs the job. */
-  private BackupJob job;
+  private Consumer<SiteChange> siteChanges;
+
+  /** Null unless this sentinel runs the jobs. */
+  private volatile SiteJob siteJob;
+
+  /** Null unless this sentinel runs the jobs of a primary site. */
+  private volatile BackupJob job;
+
+  private long jobTerm;
 
   private long unopposedRounds;
 
@@ -92,13 +115,25 @@ public final class BackupSupervisor {
     this.config = config;
     this.wire = wire;
     this.settings = new BackupConfig(configured, wire.settings()::texts, wire.settings()::publish);
-    this.source = new BackupSource(wire, authPass);
+    this.source = new BackupSource(wire, settings, authPass);
     source.addSentinel(config.id());
   }
 
-  /** Starts to answer queries and to follow the settings, given a source of state snapshots. */
-  public void start(Supplier<CompletableFuture<SentinelViews>> snapshots) {
+  /**
+   * Starts to answer queries and to follow the settings.
+   *
+   * @param changes passes a change of the site to the sentinel's core
+   */
+  public void start(
+      Supplier<CompletableFuture<SentinelViews>> snapshots, Consumer<SiteChange> changes) {
     views = snapshots;
+    siteChanges = changes;
+    answer(
+        BackupQueries.SITE_REQUEST,
+        text -> {
+          SiteRequest.parse(BackupQueries.decode(text)).ifPresent(this::passToJob);
+          return BackupConfig.OK;
+        });
     answer(BackupQueries.STATUS, _ -> own.text());
     answer(BackupQueries.GET, text -> lines(settings.get(BackupQueries.decode(text)), " "));
     answer(BackupQueries.SET, text -> settings.set(BackupQueries.decode(text)));
@@ -128,18 +163,64 @@ public final class BackupSupervisor {
 
   /** Returns the status of the job, whichever sentinel runs it. Thread-safe. */
   public BackupStatus status() {
-    return status;
+    // Another site takes the backups of a standby, so monitoring must not find them overdue.
+    return source.topology().site().role().isArchiving() ? status : BackupStatus.OFF;
   }
 
-  private BackupStatus runnerStatus() {
+  /** Returns the status of the site, whichever sentinel runs its job. Thread-safe. */
+  public SiteStatus siteStatus() {
+    SiteJob local = siteJob;
+    Site site = source.topology().site();
+    Report runner = runnerReport();
+    if (runner.state() != State.RUNNING && site.role() != SiteRole.PRIMARY) {
+      String reason = runner.status().isEnabled() ? NO_RUNNER : "backup-destination is not set";
+      return SiteStatus.failed(reason).at(site, 0);
+    }
+    return local == null
+        ? runner.site().at(site, System.currentTimeMillis())
+        : local.controller().status();
+  }
+
+  /** Passes a request to the sentinel that runs the jobs; returns why it is refused, or null. */
+  public Refusal requestSite(SiteRequest request) {
+    Refusal refusal = request.refusal(source.topology().site());
+    if (refusal == null) {
+      passToJob(request);
+      String text = BackupQueries.encode(request.arguments());
+      peers.keySet().forEach(peer -> wire.queries().ask(peer, BackupQueries.SITE_REQUEST, text));
+    }
+    return refusal;
+  }
+
+  private void passToJob(SiteRequest request) {
+    SiteJob local = siteJob;
+    if (local != null) {
+      local.controller().request(request);
+      local.wakeUp();
+    }
+  }
+
+  /** Called with each committed topology, because a change of roles must not wait for a round. */
+  public void onTopology(Topology topology) {
+    Topology before = source.topology();
+    source.setTopology(topology);
+    SiteJob local = siteJob;
+    if (local != null && !topology.epochs().equals(before.epochs())) {
+      local.wakeUp();
+    }
+    if (!topology.site().equals(before.site())) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private Report runnerReport() {
     Report local = own;
     return local.state() == State.RUNNING || !local.status().isEnabled()
-        ? local.status()
+        ? local
         : peers.values().stream()
             .filter(peer -> peer.state() == State.RUNNING)
             .findAny()
-            .orElse(local)
-            .status();
+            .orElse(local);
   }
 
   private void run() {
@@ -147,14 +228,14 @@ public final class BackupSupervisor {
       try {
         runRound(awaitStableSettings());
       } catch (InvalidValueException | RuntimeException | Error e) {
-        stopJob();
+        stopJobs();
         BackupStatus failed = BackupStatus.failed(settings.destination(), e.toString());
         if (!failed.equals(own.status())) {
           LOG.warn("Cannot run scheduled backups: {}", e.toString());
         }
-        own = new Report(State.INELIGIBLE, failed, 0);
+        own = new Report(State.INELIGIBLE, failed);
       }
-      status = gaps.update(runnerStatus());
+      status = gaps.update(runnerReport().status());
       if (own.status().isEnabled()) {
         LockSupport.parkNanos(ROUND_NS);
       } else if (settings.destination().isEmpty()) {
@@ -178,11 +259,11 @@ public final class BackupSupervisor {
     return seen;
   }
 
-  private void runRound(BackupSettings wanted) {
+  private void runRound(BackupSettings wanted) throws InvalidValueException {
     if (!wanted.isEnabled()) {
-      stopJob();
+      stopJobs();
       peers.clear();
-      own = new Report(State.INELIGIBLE, BackupStatus.OFF, 0);
+      own = new Report(State.INELIGIBLE, BackupStatus.OFF);
       return;
     }
     SentinelViews state = views.get().join();
@@ -197,20 +278,43 @@ public final class BackupSupervisor {
       next = State.STANDBY;
     }
     if (next != State.RUNNING || !own.status().destination().equals(wanted.destination())) {
-      stopJob();
+      stopJobs();
     }
     if (next != State.RUNNING) {
       String error = next == State.INELIGIBLE ? NO_MAJORITY : "";
-      own = new Report(next, BackupStatus.withoutRunner(wanted, error), 0);
+      own = new Report(next, BackupStatus.withoutRunner(wanted, error));
       return;
+    }
+    if (siteJob == null) {
+      siteJob = new SiteJob(source, settings, wanted.destination(), this::archiver, siteChanges);
+      siteJob.controller().setDelayMs(settings.standbyDelay().toMillis());
+      siteJob.start();
+    }
+    siteJob.controller().setDelayMs(settings.standbyDelay().toMillis());
+    own = new Report(next, runBackups(wanted), siteJob.controller().status(), 0);
+  }
+
+  private Optional<Archiver> archiver() {
+    return Optional.ofNullable(job).flatMap(BackupJob::archiver);
+  }
+
+  /** Runs the backups if this site is the primary, and returns their status. */
+  private BackupStatus runBackups(BackupSettings wanted) {
+    Site site = source.topology().site();
+    if (!site.role().isArchiving() || site.term() != jobTerm) {
+      stopBackups();
+    }
+    if (!site.role().isArchiving()) {
+      return BackupStatus.withoutRunner(wanted, "");
     }
     if (job == null) {
       LOG.info("This sentinel now runs the scheduled backups to {}", wanted.destination());
       BackupStorage storage = BackupStorage.at(wanted.destination());
+      jobTerm = site.term();
       job = BackupJob.start(source, storage, wanted, LOG::info, LOG::warn);
     }
     job.update(wanted);
-    own = new Report(next, job.status(config.name()), 0);
+    return job.status(config.name());
   }
 
   /** Updates the job's view of the database, and returns whether this sentinel may run the job. */
@@ -248,7 +352,15 @@ public final class BackupSupervisor {
         .toList();
   }
 
-  private void stopJob() {
+  private void stopJobs() {
+    if (siteJob != null) {
+      siteJob.stop();
+      siteJob = null;
+    }
+    stopBackups();
+  }
+
+  private void stopBackups() {
     if (job != null) {
       LOG.info(
           "This sentinel stops running the scheduled backups to {}", own.status().destination());

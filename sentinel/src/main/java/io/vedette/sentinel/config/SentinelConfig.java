@@ -34,6 +34,7 @@ import java.util.Objects;
  * @param majorityElectionAfterMs how long a majority of restarted voters waits for the others; 0:
  *     for ever; {@link AgreedSetting#UNSET}: as the database has recorded
  * @param zone this sentinel's {@code availability-zone}; empty if not set
+ * @param isStandby whether a cluster that this sentinel creates is a standby
  */
 public record SentinelConfig(
     String name,
@@ -55,7 +56,8 @@ public record SentinelConfig(
     int balanceAfterMs,
     int uncleanElectionAfterMs,
     int majorityElectionAfterMs,
-    String zone) {
+    String zone,
+    boolean isStandby) {
   public SentinelConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

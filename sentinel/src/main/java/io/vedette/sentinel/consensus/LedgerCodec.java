@@ -100,12 +100,15 @@ public final class LedgerCodec {
       committed = TopologyCodec.readVoters(in, committed);
       accepted = TopologyCodec.readSentinels(in, accepted);
       committed = TopologyCodec.readSentinels(in, committed);
+      accepted = TopologyCodec.readHandovers(in, accepted);
+      committed = TopologyCodec.readHandovers(in, committed);
       LedgerState state =
           new LedgerState(
               votedEpoch,
               votedFor,
-              TopologyCodec.readHandovers(in, accepted),
-              TopologyCodec.readHandovers(in, committed));
+              TopologyCodec.readSite(in, accepted),
+              TopologyCodec.readSite(in, committed));
+
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
@@ -126,6 +129,7 @@ public final class LedgerCodec {
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeHandovers(out, topology));
+      TopologyCodec.writeSites(out, topologies);
     }
   }
 

@@ -8,6 +8,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -110,9 +111,17 @@ public final class Leader {
         || plan.isolated().stream().anyMatch(this::isStartable)
         || plan.reappointments().stream().anyMatch(this::isStartable)
         || plan.reshaping()
+        || mayChangeSite(plan)
         || plan.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
         || !plan.updates().isEmpty()
         || plan.sentinels().isPresent();
+  }
+
+  /** A change of the site reappoints every master, so it precedes all other work of its epoch. */
+  private boolean mayChangeSite(LeaderPlan plan) {
+    return plan.siteChange()
+        && slotHandovers.isEmpty()
+        && ledger.committed().shards().stream().allMatch(this::isStartable);
   }
 
   private boolean isStartable(Shard shard) {
@@ -167,6 +176,13 @@ public final class Leader {
       return propose(ledger.accepted(), List.of(), nowMs, out);
     }
     adopted = true;
+    Topology base = ledger.committed();
+    Optional<Topology> changed =
+        mayChangeSite(plan) ? reconciler.siteChanges().next(base, epoch, nowMs) : Optional.empty();
+    if (changed.isPresent()) {
+      return propose(
+          identify(changed.get(), nowMs), ReshardRequests.gone(base, changed.get()), nowMs, out);
+    }
     for (Shard shard : plan.failovers()) {
       start(shard, Reason.FAILOVER, Optional.empty(), nowMs, out);
     }
@@ -385,7 +401,8 @@ public final class Leader {
     List<Announce> nodes = monitor.members().availableNodes(nowMs).subList(0, config.nodes());
     Topology created =
         InitialPlacement.place(
-            new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
+                new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas())
+            .withSite(config.isStandby() ? Site.NEW_STANDBY : Site.INITIAL);
     // The incarnation is a random number, so it can serve as the database ID.
     return monitor.isUpgradeInProgress(nowMs)
         ? created

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param ready slot migrations that are ready for the ownership transfer
  * @param updates changes of shards that keep their masters
  * @param sentinels the next sentinel group, if it is to change
+ * @param siteChange whether {@link SiteChanges} has a request
  */
 public record LeaderPlan(
     List<Shard> failovers,
@@ -32,7 +33,8 @@ public record LeaderPlan(
     boolean reshaping,
     List<SlotMove> ready,
     List<Update> updates,
-    Optional<SentinelGroup> sentinels) {
+    Optional<SentinelGroup> sentinels,
+    boolean siteChange) {
   /** A change that is valid only while the shard is as it was when the change was planned. */
   public record Update(Shard before, Shard after) {}
 
@@ -49,7 +51,8 @@ public record LeaderPlan(
         false,
         List.of(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public boolean isEmpty() {

@@ -54,6 +54,7 @@ public final class Reconciler {
   private final Map<String, Long> fencedSinceMs = new HashMap<>();
   private final Resharding resharding;
   private final ReshardRequests reshardRequests;
+  private final SiteChanges siteChanges;
   private final CopyPlacement copyPlacement;
 
   private final GrayFailures grayFailures;
@@ -75,6 +76,7 @@ public final class Reconciler {
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
     this.reshardRequests = new ReshardRequests(resharding);
+    this.siteChanges = new SiteChanges(resharding);
     this.copyPlacement = new CopyPlacement(monitor);
     this.grayFailures = new GrayFailures(config, monitor);
     this.topologyRecovery = new TopologyRecovery(config, ledger, monitor);
@@ -94,6 +96,10 @@ public final class Reconciler {
     return recoveryRequests;
   }
 
+  public SiteChanges siteChanges() {
+    return siteChanges;
+  }
+
   public Resharding resharding() {
     return resharding;
   }
@@ -107,7 +113,8 @@ public final class Reconciler {
     return !handovers.isEmpty()
         || reshardRequests.isRequested()
         || recoveryRequests.hasPromotions()
-        || groupChanges.isRequested();
+        || groupChanges.isRequested()
+        || siteChanges.isRequested();
   }
 
   public ReshardRequests reshardRequests() {
@@ -152,6 +159,7 @@ public final class Reconciler {
     handovers.values().removeIf(request -> nowMs >= request.untilMs());
     recoveryRequests.expire(committed, nowMs);
     groupChanges.expire(nowMs);
+    siteChanges.expire(committed, nowMs);
     if (topologyRecovery.isBehind()) {
       boolean isRecovered = topologyRecovery.recovered(nowMs).isPresent();
       if (isRecovered) {
@@ -192,7 +200,8 @@ public final class Reconciler {
         reshardRequests.isDue(committed, nowMs),
         reshardRequests.ready(committed, nowMs),
         updates,
-        monitor.electorate().forced().or(() -> nextGroup));
+        monitor.electorate().forced().or(() -> nextGroup),
+        siteChanges.isRequested());
   }
 
   /**
@@ -216,7 +225,10 @@ public final class Reconciler {
       Shard before = committed.shards().get(k);
       Shard after = readdress(plan.shards().getOrDefault(before.name(), before), k, nowMs);
       after = recordRetention(recordProcesses(after, nowMs), nowMs);
-      after = recoveryRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
+      // The archive restores what an election on a standby has lost.
+      boolean isRestored = committed.site().role().isFollowing() && !before.dataLoss().isEmpty();
+      after =
+          isRestored || recoveryRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
       if (after != before) {
         updates.add(new LeaderPlan.Update(before, after));
       }

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -90,6 +91,9 @@ public final class ReshardRequests {
 
   /** Applies the next resharding step to the topology that is about to be proposed. */
   Topology next(Topology base, long epoch, long nowMs) {
+    if (base.site().role() != SiteRole.PRIMARY) {
+      return base;
+    }
     Topology asked =
         switch (wanted) {
           case NOTHING -> base;

@@ -178,15 +178,11 @@ final class SlotHandover {
                 .withMaster(targetShard.master(), targetShard.masterIncarnation(), epoch)
                 .withSlots(targetShard.slots().with(move.slots()))
                 .withSlotsEpoch(epoch));
-    return new Topology(
-        next.version(),
-        next.shards(),
-        next.moves().stream()
-            .map(m -> m.since().equals(move.since()) ? m.in(SlotMove.Phase.CLEANING) : m)
-            .toList(),
-        next.handovers() + 1,
-        next.databaseId(),
-        next.sentinels());
+    return next.with(
+            next.moves().stream()
+                .map(m -> m.since().equals(move.since()) ? m.in(SlotMove.Phase.CLEANING) : m)
+                .toList())
+        .afterHandover();
   }
 
   private boolean isUnchanged(Topology base) {

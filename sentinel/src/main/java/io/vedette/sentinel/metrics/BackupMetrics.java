@@ -2,8 +2,10 @@ package io.vedette.sentinel.metrics;
 
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.http.metrics.MetricSet;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
 
-/** Exports the status of scheduled backups. Every sentinel reports the same job. */
+/** Exports the status of scheduled backups and of the site. Every sentinel reports the same job. */
 public final class BackupMetrics {
   private BackupMetrics() {}
 
@@ -39,6 +41,27 @@ public final class BackupMetrics {
         "vedette_backup_archive_gaps_total",
         "Gaps in the archive since this sentinel started",
         status.archiveGaps());
+    return out;
+  }
+
+  /** Adds the metrics of standby replication to {@code out} and returns it. */
+  public static MetricSet collect(SiteStatus status, MetricSet out) {
+    SiteRole role = status.role();
+    out.gauge(
+        "vedette_site_standby",
+        "1 if this cluster follows the archive of another site",
+        role.isFollowing() || role == SiteRole.PROMOTING ? 1 : 0);
+    out.gauge(
+        "vedette_site_fenced",
+        "1 if another site has replaced this cluster as the primary",
+        role == SiteRole.FENCED ? 1 : 0);
+    out.gauge("vedette_site_term", "Promotions that this cluster knows of", status.term());
+    out.gauge(
+        "vedette_site_lag_seconds",
+        "Age of the state that a standby holds; -1 if it is unknown",
+        status.lagMs() < 0 ? -1 : status.lagMs() / 1000.0);
+    out.gauge(
+        "vedette_site_delay_seconds", "The value of backup-standby-delay", status.delaySeconds());
     return out;
   }
 }

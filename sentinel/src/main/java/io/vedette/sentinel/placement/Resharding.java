@@ -5,6 +5,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
@@ -49,6 +50,10 @@ public final class Resharding {
   public Optional<String> rejectionReason(Topology topology, int shards, long nowMs) {
     if (topology.isNone()) {
       return Optional.of("ERR the database has no shards yet");
+    }
+    if (topology.site().role() != SiteRole.PRIMARY) {
+      return Optional.of(
+          "ERR only the primary site can be resharded; a standby takes its shards from the archive");
     }
     if (shards != SAME && (shards < 1 || shards > Topology.MAX_SHARDS)) {
       return Optional.of("ERR the number of shards must be between 1 and " + Topology.MAX_SHARDS);
@@ -103,13 +108,8 @@ public final class Resharding {
    * @param epoch the epoch of the proposing leader
    */
   public Topology begin(Topology topology, int shards, long epoch, long nowMs) {
-    List<Announce> nodes = stayingNodes(nowMs);
-    Topology next = topology;
-    for (int k = topology.shards().size(); k < shards && !nodes.isEmpty(); k++) {
-      List<Shard> all = new ArrayList<>(next.shards());
-      all.add(shard(next, nodes, k, epoch));
-      next = next.withShards(all);
-    }
+    Topology next = withNewShards(topology, shards, epoch, nowMs);
+
     int there = next.shards().size();
     SlotWeights weights = weights(next).orElse(SlotWeights.EQUAL);
     SlotPlan plan = new SlotPlan(next, weights, shards == SAME ? there : Math.min(shards, there));
@@ -119,6 +119,18 @@ public final class Resharding {
     return shards == SAME && !plan.improvesBalanceEnough()
         ? topology
         : next.with(plan.moves(epoch));
+  }
+
+  /** Adds empty shards until there are this many, unless no node is available. */
+  public Topology withNewShards(Topology topology, int shards, long epoch, long nowMs) {
+    List<Announce> nodes = stayingNodes(nowMs);
+    Topology next = topology;
+    for (int k = topology.shards().size(); k < shards && !nodes.isEmpty(); k++) {
+      List<Shard> all = new ArrayList<>(next.shards());
+      all.add(shard(next, nodes, k, epoch));
+      next = next.withShards(all);
+    }
+    return next;
   }
 
   /** Returns a shard without slots on another node, if none of its voters is running. */

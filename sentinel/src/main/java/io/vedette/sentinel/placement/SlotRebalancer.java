@@ -1,5 +1,6 @@
 package io.vedette.sentinel.placement;
 
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -42,6 +43,7 @@ public final class SlotRebalancer {
     Topology topology = ledger.committed();
     if (balanceAfterMs() == 0
         || !topology.hasMoved()
+        || topology.site().role() != SiteRole.PRIMARY
         || nowMs - lastCheckMs < StabilityCheck.CHECK_INTERVAL_MS
         || !stable.isFirst()) {
       return false;

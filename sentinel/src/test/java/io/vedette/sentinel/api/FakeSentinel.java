@@ -5,10 +5,14 @@ import io.vedette.control.MemberAttributes;
 import io.vedette.control.MemberState;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -140,6 +144,16 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public BackupStatus backupStatus() {
     return BackupStatus.OFF;
+  }
+
+  @Override
+  public SiteStatus siteStatus() {
+    return SiteStatus.NONE;
+  }
+
+  @Override
+  public Refusal requestSite(SiteRequest request) {
+    return request.refusal(Site.INITIAL);
   }
 
   @Override

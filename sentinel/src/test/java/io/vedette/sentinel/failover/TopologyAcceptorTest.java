@@ -48,7 +48,8 @@ class TopologyAcceptorTest {
           0,
           0,
           0,
-          "");
+          "",
+          false);
 
   /** The shard as committed in epoch 6. */
   private static final Shard BEFORE =

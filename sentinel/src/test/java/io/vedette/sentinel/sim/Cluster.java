@@ -151,7 +151,8 @@ final class Cluster {
               balanceAfterMs,
               uncleanElectionAfterMs,
               0,
-              String.valueOf((char) ('a' + i % 3)));
+              String.valueOf((char) ('a' + i % 3)),
+              false);
       sentinels.put(controls.get(i), new SimSentinel(this, config));
     }
     for (int i = 1; i <= nodeCount; i++) {
@@ -201,7 +202,8 @@ final class Cluster {
         0,
         0,
         0,
-        "");
+        "",
+        false);
   }
 
   /** Stops a sentinel for good. */

@@ -107,7 +107,8 @@ final class LargeCluster {
               0,
               0,
               0,
-              "");
+              "",
+              false);
       Sentinel sentinel = new Sentinel(config);
       sentinels.add(sentinel);
       sentinelAt.put(control, sentinel);

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -66,6 +67,8 @@ final class InitCommand implements Callable<Integer> {
   @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
   private boolean isCache;
 
+  @Mixin private StandbyOptions standby;
+
   @Option(
       names = "--dir",
       paramLabel = "DIR",
@@ -107,7 +110,8 @@ final class InitCommand implements Callable<Integer> {
             installed,
             data,
             zones,
-            isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE);
+            isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE,
+            standby.directives());
     System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;

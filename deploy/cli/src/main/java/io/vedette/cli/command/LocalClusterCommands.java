@@ -16,6 +16,8 @@ import io.vedette.cluster.local.StartupCacheTraining;
 import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.SiteClient;
+import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -84,6 +86,8 @@ public final class LocalClusterCommands {
     @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
     private boolean isCache;
 
+    @Mixin private StandbyOptions standby;
+
     @Option(
         names = "--delete-data",
         description = "Delete the data in the cluster directory and start empty.")
@@ -119,7 +123,8 @@ public final class LocalClusterCommands {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
           || !settings.isEmpty()
-          || isCache) {
+          || isCache
+          || !standby.directives().isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
       ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
@@ -149,6 +154,7 @@ public final class LocalClusterCommands {
       if (former.filter(PreviousCluster::hasData).isPresent()) {
         out.println("existing data was loaded; use --delete-data to start empty");
       }
+      SiteStatus site = new SiteClient(state.inventory()).status();
       Address proxy = state.proxy();
       if (proxy.port() != options.port()) {
         out.println(
@@ -158,22 +164,35 @@ public final class LocalClusterCommands {
                 + proxy.port()
                 + " instead");
       }
-      out.println("  redis-cli -p " + proxy.port() + " set foo bar");
+      out.println(
+          "  redis-cli -p "
+              + proxy.port()
+              + (site.role().ownsStreams() ? " set foo bar" : " get foo"));
       state
           .members(ProcessRole.PROXY)
           .forEach(one -> out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
       out.println("  sentinels: " + state.sentinels());
+
+      if (site.isInUse()) {
+        out.println("  site: " + site.summary());
+      } else if (!standby.directives().isEmpty()) {
+        out.println(
+            "warning: --standby-of applies only to a new cluster, so this one stays a primary");
+      }
       return 0;
     }
 
     /** Omitted options keep their values from the previous start. */
     private ClusterOptions options(Optional<PreviousCluster> former) {
       Optional<Shape> shape = former.map(PreviousCluster::shape);
+      Optional<Integer> knownShards = shape.map(Shape::shards).or(standby::archivedShards);
       ClusterOptions usual = ClusterOptions.defaults();
       int wantedNodes = or(nodes, shape.map(Shape::nodes), usual.nodes());
+      List<Setting> all = new ArrayList<>(settings.stream().map(Setting::parse).toList());
+      standby.directives().forEach((name, value) -> all.add(new Setting(name, value)));
       return new ClusterOptions(
           wantedNodes,
-          or(shards, shape.map(Shape::shards), usual.shards()),
+          or(shards, knownShards, usual.shards()),
           or(
               replicas,
               shape.map(Shape::replicas).filter(count -> count < wantedNodes),
@@ -181,7 +200,7 @@ public final class LocalClusterCommands {
           or(sentinels, shape.map(Shape::sentinels), usual.sentinels()),
           or(port, former.flatMap(PreviousCluster::proxyPort), usual.port()),
           port != null,
-          settings.stream().map(Setting::parse).toList(),
+          all,
           or(zones, former.map(PreviousCluster::zones), usual.zones()));
     }
 

@@ -4,10 +4,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.RecoveryClient;
 import io.vedette.cluster.view.SentinelGroupClient;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -76,8 +73,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
     System.out.println("A node that can be started again loses nothing. Otherwise, this will:");
     plan.steps().forEach(step -> System.out.println("  " + step.text()));
-    if (!isConfirmed && !askForConfirmation()) {
-      System.out.println("Nothing was changed. To proceed without this question, use --yes.");
+    if (!isConfirmed && !Confirmation.ask()) {
       return NOT_RECOVERED;
     }
     for (RecoveryPlan.Step step : plan.steps()) {
@@ -102,8 +98,7 @@ final class RecoverCommand implements Callable<Integer> {
     System.out.println(
         "This makes the running sentinels the only voters. If the others are only cut off, or start"
             + " again with their directories, a shard can get two masters and lose writes.");
-    if (!isConfirmed && !askForConfirmation()) {
-      System.out.println("Nothing was changed. To proceed without this question, use --yes.");
+    if (!isConfirmed && !Confirmation.ask()) {
       return NOT_RECOVERED;
     }
     sentinels.forgetStopped();
@@ -119,14 +114,5 @@ final class RecoverCommand implements Callable<Integer> {
       System.out.println("No data loss is recorded.");
     }
     return 0;
-  }
-
-  private static boolean askForConfirmation() throws IOException {
-    System.out.print("Type 'yes' to proceed: ");
-    System.out.flush();
-    String answer =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-    System.out.println();
-    return answer != null && answer.strip().equalsIgnoreCase("yes");
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Address;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
@@ -15,7 +16,9 @@ import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.MemberView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.SiteClient;
 import io.vedette.cluster.view.ZoneView;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,6 +50,7 @@ final class StatusReport {
         "votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList());
     root.put("dataLosses", view.recovery().dataLosses());
     root.put("backups", backups(view).json());
+    root.put("site", site(view).json());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
     return Json.write(root);
@@ -81,6 +85,20 @@ final class StatusReport {
       }
     }
     return found;
+  }
+
+  private static SiteStatus site(ClusterView view) {
+    List<Address> reachable =
+        view.sentinels().stream()
+            .filter(SentinelView::reachable)
+            .map(SentinelView::address)
+            .toList();
+    try {
+      return new SiteClient(reachable, view.inventory().access()).status();
+    } catch (ClusterException _) {
+      // The report lists the sentinels that do not respond.
+      return SiteStatus.NONE;
+    }
   }
 
   private static Map<String, Object> moveJson(ReshardClient.Move move) {
@@ -140,6 +158,11 @@ final class StatusReport {
     if (backups.isEnabled()) {
       out.append("backups    ").append(backups.summary()).append('\n');
       out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
+    }
+    SiteStatus site = site(view);
+    if (site.isInUse()) {
+      out.append("site       ").append(site.summary()).append('\n');
+      out.append(site.error().isEmpty() ? "" : "           failing: " + site.error() + "\n");
     }
     out.append('\n').append(shards(view)).append('\n');
     List<ReshardClient.Move> moves = view.moves();

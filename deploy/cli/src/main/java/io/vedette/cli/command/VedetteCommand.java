@@ -28,6 +28,7 @@ import picocli.CommandLine.ParameterException;
       ImportCommand.class,
       BackupCommand.class,
       RestoreBackupCommand.class,
+      StandbyCommand.class,
       LostWritesCommand.class,
       InitCommand.class,
       JoinCommand.class,

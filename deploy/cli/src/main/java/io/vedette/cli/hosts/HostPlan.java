@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  *     the host name
  * @param data path of the data directory, with the same placeholder
  * @param zones the availability zone of each host, in the same order; empty for none
+ * @param sentinelDirectives further values for the sentinels, by directive
  */
 public record HostPlan(
     List<String> hosts,
@@ -32,7 +34,8 @@ public record HostPlan(
     String installed,
     String data,
     List<String> zones,
-    DurabilityPreset durability) {
+    DurabilityPreset durability,
+    Map<String, String> sentinelDirectives) {
   static final int PROXY_PORT = 6379;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
@@ -161,6 +164,7 @@ public record HostPlan(
     lines.add(
         "# Replicas per shard. The value in the files of a majority of the sentinels applies.");
     lines.add("replicas " + replicas());
+    sentinelDirectives.forEach((name, value) -> lines.add(name + " " + quoted(value)));
     return lines;
   }
 

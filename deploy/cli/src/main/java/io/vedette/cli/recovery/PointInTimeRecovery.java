@@ -1,5 +1,6 @@
 package io.vedette.cli.recovery;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.StoredBackup;
@@ -17,14 +18,17 @@ import io.vedette.cluster.Directories;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -96,7 +100,17 @@ public final class PointInTimeRecovery implements AutoCloseable {
       files.add(replay(archive, cut, i, memory, checksMemory));
     }
     String name = destination + " --until " + RecoveryTime.format(cut.timeMs());
-    // Users and settings are not in the stream, so they come from the last backup before the time.
+    Optional<ArchivedConfiguration> archived =
+        archive.configurationAt(Math.min(timeMs, cut.untilMs()));
+    if (archived.isPresent()) {
+      List<String> users = new ArrayList<>();
+      new TreeMap<>(archived.get().users())
+          .forEach((user, rules) -> users.add(decode("user " + user + " " + rules)));
+      Map<String, String> settings = new TreeMap<>(archived.get().settings());
+      settings.replaceAll((_, value) -> decode(value));
+      return new RestoreInput(name, files, users, settings, true);
+    }
+    // Earlier releases archive no users and settings, so use the last backup before the time.
     for (StoredBackup backup :
         backups.reversed().stream().flatMap(one -> one.backup().stream()).toList()) {
       try {
@@ -112,6 +126,10 @@ public final class PointInTimeRecovery implements AutoCloseable {
       }
     }
     return new RestoreInput(name, files, List.of(), Map.of(), true);
+  }
+
+  private static String decode(String bytes) {
+    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
   /** Waits for the archiver if the time has only just passed. */

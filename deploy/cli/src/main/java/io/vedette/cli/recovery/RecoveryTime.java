@@ -14,14 +14,14 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /** Parses and formats the value of {@code --until}. */
-final class RecoveryTime {
+public final class RecoveryTime {
   private static final DateTimeFormatter UTC =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
   private RecoveryTime() {}
 
-  static String format(long timeMs) {
+  public static String format(long timeMs) {
     return UTC.format(Instant.ofEpochMilli(timeMs));
   }
 
@@ -30,7 +30,7 @@ final class RecoveryTime {
    *
    * @param localZone applies to a time without an offset
    */
-  static OptionalLong parse(String text, ZoneId localZone) {
+  public static OptionalLong parse(String text, ZoneId localZone) {
     if (text.equalsIgnoreCase("latest")) {
       return OptionalLong.empty();
     }

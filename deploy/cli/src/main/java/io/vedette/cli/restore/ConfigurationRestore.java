@@ -1,31 +1,19 @@
 package io.vedette.cli.restore;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.cli.importer.Latin1;
 import io.vedette.cluster.ClusterException;
-import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.InvalidValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Restores the users and the database-wide settings of a backup, if the operator asks for them. */
 final class ConfigurationRestore {
-  /**
-   * Settings that are not restored, because they describe the source cluster or its temporary
-   * state.
-   */
-  private static final Set<String> EXCLUDED =
-      Set.of(
-          DatabaseSize.REPLICAS, DatabaseSize.SHARDS, LeavingNodes.SETTING, "keep-expired-until");
-
-  /** The rules of the user {@code default} in a new database, apart from payload sanitization. */
-  private static final String INITIAL_USER =
-      "user default on nopass (\\S+-payload )?~\\* &\\* \\+@all";
+  private static final String INITIAL_USER = "user default " + ArchivedConfiguration.OPEN_RULES;
 
   /**
    * A command that restores a user or a setting.
@@ -43,7 +31,9 @@ final class ConfigurationRestore {
     this.options = options;
     settings.putAll(input.settings());
     // A restored copy of a database must not write to the original's backup destination.
-    settings.keySet().removeIf(name -> EXCLUDED.contains(name) || name.startsWith("backup-"));
+    settings
+        .keySet()
+        .removeIf(name -> ArchivedConfiguration.isLocal(name) || name.startsWith("backup-"));
   }
 
   /** Returns the {@code maxmemory} that will be set; 0 if none. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,13 +23,21 @@ class HostPlanTest {
 
   private static HostPlan plan(boolean tls, String... hosts) {
     return new HostPlan(
-        List.of(hosts), 1, tls, "pass", INSTALLED, DATA, List.of(), DurabilityPreset.SAFE);
+        List.of(hosts),
+        1,
+        tls,
+        "pass",
+        INSTALLED,
+        DATA,
+        List.of(),
+        DurabilityPreset.SAFE,
+        Map.of());
   }
 
   private static HostPlan inZones(String... zones) {
     List<String> hosts = List.of("h1", "h2", "h3", "h4", "h5");
     return new HostPlan(
-        hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones), DurabilityPreset.SAFE);
+        hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones), DurabilityPreset.SAFE, Map.of());
   }
 
   @Test
@@ -85,7 +94,15 @@ class HostPlanTest {
     assertThatThrownBy(
             () ->
                 new HostPlan(
-                    List.of("a"), 0, false, "", INSTALLED, DATA, List.of(), DurabilityPreset.SAFE))
+                    List.of("a"),
+                    0,
+                    false,
+                    "",
+                    INSTALLED,
+                    DATA,
+                    List.of(),
+                    DurabilityPreset.SAFE,
+                    Map.of()))
         .hasMessageContaining("--shards");
   }
 

@@ -171,9 +171,12 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
         .collect(Collectors.joining(" "));
   }
 
-  /** A value with spaces is several arguments, as in redis.conf. A password is always one. */
+  /**
+   * A value with spaces is several arguments, as in redis.conf. A password or path is always one.
+   */
   private static String value(Setting setting) {
-    return setting.value().isEmpty() || setting.directive().equals("requirepass")
+    return setting.value().isEmpty()
+            || List.of("requirepass", "standby-of").contains(setting.directive())
         ? quoted(setting.value())
         : setting.value();
   }

@@ -71,6 +71,8 @@ public record ClusterOptions(
           "backup-retention-grace",
           "backup-archive",
           "backup-archive-interval",
+          "backup-standby-delay",
+          "standby-of",
           "spread-after-milliseconds",
           "balance-after-milliseconds");
 

@@ -10,6 +10,8 @@ import io.vedette.cluster.process.ProgressDetector;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.SentinelGroupClient;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.topology.SiteRole;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -75,7 +77,7 @@ final class ReadinessCheck {
       state.processes().forEach(this::requireAlive);
       ClusterView view = ClusterView.look(state.inventory());
       repair.accept(view);
-      List<String> missing = view.missing();
+      List<String> missing = view.missing().stream().filter(ReadinessCheck::isAwaited).toList();
       if (missing.isEmpty()) {
         return;
       }
@@ -95,6 +97,12 @@ final class ReadinessCheck {
       report(missing.getFirst(), nowMs);
       PollSleep.ms(POLL_MS);
     }
+  }
+
+  /** A fenced site, or one without its archive, must keep running so that it can be repaired. */
+  private static boolean isAwaited(String problem) {
+    return !problem.contains(ErrorCode.READONLY_SITE.prefix())
+        || problem.endsWith(SiteRole.SYNCING.writeRefusal().reply());
   }
 
   private void requireAlive(Running one) {

@@ -11,6 +11,7 @@ import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -165,6 +166,7 @@ public final class ClusterSurvey {
       // Deletes nothing, but is refused exactly where a write would be.
       Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
       return reply instanceof Reply.Failure(String message)
+              && !message.equals(SiteRole.STANDBY.writeRefusal().reply())
           ? Optional.of(shard.name() + ": " + message)
           : Optional.empty();
     } catch (IOException e) {

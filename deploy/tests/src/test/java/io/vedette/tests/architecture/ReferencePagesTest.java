@@ -67,7 +67,10 @@ class ReferencePagesTest {
   @Test
   void theStatusPageListsExactlyTheJsonFieldsOfStatus() throws IOException {
     Map<String, String> sources = sources("");
-    String writers = sources.get("StatusReport.java") + sources.get("BackupStatus.java");
+    String writers =
+        sources.get("StatusReport.java")
+            + sources.get("BackupStatus.java")
+            + sources.get("SiteStatus.java");
     String firstColumn =
         String.join("", find("(?m)^\\| (`[^|]+)\\|", Files.readString(PAGES.resolve("STATUS.md"))));
     assertThat(find("`(\\w+)`", firstColumn))

@@ -47,10 +47,18 @@ public final class CutHolds {
   private long lastNumber;
   private boolean blocksCommits;
   private boolean pausesWrites;
+  private boolean isSwitchingOver;
 
   /** Whether coordinators must wait before they commit a cross-shard write. */
   public boolean blocksCommits() {
-    return blocksCommits;
+    return blocksCommits || isSwitchingOver;
+  }
+
+  /**
+   * Blocks commits between cuts too, so that a switchover stops the streams with none in flight.
+   */
+  public void setSwitchingOver(boolean isSwitchingOver) {
+    this.isSwitchingOver = isSwitchingOver;
   }
 
   public boolean pausesWrites() {

@@ -30,6 +30,11 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
+  public void becomeRelay(long epoch) {
+    replication.becomeRelay(epoch, clock.monotonicMs());
+  }
+
+  @Override
   public void follow(Endpoint master, long epoch) {
     replication.follow(master, epoch, clock.monotonicMs());
   }

@@ -318,13 +318,18 @@ public final class ControlSubsystem implements Subsystem {
       case TopologyUpdate update -> {
         long epoch = control.epoch();
         long dataEpoch = replication.history().epoch();
-        boolean changed = control.onTopology(update.topology(), clock.leaseMs());
+        boolean wasRelay = replication.isRelay();
+        // For its clients, a master that starts or stops relaying changes its role.
+        boolean changed =
+            control.onTopology(update.topology(), clock.leaseMs())
+                || wasRelay != replication.isRelay();
+        replication.settings().acknowledgesAll = !control.site().role().ownsStreams();
         boolean isMaster = control.role() == CopyRole.MASTER;
         control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
         OptionalLong masterEpoch =
             isMaster ? OptionalLong.of(control.epoch()) : OptionalLong.empty();
         subscribers.onTopology(update.topology(), control.shardName(), masterEpoch, dataEpoch);
-        if (changed && isMaster) {
+        if (changed && isMaster && !replication.isRelay()) {
           confirm.onAppointed();
         }
         if (control.epoch() != epoch) {
@@ -369,6 +374,7 @@ public final class ControlSubsystem implements Subsystem {
   private void announceSubscribers(Fence fence) {
     List<String> loopIds = subscribers.loopIds();
     if (control.role() == CopyRole.MASTER
+        && !replication.isRelay()
         && !control.isHandingOver()
         && fence.epoch() > control.epoch()
         && !loopIds.isEmpty()) {

@@ -12,6 +12,9 @@ public interface CopyReplication {
   /** Stops following any master, keeps the data, and starts a new history in this epoch. */
   void becomeMaster(long epoch);
 
+  /** Stops following any master, and keeps the data and its history for the archive to continue. */
+  void becomeRelay(long epoch);
+
   /** Follows a master of this epoch from now on; continues its history where possible. */
   void follow(Endpoint master, long epoch);
 

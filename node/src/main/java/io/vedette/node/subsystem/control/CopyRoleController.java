@@ -57,6 +57,7 @@ public final class CopyRoleController {
   private final HeartbeatResponder responder;
 
   private final DataCompleteness data = new DataCompleteness();
+  private final SiteGuard site = new SiteGuard();
 
   private AssignedRole role = AssignedRole.OUTSIDE;
   private long promisedEpoch;
@@ -107,6 +108,10 @@ public final class CopyRoleController {
     return knownShard.map(shard -> shard.copies().size() - 1).orElse(0);
   }
 
+  public SiteGuard site() {
+    return site;
+  }
+
   public int sentinelMajority() {
     return lease.majority();
   }
@@ -155,6 +160,7 @@ public final class CopyRoleController {
     }
     known = topology.version();
     lease.follow(topology.sentinels());
+    site.follow(topology.site(), nowMs);
     knownShard = topology.shard(shardName);
     Shard shard = knownShard.orElse(null);
     slots = shard == null || topology.shards().size() == 1 ? null : shard.slots();
@@ -211,7 +217,11 @@ public final class CopyRoleController {
     transitionTo(new Master(shard.epoch(), nowMs + FIRST_LEASE_MS));
     data.onSynced(shard.epoch());
     lease.appoint(shard.epoch());
-    replication.becomeMaster(shard.epoch());
+    if (site.role().ownsStreams()) {
+      replication.becomeMaster(shard.epoch());
+    } else {
+      replication.becomeRelay(shard.epoch());
+    }
   }
 
   private void becomeUnassigned(Shard shard) {

@@ -4,13 +4,16 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.admission.CutHolds;
 import io.vedette.node.engine.dispatch.InternalCommands;
+import io.vedette.node.engine.reply.WriteConfirmation;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.CutSnapshot;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -44,6 +47,7 @@ public final class CutSubsystem implements Subsystem {
   private final ShardCopyContext copy;
   private final CutHolds holds;
   private final Replication replication;
+  private final WriteConfirmation confirmation;
   private final SlotMigrationState migration;
   private final InternalCommands commands;
   private final BooleanSupplier isSnapshotInProgress;
@@ -53,12 +57,14 @@ public final class CutSubsystem implements Subsystem {
       ShardCopyContext copy,
       CutHolds holds,
       Replication replication,
+      WriteConfirmation confirmation,
       SlotMigrationState migration,
       InternalCommands commands,
       BooleanSupplier isSnapshotInProgress) {
     this.copy = copy;
     this.holds = holds;
     this.replication = replication;
+    this.confirmation = confirmation;
     this.migration = migration;
     this.commands = commands;
     this.isSnapshotInProgress = isSnapshotInProgress;
@@ -78,9 +84,8 @@ public final class CutSubsystem implements Subsystem {
       if (state == CutHolds.State.CANCELED) {
         throw new CommandError("TRYAGAIN the topology changed during the cut");
       }
-      if (!commands.mayRead()) {
-        throw new CommandError("TRYAGAIN this copy is not a master that accepts writes");
-      }
+      requireMaster();
+
       boolean isBare = x.argumentCount() == 3;
       if (x.is(2, "BEGIN") && x.argumentCount() == 4 && state == CutHolds.State.NONE) {
         begin(session, x.integer(3));
@@ -98,6 +103,28 @@ public final class CutSubsystem implements Subsystem {
     report(x.reply());
   }
 
+  private void requireMaster() {
+    SiteRole site = migration.topology().site().role();
+    if (!site.isArchiving()) {
+      throw new CommandError(
+          "ERR only the primary site can be backed up, but this cluster's role is " + site.text());
+    }
+    // The stopped streams of a switchover need a last cut.
+    if (!(replication.isRelay() ? copy.state().publishRefusal() == null : commands.mayRead())) {
+      throw new CommandError("TRYAGAIN this copy is not a master that accepts writes");
+    }
+  }
+
+  /**
+   * Returns the offset that a failover keeps. Replicas acknowledge it within a second without a
+   * request, which would itself extend the stream.
+   */
+  private long confirmedOffset() {
+    return confirmation.writePolicy(null).countsCopies()
+        ? Math.min(replication.offset(), replication.quorum().heldOffset(ConfirmPolicy.IN_SYNC))
+        : replication.offset();
+  }
+
   private void begin(long session, long limitMs) {
     if (limitMs < 1 || limitMs > MAX_LIMIT_MS) {
       throw new CommandError("ERR the time limit must be between 1 and " + MAX_LIMIT_MS + " ms");
@@ -110,6 +137,7 @@ public final class CutSubsystem implements Subsystem {
     if (topology.version().isNewerThan(version)) {
       version = topology.version();
       holds.cancelAll();
+      holds.setSwitchingOver(topology.site().role() == SiteRole.DRAINING);
     }
   }
 
@@ -129,7 +157,9 @@ public final class CutSubsystem implements Subsystem {
             "replication-id",
             replication.history().id(),
             "offset",
-            Long.toString(replication.offset()));
+            Long.toString(replication.offset()),
+            "confirmed-offset",
+            Long.toString(confirmedOffset()));
     out.array(2 * (fields.size() + 2));
     new TreeMap<>(fields)
         .forEach(

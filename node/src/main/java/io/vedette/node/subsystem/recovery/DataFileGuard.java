@@ -126,7 +126,10 @@ public final class DataFileGuard {
   private void check(Shard shard) {
     transitionTo(State.CLEAR);
     if (!isKnown() || topology.handovers() == 0) {
-      checkSlots(shard);
+      // A standby changes its slots before its data, and checks the data against the archive.
+      if (topology.site().role().ownsStreams()) {
+        checkSlots(shard);
+      }
     } else if (fileOrigin.filter(origin -> isAheadOfTopology(origin, shard)).isPresent()) {
       transitionTo(State.PENDING);
     }

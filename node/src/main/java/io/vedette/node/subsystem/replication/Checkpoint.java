@@ -43,7 +43,9 @@ public final class Checkpoint {
    */
   public static Checkpoint ofNextVoters(
       ShardCopyContext copy, Replication replication, Voters voters) {
-    return new Checkpoint(copy, replication, true, !voters.keepsMembers(), !voters.isReadmitting());
+    // A relay cannot ask for snapshots, and needs none, because the archive has its data.
+    boolean savesSnapshots = !voters.keepsMembers() && !replication.isRelay();
+    return new Checkpoint(copy, replication, true, savesSnapshots, !voters.isReadmitting());
   }
 
   private Checkpoint(

@@ -47,6 +47,7 @@ import java.util.random.RandomGenerator;
  * MASTER  --follow(endpoint)-->   REPLICA   (all waits end)
  * REPLICA --follow(another)-->    REPLICA   (keeps history and offset: partial resync if possible)
  * REPLICA --becomeMaster-->       MASTER    (a new history that branches off the old one)
+ * any     --becomeRelay-->        REPLICA   (of the archive; see {@link MasterView#ARCHIVE})
  * REPLICA --cutLink-->            REPLICA   (without a link until told to follow)
  * </pre>
  *
@@ -241,7 +242,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     return guards;
   }
 
-  ReplicaRole replicaRole() {
+  public ReplicaRole replicaRole() {
     return replicaRole;
   }
 
@@ -322,6 +323,21 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     port.logInfo("Replicating from master " + endpoint);
     onRoleChanged(Optional.of(endpoint));
     replicaRole.startFollowing(endpoint, nowMs);
+  }
+
+  /**
+   * Makes this copy the master of a shard that must not extend its history. It keeps the primary's
+   * replication ID and offsets, so its position in the archive is as durable as its data.
+   */
+  public void becomeRelay(long inEpoch, long nowMs) {
+    follow(MasterView.ARCHIVE, inEpoch, nowMs);
+    history.epoch(Math.max(history.epoch(), inEpoch));
+    state.setHasHistory(true);
+    state.disk().historyChanged();
+  }
+
+  public boolean isRelay() {
+    return state.isRelay();
   }
 
   /**
@@ -498,9 +514,12 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     expected = endpoint.map(master -> new MasterView(master, nowMs));
   }
 
-  /** Returns the master to report to clients: the current one, or else the expected one. */
+  /**
+   * Returns the master to report to clients: the current one, or else the expected one. A relay has
+   * none, because clients find it as its shard's master.
+   */
   Optional<MasterView> reportedMaster() {
-    return master().or(() -> expected);
+    return isRelay() ? Optional.empty() : master().or(() -> expected);
   }
 
   @Override

@@ -115,7 +115,7 @@ public final class SharedBacklog implements Subsystem {
     if (!budget.allowsExceptions()) {
       return replication.isReplica() ? log.offset() : replicatedOffset;
     }
-    if (log.offset() <= externalUntilOffset) {
+    if (log.offset() <= externalUntilOffset || replication.isRelay()) {
       return KEEP_ALL;
     }
     if (replication.isReplica()) {

@@ -157,7 +157,16 @@ final class HiddenKeys {
   }
 
   private SlotSet hiddenSlots() {
-    return mayHaveStaleKeys && moving.shard().isPresent() ? otherSlots() : moving.hidden();
+    return (mayHaveStaleKeys || followsMigrations()) && moving.shard().isPresent()
+        ? otherSlots()
+        : moving.hidden();
+  }
+
+  /**
+   * Whether the primary's migrations, which a standby's topology lacks, may add keys at any time.
+   */
+  private boolean followsMigrations() {
+    return !moving.topology().site().role().ownsStreams() && moving.topology().hasMoved();
   }
 
   private MigratingKeys present() {

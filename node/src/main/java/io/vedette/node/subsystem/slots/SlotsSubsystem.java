@@ -266,6 +266,9 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       ImportedKeys keys = new ImportedKeys(copy, replication);
       keys.execute(List.of(ascii("FLUSHALL")));
       keys.execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
+    } else if (!migrationState.topology().site().role().ownsStreams()) {
+      // A relay cannot send the deletion to its replicas.
+      replication.discardData(false);
     }
     replication.cutLink();
     copy.clients().disconnectAll(own.redirectsClients());

@@ -19,6 +19,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -231,6 +232,10 @@ final class TransactionContext {
    * @param isCrossShard whether other shards participate
    */
   Refusal refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
+    SiteRole site = topology.site().role();
+    if (!site.ownsStreams()) {
+      return site.writeRefusal();
+    }
     if (isDraining) {
       return TransactionErrors.retry(shard + " is handing over");
     }

@@ -253,6 +253,11 @@ class CopyRoleControllerTest {
     }
 
     @Override
+    public void becomeRelay(long epoch) {
+      told.add("relay " + epoch);
+    }
+
+    @Override
     public void follow(Endpoint master, long epoch) {
       told.add("follow " + master + " " + epoch);
     }

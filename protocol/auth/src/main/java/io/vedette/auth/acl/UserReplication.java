@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  */
 public final class UserReplication {
   /** The tombstone that replaces the rules of a deleted user. */
-  static final String DELETED = "deleted";
+  public static final String DELETED = "deleted";
 
   private final Users users;
   private final BiConsumer<String, String> changePublisher;

@@ -5,6 +5,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
@@ -12,6 +14,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -130,6 +133,7 @@ public final class TopologyCodec {
   public static boolean hasVoters(Topology topology) {
     return topology.databaseId() != Topology.NO_ID
         || !topology.sentinels().isNone()
+        || !topology.site().equals(Site.INITIAL)
         || topology.shards().stream()
             .anyMatch(
                 shard ->
@@ -240,6 +244,31 @@ public final class TopologyCodec {
             .toList());
   }
 
+  /**
+   * Appends the sites, which must follow the handovers. It omits them while all are {@link
+   * Site#INITIAL}, so that only a cluster that has used a standby needs this release.
+   */
+  public static void writeSites(WireWriter out, Topology... topologies) {
+    if (Arrays.stream(topologies).allMatch(topology -> topology.site().equals(Site.INITIAL))) {
+      return;
+    }
+    for (Topology topology : topologies) {
+      out.writeByte(topology.site().role().ordinal());
+      out.writeLong(topology.site().term());
+      out.writeLong(topology.site().cutMs());
+      out.writeFixedLong(topology.site().successorId());
+    }
+  }
+
+  /** Returns the topology with the site that {@link #writeSites} appended, if any. */
+  public static Topology readSite(WireReader in, Topology topology) {
+    if (!in.hasMore()) {
+      return topology;
+    }
+    SiteRole role = MemberMessages.constant(SiteRole.values(), in.readByte());
+    return topology.withSite(new Site(role, in.readLong(), in.readLong(), in.readFixedLong()));
+  }
+
   static void writeSettings(WireWriter out, Map<String, Integer> settings) {
     out.writeList(
         List.copyOf(settings.entrySet()),
@@ -262,10 +291,12 @@ public final class TopologyCodec {
     writeVoters(out, topology);
     writeSentinels(out, topology);
     writeHandovers(out, topology);
+    writeSites(out, topology);
   }
 
   public static Topology readAdditions(WireReader in, Topology topology) {
-    return readHandovers(in, readSentinels(in, readVoters(in, readZones(in, topology))));
+    return readSite(
+        in, readHandovers(in, readSentinels(in, readVoters(in, readZones(in, topology)))));
   }
 
   private static void writeShard(WireWriter out, Shard shard) {

@@ -200,6 +200,7 @@ async function look() {
     show(at('source'), [
       make('span', {}, 'reported by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
       make('span', {}, 'backups: ' + (news.backups ?? 'off')),
+      ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
       news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
     show(at('troubles'), news.troubles.map(text => make('li', {}, text)));
     state(wrong ? wrong + (wrong > 1 ? ' problems' : ' problem') : 'Healthy', !wrong);

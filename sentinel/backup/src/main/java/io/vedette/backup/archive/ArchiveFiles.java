@@ -1,12 +1,15 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
+import io.vedette.backup.SiteRecord;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -29,11 +32,13 @@ import java.util.stream.Stream;
  * archive/branches/TIME-FROM-TO-OFFSET                 empty; the name is the record
  * archive/cuts/TIME-WRITER                             a {@link CutLog}
  * archive/bases/TIME-WRITER/                           a backup of one shard
+ * archive/configurations/TIME-WRITER                   an {@link ArchivedConfiguration}
  * archive/pruned/TIME                                  empty; older cuts may have lost their files
  * </pre>
  *
  * <p>Two archivers cannot overwrite each other's data: a name either identifies the content or
- * contains its writer. The hour directories bound the size of a listing.
+ * contains its writer. The hour directories bound the size of a listing. After the promotion of a
+ * standby, each WRITER and branch ends with {@code -tTERM}.
  */
 final class ArchiveFiles {
   /** The segments of one history that were written in one hour. */
@@ -43,6 +48,7 @@ final class ArchiveFiles {
   static final int MAX_OPEN_LOGS = 3;
 
   static final String BASES = "archive/bases/";
+  static final String CONFIGURATIONS = "archive/configurations/";
   private static final String STREAMS = "archive/streams/";
   private static final String BRANCHES = "archive/branches/";
   private static final String PRUNED = "archive/pruned/";
@@ -51,19 +57,29 @@ final class ArchiveFiles {
   private static final long HOUR_MS = 3_600_000;
 
   private static final Pattern TIMED = Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3}Z).*");
-  private static final Pattern BRANCH = Pattern.compile("[^-]+-(\\w{40})-(\\w{40})-(\\d{1,18})");
+  private static final Pattern BRANCH =
+      Pattern.compile("[^-]+-(\\w{40})-(\\w{40})-(\\d{1,18})(-t\\d+)?");
+  private static final Pattern TERM = Pattern.compile(".*-t(\\d{1,18})");
 
   final SegmentFiles segments;
   final BackupInventory backups;
   private final BackupStorage destination;
   private final LongSupplier clockMs;
-  private final String writer = Long.toHexString(ThreadLocalRandom.current().nextLong());
+  private final long term;
+  private final String writer;
 
   ArchiveFiles(BackupStorage destination) {
     this(destination, System::currentTimeMillis);
   }
 
   ArchiveFiles(BackupStorage destination, LongSupplier clockMs) {
+    this(destination, clockMs, 0);
+  }
+
+  /** Creates the files that the primary of a term writes. */
+  ArchiveFiles(BackupStorage destination, LongSupplier clockMs, long term) {
+    this.term = term;
+    this.writer = Long.toHexString(ThreadLocalRandom.current().nextLong()) + suffixOf(term);
     this.destination = destination;
     this.clockMs = clockMs;
     this.segments = new SegmentFiles(destination);
@@ -80,6 +96,20 @@ final class ArchiveFiles {
     return name.matches()
         ? Instant.from(BackupInventory.TIME.parse(name.group(1))).toEpochMilli()
         : -1;
+  }
+
+  private static String suffixOf(long term) {
+    return term == 0 ? "" : "-t" + term;
+  }
+
+  /** Returns the term in which a log, a branch or a configuration was written. */
+  static long termOf(String path) {
+    Matcher name = TERM.matcher(path);
+    return name.matches() ? Long.parseLong(name.group(1)) : 0;
+  }
+
+  long term() {
+    return term;
   }
 
   private static String format(long timeMs) {
@@ -112,6 +142,18 @@ final class ArchiveFiles {
     return found;
   }
 
+  /** Returns the runs of a history that may end after an offset. It lists few older directories. */
+  List<StreamRun> runsAfter(String shard, String history, long offset) throws IOException {
+    List<StreamRun> runs = new ArrayList<>();
+    for (String hour : timed(STREAMS + shard + "/" + history + "/").reversed()) {
+      runs.addAll(segments.runs(hour, history));
+      if (runs.stream().anyMatch(run -> run.from() <= offset)) {
+        break;
+      }
+    }
+    return runs;
+  }
+
   private List<String> subdirectories(String path) throws IOException {
     return directory(path).list().stream().filter(name -> name.endsWith("/")).toList();
   }
@@ -119,7 +161,8 @@ final class ArchiveFiles {
   static String pathOf(HistoryBranch branch) {
     return BRANCHES
         + String.join("-", format(branch.timeMs()), branch.from(), branch.to(), "")
-        + branch.sharedBytes();
+        + branch.sharedBytes()
+        + suffixOf(branch.term());
   }
 
   void writeBranch(HistoryBranch branch) throws IOException {
@@ -132,7 +175,9 @@ final class ArchiveFiles {
       Matcher parts = BRANCH.matcher(path);
       if (parts.matches()) {
         long sharedBytes = Long.parseLong(parts.group(3));
-        branches.add(new HistoryBranch(timeOf(path), parts.group(1), parts.group(2), sharedBytes));
+        branches.add(
+            new HistoryBranch(
+                timeOf(path), parts.group(1), parts.group(2), sharedBytes, termOf(path)));
       }
     }
     return branches;
@@ -156,6 +201,18 @@ final class ArchiveFiles {
         destination.delete(marker);
       }
     }
+  }
+
+  void writeConfiguration(long timeMs, ArchivedConfiguration configuration) throws IOException {
+    destination.write(CONFIGURATIONS + format(timeMs) + "-" + writer, configuration.encode());
+  }
+
+  /** Returns the path of the configuration that applies at a time in the history of a primary. */
+  Optional<String> configurationAt(long timeMs, SiteRecord primary) throws IOException {
+    return timed(CONFIGURATIONS).stream()
+        .filter(path -> timeOf(path) <= timeMs && primary.includes(termOf(path), timeOf(path)))
+        .max(
+            Comparator.comparingLong(ArchiveFiles::termOf).thenComparingLong(ArchiveFiles::timeOf));
   }
 
   List<String> logs() throws IOException {

@@ -1,6 +1,9 @@
 package io.vedette.backup.archive;
 
 import io.vedette.backup.BackupInventory;
+import io.vedette.backup.ParallelRequests;
+import io.vedette.backup.SiteRecord;
+import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.catalog.ArchiveRetention;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -46,6 +50,9 @@ public final class ArchivePruner {
     for (String log : files.logs()) {
       destination.delete(log);
       deleted++;
+    }
+    for (String configuration : files.timed(ArchiveFiles.CONFIGURATIONS)) {
+      destination.delete(configuration);
     }
     for (String base : files.timed(ArchiveFiles.BASES)) {
       deleted += files.deleteBase(base);
@@ -111,6 +118,7 @@ public final class ArchivePruner {
       }
     }
     pruneSegments(files, retention);
+    pruneConfigurations(destination, files, retention);
     for (HistoryBranch branch : branches) {
       // The oldest log that is kept may have cuts from the hours before its oldest needed one.
       if (retention.neededFrom(branch.to(), branch.timeMs()) == Long.MAX_VALUE
@@ -118,6 +126,26 @@ public final class ArchivePruner {
               .filter(log -> !retention.isExpired(log.getValue()))
               .allMatch(log -> ArchiveFiles.timeOf(log.getKey()) > branch.timeMs())) {
         destination.delete(ArchiveFiles.pathOf(branch));
+      }
+    }
+  }
+
+  /** Keeps the configuration that applies at the oldest cut, and all later ones. */
+  private static void pruneConfigurations(
+      BackupStorage destination, ArchiveFiles files, ArchiveRetention retention)
+      throws IOException {
+    List<String> expired =
+        files.timed(ArchiveFiles.CONFIGURATIONS).stream()
+            .filter(path -> retention.isExpired(ArchiveFiles.timeOf(path)))
+            .toList();
+    if (expired.size() > 1) {
+      SiteRecord primary = SiteRecords.read(destination).primary();
+      Optional<String> kept =
+          files.configurationAt(ArchiveFiles.timeOf(expired.getLast()), primary);
+      for (String path : expired) {
+        if (!kept.equals(Optional.of(path))) {
+          destination.delete(path);
+        }
       }
     }
   }

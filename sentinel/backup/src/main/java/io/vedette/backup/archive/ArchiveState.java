@@ -22,11 +22,15 @@ final class ArchiveState {
   /** Gets a permit when a shard may need a new base snapshot. */
   final Semaphore baseCheck = new Semaphore(0);
 
+  final ArchivePace pace;
+
   private final AtomicReference<Timelines> timelines;
   private volatile List<BaseSnapshot> bases;
 
   /** Reads the branches and bases that are stored. */
-  ArchiveState(ArchiveFiles files, ArchiveHealth health, ClientAccess access) throws IOException {
+  ArchiveState(ArchiveFiles files, ArchiveHealth health, ClientAccess access, ArchivePace pace)
+      throws IOException {
+    this.pace = pace;
     this.files = files;
     this.health = health;
     this.access = access;

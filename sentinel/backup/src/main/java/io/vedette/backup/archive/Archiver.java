@@ -52,6 +52,7 @@ public final class Archiver {
   private final ArchiveFiles files;
   private final ArchiveHealth health;
   private final Supplier<Duration> interval;
+  private final ArchivePace pace = new ArchivePace();
 
   /**
    * Creates an archiver, which can run once.
@@ -66,13 +67,17 @@ public final class Archiver {
       Consumer<String> log) {
     this.interval = interval;
     this.cluster = cluster;
-    this.files = new ArchiveFiles(destination);
+    this.files = new ArchiveFiles(destination, System::currentTimeMillis, cluster.term());
     this.health = new ArchiveHealth(log);
   }
 
   /** Returns whether a write has found the destination full since the last call. Thread-safe. */
   public boolean takeFull() {
     return health.takeFull();
+  }
+
+  public ArchivePace pace() {
+    return pace;
   }
 
   /** Thread-safe. */
@@ -86,7 +91,7 @@ public final class Archiver {
       while (true) {
         try {
           Optional<ArchivedCut> last = files.lastCut();
-          ArchiveState state = new ArchiveState(files, health, cluster.access());
+          ArchiveState state = new ArchiveState(files, health, cluster.access(), pace);
           health.onSuccess(READING);
           archive(state, last);
         } catch (IOException | RuntimeException e) {
@@ -143,20 +148,29 @@ public final class Archiver {
       try {
         Cut cut = cuts.take();
         cut.shards().forEach(shard -> follow(state, shard, cuts.masterOf(shard.shard()), cut));
+        // A standby cannot undo a write, so it must not see one that a failover may discard.
+        cuts.awaitConfirmation(cut);
+        cluster
+            .configuration()
+            .ifPresent(current -> recorder.setConfiguration(cut.timeMs(), current));
         recorder.add(cut);
         health.onSuccess(CUTTING);
       } catch (IOException | RuntimeException e) {
         health.onFailure(CUTTING, e);
         cuts.reportedMasters().forEach((shard, master) -> followKnown(state, shard, master));
-        Thread.sleep(Math.max(CUT_RETRY_MS, cuts.cooldownMs()));
+        long retryMs = Math.max(CUT_RETRY_MS, cuts.cooldownMs());
+        // The next attempt looks up the masters again.
+        cuts.close();
+        pace.sleep(retryMs);
         continue;
       }
       long takenNs = System.nanoTime();
-      Thread.sleep(Math.max(CUT_INTERVAL_MS, cuts.cooldownMs()));
+      pace.sleep(Math.max(CUT_INTERVAL_MS, cuts.cooldownMs()));
       while (System.nanoTime() - takenNs < IDLE_CUT_INTERVAL_NS
+          && pace.maySkipIdleCuts()
           && status().lastCutMs() != 0
           && state.followers.values().stream().allMatch(ShardFollower::isIdle)) {
-        Thread.sleep(CUT_INTERVAL_MS);
+        pace.sleep(CUT_INTERVAL_MS);
       }
     }
   }

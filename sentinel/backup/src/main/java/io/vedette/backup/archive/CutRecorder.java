@@ -1,5 +1,6 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedFlush;
 import io.vedette.backup.archive.catalog.ArchivedShard;
@@ -14,10 +15,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,9 +45,18 @@ final class CutRecorder {
 
   private static final int MIN_PENDING_CUTS = 8;
 
+  private static final int MAX_PENDING_CONFIGURATIONS = 16;
+
   private final ArchiveState state;
   private final Deque<Cut> pending = new ConcurrentLinkedDeque<>();
   private final List<ArchivedCut> log = new ArrayList<>();
+
+  /** The changed configurations that are not stored yet, by the time of their first cut. */
+  private final NavigableMap<Long, ArchivedConfiguration> configurations =
+      new ConcurrentSkipListMap<>();
+
+  /** Confined to the thread that takes cuts; null before its first cut. */
+  private ArchivedConfiguration latestConfiguration;
 
   /**
    * Whether the stored log has all cuts. Its last cut ends at {@code storedUntilMs}, which may be
@@ -58,6 +71,17 @@ final class CutRecorder {
     this.state = state;
     last.ifPresent(log::add);
     storedUntilMs = last.map(ArchivedCut::untilMs).orElse(0L);
+  }
+
+  /** Queues the users and settings if they have changed. Call it before {@link #add}. */
+  void setConfiguration(long cutMs, ArchivedConfiguration current) {
+    if (!current.equals(latestConfiguration)) {
+      latestConfiguration = current;
+      configurations.put(cutMs, current);
+      if (configurations.size() > MAX_PENDING_CONFIGURATIONS) {
+        configurations.pollFirstEntry();
+      }
+    }
   }
 
   /** Queues a cut. Any thread may call it, and it never blocks. */
@@ -95,7 +119,7 @@ final class CutRecorder {
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
         state.health.onFailure(ACTIVITY, e);
       }
-      Thread.sleep(
+      state.pace.sleep(
           Math.max(0, interval.get().toMillis() - (System.nanoTime() - startNs) / 1_000_000));
     }
   }
@@ -104,6 +128,10 @@ final class CutRecorder {
     // The log must not grow while it cannot be written.
     storeLog(nowMs);
     List<Cut> cuts = pendingCuts();
+    for (Map.Entry<Long, ArchivedConfiguration> changed : configurations.entrySet()) {
+      state.files.writeConfiguration(changed.getKey(), changed.getValue());
+      configurations.remove(changed.getKey());
+    }
     if (!cuts.stream().allMatch(this::isUnchanged)) {
       storeStreams();
     }
@@ -203,7 +231,7 @@ final class CutRecorder {
           || !stream.history().equals(shard.replicationId())
           || !describe(shard, stream).equals(log.getLast().shards().get(i))
           || stream.scanned() < shard.offset()
-          || stream.written() > recorded
+          || (state.pace.maySkipIdleCuts() ? stream.written() : shard.offset()) > recorded
           || state.baseOffsets(stream.history(), stream.start()).higher(recorded) != null) {
         return false;
       }
@@ -251,7 +279,8 @@ final class CutRecorder {
     ArchivedCut last = log.getLast();
     // Each upload creates a version in a versioned bucket, so the upload interval grows while the
     // database is idle.
-    long delayMs = Math.min(storedUntilMs - last.timeMs(), Archiver.MAX_UPLOAD_INTERVAL.toMillis());
+    long maxDelayMs = state.pace.maySkipIdleCuts() ? Archiver.MAX_UPLOAD_INTERVAL.toMillis() : 0;
+    long delayMs = Math.min(storedUntilMs - last.timeMs(), maxDelayMs);
     if (!isLogStored || last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
       byte[] bytes = CutLog.encode(log);
       state.files.writeLog(log.getFirst().timeMs(), bytes);

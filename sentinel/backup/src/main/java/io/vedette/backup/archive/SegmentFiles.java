@@ -1,5 +1,6 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.archive.catalog.StreamSegment;
@@ -138,8 +139,12 @@ final class SegmentFiles {
     return runs;
   }
 
-  /** Copies a part of a stream, and verifies the checksum of each segment. */
-  void copy(ShardReplay.Part part, OutputStream to) throws IOException {
+  /**
+   * Copies a part of a stream, and verifies the checksum of each segment.
+   *
+   * @param maxBufferedBytes limits the segments that are read at once
+   */
+  void copy(ShardReplay.Part part, long maxBufferedBytes, OutputStream to) throws IOException {
     StreamRun run = part.run();
     AtomicLong offset = new AtomicLong(part.from());
     for (List<StreamSegment> tried = null; offset.get() < part.to(); ) {
@@ -152,8 +157,11 @@ final class SegmentFiles {
             "the segment at offset " + offset + " was deleted from " + run.directory());
       }
       tried = needed;
+      long largestBytes = needed.stream().mapToLong(one -> one.to() - one.from()).max().orElse(1);
+      int maxParallel =
+          Math.clamp(maxBufferedBytes / largestBytes, 1, ParallelRequests.MAX_FOR_RESTORE);
       try {
-        copy(needed, offset, part.to(), ParallelRequests.MAX_FOR_RESTORE, to);
+        copy(needed, offset, part.to(), maxParallel, to);
       } catch (NoSuchFileException _) {
         // The archiver has merged the segment into a larger one since the listing.
       }

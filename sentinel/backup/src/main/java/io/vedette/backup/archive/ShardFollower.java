@@ -191,7 +191,8 @@ final class ShardFollower implements Runnable {
       return false;
     }
     if (isBranch) {
-      state.addBranch(new HistoryBranch(wanted.cutMs, before.history, history, shared));
+      state.addBranch(
+          new HistoryBranch(wanted.cutMs, before.history, history, shared, state.files.term()));
       state.health.log("The archive follows " + shard + " to a new history at offset " + shared);
       begin(new StreamPosition(history, from), Math.min(before.start, from));
     }

@@ -1,7 +1,10 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
+import io.vedette.backup.ParallelRequests;
+import io.vedette.backup.SiteRecords;
 import io.vedette.backup.SnapshotHeader;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.archive.catalog.ArchivedCut;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -30,6 +34,7 @@ public final class StoredArchive {
     OutputStream open() throws IOException;
   }
 
+  private final BackupStorage destination;
   private final ArchiveFiles files;
   private final StoredCuts cuts;
   private final RecoveryCatalog catalog;
@@ -37,6 +42,7 @@ public final class StoredArchive {
   /** Reads the catalog. */
   public StoredArchive(BackupStorage destination, Set<RecoveryCatalog.Inclusion> included)
       throws IOException {
+    this.destination = destination;
     files = new ArchiveFiles(destination);
     cuts = new StoredCuts(files);
     List<StreamRun> runs = new ArrayList<>();
@@ -74,6 +80,14 @@ public final class StoredArchive {
               + Instant.ofEpochMilli(catalog.endMs()));
     }
     return catalog.endMs();
+  }
+
+  /** Returns the users and settings at a time; empty if an earlier release wrote the archive. */
+  public Optional<ArchivedConfiguration> configurationAt(long timeMs) throws IOException {
+    Optional<String> path = files.configurationAt(timeMs, SiteRecords.read(destination).primary());
+    return path.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ArchivedConfiguration.read(destination, path.get()));
   }
 
   /** Returns the scheduled backups, oldest first. */
@@ -120,7 +134,8 @@ public final class StoredArchive {
               base.directory() + base.file()));
       try (OutputStream to = stream.open()) {
         for (ShardReplay.Part part : replay.stream()) {
-          files.segments.copy(part, to);
+          files.segments.copy(
+              part, ParallelRequests.MAX_FOR_RESTORE * SegmentFiles.MAX_SEGMENT_BYTES, to);
         }
       }
       return;

@@ -1,5 +1,6 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.CutSequence;
 import java.io.IOException;

@@ -53,6 +53,9 @@ public final class CutAttempt {
     }
   }
 
+  /** The command that asks a master for its position, without delaying any write. */
+  public static final List<String> STATE_COMMAND = List.of("VEDETTE", "CUT", "STATE");
+
   /** The error prefix of a master whose time limit has passed. */
   private static final String TIMEOUT = "TIMEOUT";
 
@@ -96,7 +99,7 @@ public final class CutAttempt {
   /** Returns the next command. After a failure, it resumes the masters that are still paused. */
   public List<String> command() {
     return switch (state) {
-      case PROBING, DRAINING -> List.of("VEDETTE", "CUT", "STATE");
+      case PROBING, DRAINING -> STATE_COMMAND;
       case BLOCKING -> List.of("VEDETTE", "CUT", "BEGIN", Long.toString(limitMs));
       case PAUSING -> List.of("VEDETTE", "CUT", "PAUSE");
       case RESUMING, DONE, FAILED -> List.of("VEDETTE", "CUT", "END");

@@ -5,6 +5,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,9 @@ public final class CutClient implements Closeable {
 
   /** Well below the distance at which two cuts of an archive form a gap. */
   private static final long MAX_COOLDOWN_MS = 5_000;
+
+  private static final long CONFIRM_TIMEOUT_NS = 10_000_000_000L;
+  private static final long MAX_CONFIRM_POLL_MS = 100;
 
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();
@@ -120,6 +124,30 @@ public final class CutClient implements Closeable {
    */
   public long cooldownMs() {
     return cooldownMs;
+  }
+
+  /** Waits until a majority of each shard has the cut that was just taken. Writes do not wait. */
+  public void awaitConfirmation(Cut cut) throws IOException, InterruptedException {
+    long startNs = System.nanoTime();
+    List<ShardPosition> waiting = cut.shards();
+    for (long pollMs = 1; ; pollMs = Math.min(2 * pollMs, MAX_CONFIRM_POLL_MS)) {
+      List<String> shards = waiting.stream().map(ShardPosition::shard).toList();
+      Map<String, Reply> states = exchange(shards, CutAttempt.STATE_COMMAND);
+      List<ShardPosition> unconfirmed = new ArrayList<>();
+      for (ShardPosition position : waiting) {
+        if (!position.isConfirmedBy(states.get(position.shard()))) {
+          unconfirmed.add(position);
+        }
+      }
+      waiting = unconfirmed;
+      if (waiting.isEmpty()) {
+        return;
+      }
+      if (System.nanoTime() - startNs > CONFIRM_TIMEOUT_NS) {
+        throw new IOException(waiting.getFirst().shard() + " lacks a majority of its copies");
+      }
+      Thread.sleep(pollMs);
+    }
   }
 
   /** Returns the master of a shard in the cut that was just taken. */

@@ -1,6 +1,9 @@
 package io.vedette.backup.cut;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.SlotSet;
+import java.io.IOException;
+import java.util.Map;
 
 /**
  * A shard's position in a {@link Cut}.
@@ -20,4 +23,19 @@ public record ShardPosition(
     boolean isImporting,
     boolean isRestoring,
     String replicationId,
-    long offset) {}
+    long offset) {
+  /**
+   * Returns whether a master's reply to {@code VEDETTE CUT STATE} shows that a failover keeps this
+   * position. A master of an earlier release does not report that, and is believed.
+   *
+   * @throws IOException if that master can no longer confirm it
+   */
+  public boolean isConfirmedBy(Reply state) throws IOException {
+    Map<String, Reply> report = state.fields();
+    if (report.isEmpty() || !report.get("replication-id").is(replicationId)) {
+      throw new IOException(shard + " lost its master before a cut was confirmed");
+    }
+    Reply confirmed = report.get("confirmed-offset");
+    return confirmed == null || Long.parseLong(confirmed.text()) >= offset;
+  }
+}

@@ -1,9 +1,11 @@
 package io.vedette.backup.cut;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** The cluster that is being backed up. Methods may block. */
 public interface SourceCluster {
@@ -12,4 +14,14 @@ public interface SourceCluster {
 
   /** Returns the current master of every shard, by shard name. The answer may be out of date. */
   Map<String, Address> masters() throws IOException;
+
+  /** Returns the cluster's {@link io.vedette.protocol.topology.Site#term}. */
+  default long term() {
+    return 0;
+  }
+
+  /** Returns the current users and settings; empty if they are not to be archived. */
+  default Optional<ArchivedConfiguration> configuration() throws IOException {
+    return Optional.empty();
+  }
 }

@@ -3,23 +3,19 @@ package io.vedette.backup.schedule;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
+import io.vedette.backup.OwnerFile;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
  * The layout of a destination for scheduled backups. It deletes only files with the names that a
  * backup has, in directories with the names that the schedule gives. Not thread-safe.
- *
- * <p>The owner file lists the IDs of a database's sentinels. They identify the database, because
- * they are random and durable, whereas most databases have the default name.
  */
 final class BackupDestination {
   static final String OWNER = BackupInventory.OWNER;
@@ -44,11 +40,13 @@ final class BackupDestination {
 
   private final BackupStorage root;
   private final BackupStorage backups;
+  private final OwnerFile owners;
 
   private long archiveDiscardedBeforeMs;
 
   BackupDestination(BackupStorage root) {
     this.root = root;
+    this.owners = new OwnerFile(root);
     this.backups = root.directory(BACKUPS);
   }
 
@@ -57,10 +55,9 @@ final class BackupDestination {
    */
   void claim(Set<String> sentinelIds) throws IOException, BackupException {
     List<String> names = root.list();
-    Set<String> owners = new TreeSet<>();
+
     if (names.contains(OWNER)) {
-      owners.addAll(readOwners());
-      if (Collections.disjoint(owners, sentinelIds)) {
+      if (!owners.hasAny(sentinelIds)) {
         throw new BackupException(
             root + " holds the backups of another database; choose another backup-destination");
       }
@@ -71,17 +68,11 @@ final class BackupDestination {
               + OWNER
               + "'; choose another backup-destination");
     }
-    if (owners.addAll(sentinelIds)) {
-      root.write(OWNER, (String.join("\n", owners) + "\n").getBytes(StandardCharsets.UTF_8));
-    }
+    owners.add(sentinelIds);
   }
 
   boolean isOwnedBy(Set<String> sentinelIds) throws IOException {
-    return root.list().contains(OWNER) && !Collections.disjoint(readOwners(), sentinelIds);
-  }
-
-  private List<String> readOwners() throws IOException {
-    return new String(root.read(OWNER), StandardCharsets.UTF_8).lines().toList();
+    return owners.hasAny(sentinelIds);
   }
 
   private boolean hasFiles(List<String> names, String directory) throws IOException {

@@ -2,6 +2,7 @@ package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupWriter;
+import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.CutClient;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +101,11 @@ public final class BackupJob {
     stopArchiver();
   }
 
+  /** Returns the running archiver, if there is one. */
+  public synchronized Optional<Archiver> archiver() {
+    return Optional.ofNullable(archiver);
+  }
+
   public synchronized BackupStatus status(String sentinel) {
     long nowMs = System.currentTimeMillis();
     long lastGoodMs = schedule.lastGoodMs();
@@ -119,6 +126,7 @@ public final class BackupJob {
     for (int failures = 0; !isStopped; ) {
       long waitMs;
       try {
+        requirePrimary();
         waitMs = schedule.runPass(settings);
         failures = 0;
         error = schedule.problem();
@@ -138,6 +146,14 @@ public final class BackupJob {
       } catch (InterruptedException _) {
         // The loop ends if the job was stopped.
       }
+    }
+  }
+
+  /** A replaced primary must not add an outdated backup before it has stepped down. */
+  private void requirePrimary() throws IOException, BackupException {
+    if (SiteRecords.read(storage).primary().term() > database.term()) {
+      throw new BackupException(
+          storage + " belongs to a site that was promoted; choose another backup-destination");
     }
   }
 

@@ -29,24 +29,34 @@ public record BackupSettings(
   public static final Directive<String> DESTINATION =
       Directive.text("backup-destination", "").unless(BackupSettings::destinationError);
   public static final Directive<Duration> INTERVAL =
-      Directive.of("backup-interval", new DurationType(), Duration.ofDays(1));
+      Directive.of("backup-interval", new DurationType(false), Duration.ofDays(1));
   public static final Directive<Duration> RETENTION =
-      Directive.of("backup-retention", new DurationType(), Duration.ofDays(7));
+      Directive.of("backup-retention", new DurationType(false), Duration.ofDays(7));
   public static final Directive<Duration> RETENTION_GRACE =
-      Directive.of("backup-retention-grace", new DurationType(), Duration.ofDays(1));
+      Directive.of("backup-retention-grace", new DurationType(false), Duration.ofDays(1));
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
   public static final Directive<Duration> ARCHIVE_INTERVAL =
-      Directive.of("backup-archive-interval", new DurationType(), Duration.ofSeconds(2))
+      Directive.of("backup-archive-interval", new DurationType(false), Duration.ofSeconds(2))
           .unless(
               time ->
                   time.compareTo(Archiver.MAX_UPLOAD_INTERVAL) > 0 ? "must be at most 1m" : null);
+
+  public static final Directive<Duration> STANDBY_DELAY =
+      Directive.of("backup-standby-delay", new DurationType(true), Duration.ZERO);
 
   /**
    * The directives in the order in which changes are published, so that a new retention never
    * applies to the old destination.
    */
   public static final List<Directive<?>> DIRECTIVES =
-      List.of(DESTINATION, INTERVAL, RETENTION, RETENTION_GRACE, ARCHIVE, ARCHIVE_INTERVAL);
+      List.of(
+          DESTINATION,
+          INTERVAL,
+          RETENTION,
+          RETENTION_GRACE,
+          ARCHIVE,
+          ARCHIVE_INTERVAL,
+          STANDBY_DELAY);
 
   public static BackupSettings of(ConfigSet config) {
     return new BackupSettings(
@@ -64,10 +74,10 @@ public record BackupSettings(
 
   /** Formats a duration as {@code CONFIG GET} does. */
   static String format(Duration duration) {
-    return new DurationType().format(duration).getFirst();
+    return new DurationType(false).format(duration).getFirst();
   }
 
-  private static String destinationError(String destination) {
+  public static String destinationError(String destination) {
     if (!destination.matches("[ -~]{0,512}")) {
       return "must be at most 512 printable ASCII characters";
     }
@@ -84,14 +94,17 @@ public record BackupSettings(
     }
   }
 
-  /** A positive number with an optional unit; without one it is in seconds. */
-  private static final class DurationType implements DirectiveType<Duration> {
+  /** A number with an optional unit; without one it is in seconds. */
+  private record DurationType(boolean mayBeZero) implements DirectiveType<Duration> {
     private static final Pattern FORMAT = Pattern.compile("([1-9][0-9]{0,8})([dhms]?)");
     private static final String UNITS = "dhms";
     private static final long[] UNIT_SECONDS = {86_400, 3_600, 60, 1};
 
     @Override
     public Duration parse(List<String> arguments, Duration current) throws InvalidValueException {
+      if (mayBeZero && arguments.getFirst().matches("0[dhms]?")) {
+        return Duration.ZERO;
+      }
       Matcher parts = FORMAT.matcher(arguments.getFirst().toLowerCase(Locale.ROOT));
       if (!parts.matches()) {
         throw new InvalidValueException("must be a positive duration, such as 90s, 15m, 6h or 7d");
@@ -106,7 +119,10 @@ public record BackupSettings(
       while (value.toSeconds() % UNIT_SECONDS[unit] != 0) {
         unit++;
       }
-      return List.of(value.toSeconds() / UNIT_SECONDS[unit] + UNITS.substring(unit, unit + 1));
+      return List.of(
+          value.isZero()
+              ? "0"
+              : value.toSeconds() / UNIT_SECONDS[unit] + UNITS.substring(unit, unit + 1));
     }
   }
 }

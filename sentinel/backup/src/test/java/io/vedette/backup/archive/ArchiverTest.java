@@ -141,7 +141,8 @@ class ArchiverTest {
             new MapStorage()
                 .observedBy(
                     (operation, _, _) -> uploads.addAndGet(operation.equals("put") ? 1 : 0)));
-    ArchiveState state = new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN);
+    ArchiveState state =
+        new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
     ShardFollower follower = new ShardFollower("a", state);
     follower.resume(new ArchivedShard("a", NEW_ID, "0-99", false, 0, false), 5);
     state.followers.put("a", follower);

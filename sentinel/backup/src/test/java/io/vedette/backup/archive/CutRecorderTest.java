@@ -19,7 +19,8 @@ class CutRecorderTest {
   @Test
   void theCutsThatWaitForALaggingStreamCoverTheWholeLag() throws IOException {
     ArchiveFiles files = new ArchiveFiles(new MapStorage());
-    ArchiveState state = new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN);
+    ArchiveState state =
+        new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
     CutRecorder recorder = new CutRecorder(state, Optional.empty());
     List<ShardPosition> shards =
         Collections.nCopies(64, new ShardPosition("a", SlotSet.NONE, false, false, false, "id", 0));
@@ -38,7 +39,8 @@ class CutRecorderTest {
 
   /** Returns a recorder that takes over after a cut at one second. */
   private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
-    ArchiveState state = new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN);
+    ArchiveState state =
+        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, new ArchivePace());
     ArchivedShard shard = new ArchivedShard("a", "id", "0-1", false, 0, false);
     ShardFollower follower = new ShardFollower("a", state);
     follower.resume(shard, 10);

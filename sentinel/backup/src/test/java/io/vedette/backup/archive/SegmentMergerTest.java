@@ -3,6 +3,7 @@ package io.vedette.backup.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.StreamRun;
@@ -52,7 +53,7 @@ class SegmentMergerTest {
   private String copy(BackupStorage source) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     StreamRun run = new StreamRun(HOUR, "a", 0, stream.length());
-    new SegmentFiles(source).copy(new ShardReplay.Part(run, 0, run.to()), bytes);
+    new SegmentFiles(source).copy(new ShardReplay.Part(run, 0, run.to()), run.to(), bytes);
     return bytes.toString(StandardCharsets.US_ASCII);
   }
 

@@ -37,7 +37,7 @@ public final class SimCluster {
       addNode();
     }
     for (int i = 1; i <= SimClusterLayout.PROXIES; i++) {
-      proxies.add(new SimProxy(network, "proxy-" + i, layout));
+      proxies.add(new SimProxy(network, layout.host("proxy", i), layout));
     }
     processes().forEach(network::add);
   }
@@ -65,7 +65,7 @@ public final class SimCluster {
 
   /** Adds a node with an empty directory. The caller starts it. */
   public SimNode addNode() {
-    SimNode node = new SimNode(network, "node-" + (nodesByName.size() + 1), layout);
+    SimNode node = new SimNode(network, layout.host("node", nodesByName.size() + 1), layout);
     nodesByName.put(node.host(), node);
     nodes.add(node);
     network.add(node);

@@ -16,13 +16,24 @@ public record SimClusterLayout(
     int replicas,
     List<String> directives,
     int maxDiskLatencyUs,
-    SimSentinelSettings sentinelSettings) {
+    SimSentinelSettings sentinelSettings,
+    boolean isStandby) {
   static final String DATABASE = "sim";
 
   static final int PROXIES = 2;
 
-  private static final List<Endpoint> SENTINELS =
-      IntStream.rangeClosed(1, 3).mapToObj(i -> new Endpoint("sentinel-" + i, 1)).toList();
+  private static final int SENTINELS = 3;
+
+  /** Creates the layout of a primary. */
+  public SimClusterLayout(
+      int nodes,
+      int shards,
+      int replicas,
+      List<String> directives,
+      int maxDiskLatencyUs,
+      SimSentinelSettings sentinelSettings) {
+    this(nodes, shards, replicas, directives, maxDiskLatencyUs, sentinelSettings, false);
+  }
 
   /** Creates a layout whose sentinels have short timeouts. */
   public SimClusterLayout(
@@ -38,11 +49,18 @@ public record SimClusterLayout(
   /** Assigns the processes of each role to three zones, by the numbers in their host names. */
   public static String zoneOf(String host) {
     int number = Integer.parseInt(host.substring(host.lastIndexOf('-') + 1));
-    return "zone-" + ((number - 1) % SENTINELS.size() + 1);
+    return "zone-" + ((number - 1) % SENTINELS + 1);
   }
 
   /** The control addresses of the sentinels. */
   List<Endpoint> sentinels() {
-    return SENTINELS;
+    return IntStream.rangeClosed(1, SENTINELS)
+        .mapToObj(i -> new Endpoint(host("sentinel", i), 1))
+        .toList();
+  }
+
+  /** The name of a machine, which differs between a primary and its standby. */
+  String host(String role, int number) {
+    return (isStandby ? "standby-" : "") + role + "-" + number;
   }
 }

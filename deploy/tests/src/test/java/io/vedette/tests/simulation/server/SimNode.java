@@ -105,7 +105,7 @@ public final class SimNode extends SimStatefulProcess {
     return copies.get(shard).ticks();
   }
 
-  Replication replication(String shard) {
+  public Replication replication(String shard) {
     return copies.get(shard).parts().replication();
   }
 

@@ -4,6 +4,7 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -44,7 +45,7 @@ public final class SimSentinel extends SimStatefulProcess {
   }
 
   /** The newest topology that this sentinel has stored as committed. */
-  Topology topology() {
+  public Topology topology() {
     return ledger.committed();
   }
 
@@ -76,6 +77,11 @@ public final class SimSentinel extends SimStatefulProcess {
 
   public RecoveryReport recoveryReport() {
     return core.views(monotonicMs()).recovery();
+  }
+
+  public void requestSiteChange(SiteChange change) {
+    core.requestSiteChange(change, monotonicMs());
+    tick();
   }
 
   /** Does what {@code SENTINEL SPREAD} does. */
@@ -142,7 +148,8 @@ public final class SimSentinel extends SimStatefulProcess {
             0,
             0,
             layout.sentinelSettings().majorityElectionAfterMs(),
-            SimClusterLayout.zoneOf(host()));
+            SimClusterLayout.zoneOf(host()),
+            layout.isStandby());
     connections.clear();
     tickAtMs = Long.MAX_VALUE;
     core = new SentinelCore(config, scheduler.random().split(), ledger, monotonicMs());

@@ -1,11 +1,14 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Classifies a shard's reply. Every decision of the proxy to retry a request starts here. */
 public enum ShardError {
+  /** The whole cluster refuses writes, as a standby does, so no other master would accept them. */
+  READONLY_SITE(Retry.NEVER, ErrorCode.READONLY_SITE.prefix()),
   /** The copy is not the master in the proxy's epoch, or cannot act as one yet. */
   REFUSED(Retry.ALWAYS, "READONLY", "LOADING", "MASTERDOWN", ProxyCommands.STALE_PROXY),
   /** The shard is still counting the keys of migrating slots, so DBSIZE would not be exact. */
@@ -73,11 +76,15 @@ public enum ShardError {
       return NONE;
     }
     if (ReplyBytes.startsWith(EXEC_REFUSED, bytes, from, to)
-        && REFUSED.matches(bytes, from + EXEC_REFUSED.length, to)) {
+        && withPrefixAt(bytes, from + EXEC_REFUSED.length, to) == REFUSED) {
       return REFUSED;
     }
+    return withPrefixAt(bytes, from + 1, to);
+  }
+
+  private static ShardError withPrefixAt(byte[] bytes, int from, int to) {
     for (ShardError error : ALL) {
-      if (error.matches(bytes, from + 1, to)) {
+      if (error.matches(bytes, from, to)) {
         return error;
       }
     }

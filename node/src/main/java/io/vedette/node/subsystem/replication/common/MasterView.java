@@ -25,6 +25,12 @@ public final class MasterView {
     }
   }
 
+  /**
+   * The master of a relay: a shard's master on a standby, to which a sentinel sends the archive.
+   * Its link always counts as up, so that it serves its replicas while the archive is unavailable.
+   */
+  public static final Endpoint ARCHIVE = new Endpoint("archive", 0);
+
   private final Endpoint endpoint;
   private Link link = Link.CONNECT;
   private long downSinceMs;
@@ -77,7 +83,11 @@ public final class MasterView {
 
   /** Whether the link is streaming. */
   public boolean isUp() {
-    return link == Link.CONNECTED;
+    return link == Link.CONNECTED || isArchive();
+  }
+
+  public boolean isArchive() {
+    return endpoint == ARCHIVE;
   }
 
   /** Returns how long the link has been down; 0 while it is up. */

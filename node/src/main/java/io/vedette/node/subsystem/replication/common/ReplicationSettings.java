@@ -60,6 +60,12 @@ public final class ReplicationSettings {
    */
   public long snapshotDelayMs = 20;
 
+  /**
+   * Whether a replica fsyncs and acknowledges every batch. A relay needs that, because it cannot
+   * append requests to its stream.
+   */
+  public boolean acknowledgesAll;
+
   /** {@code rdbcompression}. */
   public boolean compressSnapshots = true;
 

@@ -73,6 +73,11 @@ public final class ReplicationState {
     return master != null;
   }
 
+  /** Whether this copy follows {@link MasterView#ARCHIVE}. */
+  public boolean isRelay() {
+    return master != null && master.isArchive();
+  }
+
   /** Returns null unless this copy is a replica. */
   public MasterView master() {
     return master;

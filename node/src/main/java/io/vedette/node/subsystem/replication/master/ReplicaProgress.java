@@ -76,6 +76,7 @@ public final class ReplicaProgress {
   private long knownEpoch;
   private String runId = "";
   private String node = "";
+  private String historyPath = "";
   private boolean usesLegacySync;
   private long appliedOffset;
   private long fsyncedOffset = UNKNOWN;
@@ -114,9 +115,7 @@ public final class ReplicaProgress {
       case Replconf.NodeName n -> node = n.node();
       case Replconf.Slots s -> slots = s.slots();
       case Replconf.AtCut c -> cutTimeMs = c.timeMs();
-      case Replconf.KnownHistory _ -> {
-        // A query, with no information about the replica.
-      }
+      case Replconf.KnownHistory h -> historyPath = h.path();
       case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
           throw new IllegalArgumentException(option + " is not a replica announcement");
     }
@@ -305,6 +304,11 @@ public final class ReplicaProgress {
    */
   public String node() {
     return node;
+  }
+
+  /** Returns the histories of the peer's data; empty if it has announced none. */
+  String historyPath() {
+    return historyPath;
   }
 
   /** Records that the peer sent SYNC, which gets the snapshot without a reply line. */

@@ -115,6 +115,12 @@ public final class ReplicaRequests {
           ? Optional.empty()
           : Optional.of(Refusal.of(ErrorCode.TRYAGAIN, "another snapshot is in progress"));
     }
+    if (state.isRelay() && isAhead(progress)) {
+      return Optional.of(
+          Refusal.of(
+              ErrorCode.NOMASTERLINK,
+              "Can't SYNC until this copy has applied as much of the archive as its replica"));
+    }
     if (!mayExport(progress.slots())) {
       return Optional.of(
           Refusal.of(
@@ -137,6 +143,14 @@ public final class ReplicaRequests {
       replicas.progress(sessionId).withoutReplyLine();
     }
     return refused;
+  }
+
+  /**
+   * A relay reaches such a replica soon. A full resync would report the difference as lost writes.
+   */
+  private boolean isAhead(ReplicaProgress peer) {
+    return peer.isShardCopy()
+        && state.history().sharedBytes(peer.historyPath(), Long.MAX_VALUE) > state.log().offset();
   }
 
   private static boolean isSame(MasterView master, ReplicaProgress peer) {

@@ -47,6 +47,9 @@ final class AckSender {
     reported = null;
     nextAckMs = nowMs;
     tick(nowMs);
+    if (state.settings().acknowledgesAll) {
+      fsyncAndAcknowledge(nowMs);
+    }
   }
 
   void tick(long nowMs) {
@@ -67,11 +70,13 @@ final class AckSender {
     if (applier.takeAckEachRequested()) {
       ackEachBatchUntilMs = nowMs + ACK_EACH_BATCH_MS;
     }
-    boolean wantsAck = applier.takeAcknowledgementWanted() || nowMs < ackEachBatchUntilMs;
+    boolean wantsAll = state.settings().acknowledgesAll;
+    boolean wantsAck =
+        applier.takeAcknowledgementWanted() || nowMs < ackEachBatchUntilMs || wantsAll;
     if (wantsAck) {
       acknowledge(nowMs);
     }
-    boolean wantsFsync = applier.takeFsyncWanted();
+    boolean wantsFsync = applier.takeFsyncWanted() || wantsAll;
     if (wantsFsync) {
       fsyncAndAcknowledge(nowMs);
     }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication.replica;
 
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.subsystem.replication.common.HandshakeSettings;
+import io.vedette.node.subsystem.replication.common.PsyncDecision;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.psync.PsyncReply;
@@ -91,6 +92,17 @@ public final class MasterHandshake {
     this.replicationId = replicationId;
     this.nextByte = nextByte;
     this.takeOver = takeOver;
+  }
+
+  /** Returns a handshake that expects the reply to PSYNC, for a source that has asked nothing. */
+  public static MasterHandshake afterPsync(
+      MasterEpoch epoch, List<String> upstream, long sharedBytes) {
+    MasterHandshake handshake = new MasterHandshake(null, PsyncDecision.NO_HISTORY, -1, false);
+    handshake.masterEpoch = epoch;
+    handshake.upstream = upstream;
+    handshake.sharedBytes = sharedBytes;
+    handshake.transitionTo(Step.PSYNC);
+    return handshake;
   }
 
   /** Starts the handshake once the connection is open. */

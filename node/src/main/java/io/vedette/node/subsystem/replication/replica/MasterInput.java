@@ -216,7 +216,7 @@ public final class MasterInput {
   }
 
   /** Ignores further input, and frees a partly loaded snapshot. */
-  void abandon() {
+  public void abandon() {
     failed = true;
     snapshot = null;
     if (target != null) {

@@ -28,6 +28,7 @@ import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.EnumSet;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -38,6 +39,7 @@ import java.util.random.RandomGenerator;
  * <pre>
  * DISCONNECTED --startFollowing--> LINKED          any --disconnect--> DISCONNECTED
  * LINKED --link lost or snapshot rejected--> RETRYING --delay--> LINKED
+ * DISCONNECTED --openFeed--> LINKED (a relay, which never connects by itself)
  * LINKED --postponeResync--> POSTPONED --other copies have loaded--> LINKED
  * </pre>
  *
@@ -189,7 +191,36 @@ public final class ReplicaRole {
     copy.setMaster(null);
   }
 
+  /**
+   * Starts a link on which a relay receives the archive, in place of the present one. Returns its
+   * number; empty while the copy waits for memory.
+   */
+  public OptionalInt openFeed() {
+    if (released.isReloadPending() || state == State.RETRYING || state == State.POSTPONED) {
+      return OptionalInt.empty();
+    }
+    disconnect();
+    transitionTo(State.LINKED);
+    session = null;
+    return OptionalInt.of(linkNumber);
+  }
+
+  /** Whether the events of a link are still applied. */
+  public boolean isLinked(int number) {
+    return state == State.LINKED && number == linkNumber;
+  }
+
+  /** Whether the link must not deliver more data for now. */
+  public boolean isPaused() {
+    return isPaused;
+  }
+
   private void connect() {
+    if (copy.isRelay()) {
+      // A sentinel opens the next link.
+      transitionTo(State.DISCONNECTED);
+      return;
+    }
     released.cancelReload();
     if (released.isLoading()) {
       // Wait for the reload, which would overwrite whatever a new link had received.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The snapshots and segments from which the positions of one history can be rebuilt. */
-final class ArchivedStream {
+public final class ArchivedStream {
   private final NavigableMap<Long, BaseSnapshot> bases;
 
   /** Contiguous parts of runs by first offset. They do not overlap. */
@@ -17,7 +17,7 @@ final class ArchivedStream {
   private final NavigableMap<Long, Long> reaches = new TreeMap<>();
 
   /** Takes the runs of the whole archive, sorted by their first offset. */
-  ArchivedStream(
+  public ArchivedStream(
       String history, Timelines timelines, List<BaseSnapshot> bases, List<StreamRun> runs) {
     this.bases = timelines.basesOf(history, bases);
     Map<String, Long> family = timelines.family(history);
@@ -34,18 +34,18 @@ final class ArchivedStream {
   }
 
   /** Returns the newest snapshot at or before an offset. */
-  Optional<BaseSnapshot> baseFor(long offset) {
+  public Optional<BaseSnapshot> baseFor(long offset) {
     return Optional.ofNullable(bases.floorEntry(offset)).map(Map.Entry::getValue);
   }
 
   /** Returns the offset up to which the stream is stored without a gap. */
-  long reachFrom(long offset) {
+  public long reachFrom(long offset) {
     Map.Entry<Long, Long> reach = reaches.floorEntry(offset);
     return reach == null ? offset : Math.max(offset, reach.getValue());
   }
 
   /** Returns the parts that make up a range without a gap. */
-  List<ShardReplay.Part> parts(long from, long to) {
+  public List<ShardReplay.Part> parts(long from, long to) {
     if (from == to) {
       return List.of();
     }

@@ -68,7 +68,25 @@ public final class Timelines {
 
   /** Whether a position includes writes that a later master of the shard did not have. */
   public boolean isDiscarded(StreamPosition position) {
-    return !contains(survivors.computeIfAbsent(position.history(), this::findSurvivor), position);
+    return !contains(survivorOf(position.history()), position);
+  }
+
+  private String survivorOf(String history) {
+    return survivors.computeIfAbsent(history, this::findSurvivor);
+  }
+
+  /**
+   * Returns the offset up to which a copy has the stream that survives from a history; {@link
+   * #UNRELATED} if it has none of it.
+   *
+   * @param path the copy's histories, each with the offset at which it ends
+   */
+  public long sharedBytes(String history, List<StreamPosition> path) {
+    Map<String, Long> family = family(survivorOf(history));
+    return path.stream()
+        .mapToLong(end -> Math.min(end.offset(), family.getOrDefault(end.history(), UNRELATED)))
+        .max()
+        .orElse(UNRELATED);
   }
 
   public boolean hasDiscardedWrites(ArchivedCut cut) {
@@ -76,13 +94,17 @@ public final class Timelines {
   }
 
   /**
-   * Returns the family's surviving history, which has no recorded successor. Timestamps only break
-   * ties between such histories.
+   * Returns the family's surviving history, which has no recorded successor. Only the branches of
+   * the highest term count, because a replaced primary may record more. Timestamps only break ties.
    */
   private String findSurvivor(String history) {
-    Set<String> left = branches.stream().map(HistoryBranch::from).collect(Collectors.toSet());
-    return branches.stream()
-        .filter(branch -> family(history).containsKey(branch.to()) && !left.contains(branch.to()))
+    List<HistoryBranch> related =
+        branches.stream().filter(branch -> family(history).containsKey(branch.to())).toList();
+    long term = related.stream().mapToLong(HistoryBranch::term).max().orElse(0);
+    List<HistoryBranch> current = related.stream().filter(branch -> branch.term() == term).toList();
+    Set<String> left = current.stream().map(HistoryBranch::from).collect(Collectors.toSet());
+    return current.stream()
+        .filter(branch -> !left.contains(branch.to()))
         .max(Comparator.comparingLong(HistoryBranch::timeMs))
         .map(HistoryBranch::to)
         .orElse(history);

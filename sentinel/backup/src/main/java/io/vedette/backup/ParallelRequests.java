@@ -1,4 +1,4 @@
-package io.vedette.backup.archive;
+package io.vedette.backup;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,24 +10,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Overlaps the latency of many small requests to a destination, with bounded memory. */
-final class ParallelRequests {
+public final class ParallelRequests {
   /**
    * The maximum number of parallel requests in a restore, which holds up to this many segments in
    * memory.
    */
-  static final int MAX_FOR_RESTORE = 32;
+  public static final int MAX_FOR_RESTORE = 32;
 
   /**
    * The maximum number of parallel requests in a sentinel, which has little memory and must stay
    * responsive.
    */
-  static final int MAX_IN_BACKGROUND = 4;
+  public static final int MAX_IN_BACKGROUND = 4;
 
-  interface Request<T, R> {
+  public interface Request<T, R> {
     R send(T item) throws IOException;
   }
 
-  interface Receiver<T, R> {
+  public interface Receiver<T, R> {
     void accept(T item, R result) throws IOException;
   }
 
@@ -36,11 +36,13 @@ final class ParallelRequests {
   /**
    * Passes the results to the receiver in order, on the calling thread. A failure cancels the rest.
    */
-  static <T, R> void run(
+  public static <T, R> void run(
       List<T> items, int maxParallel, Request<T, R> request, Receiver<T, R> receiver)
       throws IOException {
-    if (items.size() == 1) {
-      receiver.accept(items.getFirst(), request.send(items.getFirst()));
+    if (items.size() == 1 || maxParallel == 1) {
+      for (T item : items) {
+        receiver.accept(item, request.send(item));
+      }
       return;
     }
     Deque<FutureTask<R>> running = new ArrayDeque<>();

@@ -1,0 +1,220 @@
+package io.vedette.cli.command;
+
+import io.vedette.cli.recovery.RecoveryTime;
+import io.vedette.client.Await;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.SiteClient;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The {@code standby} commands, which change the roles of a primary and its standby. */
+@Command(
+    name = "standby",
+    description = "Promote a standby cluster, or turn a replaced primary into a standby.",
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      StandbyCommand.Switchover.class,
+      StandbyCommand.Promote.class,
+      StandbyCommand.Rejoin.class
+    })
+final class StandbyCommand implements Runnable {
+  private static final int NOT_CHANGED = 1;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "specify switchover, promote or rejoin");
+  }
+
+  /** The options that all three commands have. */
+  static final class Target {
+    @Mixin private ClusterSelection cluster;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "SECONDS",
+        description =
+            "Give up after this many seconds without progress (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds = 60;
+
+    private SiteClient client;
+
+    SiteStatus status() {
+      if (timeoutSeconds < 1) {
+        throw new ClusterException("--timeout must be at least 1");
+      }
+      client = new SiteClient(cluster.inventory());
+      return client.status();
+    }
+
+    /**
+     * Waits for the role after {@link #status}, or fails with the site's error or else the hint.
+     */
+    SiteStatus run(SiteRequest request, SiteRole goal, String hint) {
+      SiteStatus last =
+          client.run(request, goal, Duration.ofSeconds(timeoutSeconds), System.out::println);
+      if (last.role() != goal) {
+        throw new ClusterException(
+            "no progress for "
+                + timeoutSeconds
+                + " s ("
+                + last.summary()
+                + "): "
+                + (last.error().isEmpty() ? hint : last.error())
+                + "\nThe request ends in 10 s, but a step that has begun still completes; check 'vedette status' on both sites.");
+      }
+      return last;
+    }
+  }
+
+  private static int reportPromoted(SiteStatus status) {
+    System.out.println(
+        "This cluster is now the primary, in term "
+            + status.term()
+            + ". Direct the clients to it.");
+    return 0;
+  }
+
+  @Command(
+      name = "switchover",
+      description = "Make this standby the primary, and the primary its standby. No write is lost.",
+      mixinStandardHelpOptions = true)
+  static final class Switchover implements Callable<Integer> {
+    @Mixin private Target target;
+
+    @Override
+    public Integer call() {
+      SiteRequest request =
+          new SiteRequest(SiteRequest.Kind.SWITCHOVER, target.status().term(), SiteRequest.LATEST);
+      return reportPromoted(
+          target.run(
+              request,
+              SiteRole.PRIMARY,
+              "the primary has not handed over. It must be archiving, with all shards available and"
+                  + " no reshard. If it is lost, use 'vedette standby promote'"));
+    }
+  }
+
+  @Command(
+      name = "promote",
+      description =
+          "Make this cluster the primary without the other site's help. Shows what may be lost, and asks first.",
+      mixinStandardHelpOptions = true)
+  static final class Promote implements Callable<Integer> {
+    /** A primary whose newest cut is younger than this is probably running. */
+    private static final long RUNNING_MS = 10_000;
+
+    @Mixin private Target target;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
+    private boolean isConfirmed;
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "Stop a delayed standby at this time, as in 'restore' (default: latest).")
+    private String until = "latest";
+
+    @Option(
+        names = "--allow-partial",
+        description =
+            "Proceed even if the shards cannot reach one cut. This can tear transactions.")
+    private boolean allowsPartial;
+
+    @Override
+    public Integer call() throws IOException {
+      long untilMs = RecoveryTime.parse(until, ZoneId.systemDefault()).orElse(SiteRequest.LATEST);
+      SiteStatus status = target.status();
+      if (status.role().ownsStreams()) {
+        throw new ClusterException(
+            "this cluster is the primary; run the command against the other site");
+      }
+      if (untilMs != SiteRequest.LATEST
+          && (untilMs < status.cutMs() || !status.role().isFollowing())) {
+        throw new ClusterException(
+            "this cluster already has later writes than --until; use 'vedette restore --until'");
+      }
+      describeLoss(status, untilMs, System.currentTimeMillis()).forEach(System.out::println);
+      if (!isConfirmed && !Confirmation.ask()) {
+        return NOT_CHANGED;
+      }
+      SiteRequest.Kind kind =
+          allowsPartial ? SiteRequest.Kind.PROMOTE_PARTIAL : SiteRequest.Kind.PROMOTE;
+      reportPromoted(
+          target.run(
+              new SiteRequest(kind, status.term(), untilMs),
+              SiteRole.PRIMARY,
+              "every shard needs a master"));
+      System.out.println("When the other site is back, run 'vedette standby rejoin' there.");
+      return 0;
+    }
+
+    static List<String> describeLoss(SiteStatus status, long untilMs, long nowMs) {
+      if (status.role() == SiteRole.FENCED || status.role() == SiteRole.HANDING_OVER) {
+        return List.of(
+            "This cluster was the primary, and continues with its own data.",
+            "All writes that the other site has accepted since its promotion will be lost.");
+      }
+      List<String> lines = new ArrayList<>();
+      lines.add(
+          "The standby has applied the writes up to " + describe(status.cutMs(), nowMs) + ".");
+      lines.add("The archive ends at " + describe(status.archiveMs(), nowMs) + ".");
+      if (!status.error().isEmpty()) {
+        lines.add("The standby may not get further than it is: " + status.error());
+      }
+      long keptMs =
+          status.error().isEmpty() ? Math.min(untilMs, status.archiveMs()) : status.cutMs();
+      lines.add("Writes after " + describe(keptMs, nowMs) + " may be lost.");
+      if (nowMs - status.archiveMs() < RUNNING_MS) {
+        lines.add("If the primary is still running, 'vedette standby switchover' loses nothing.");
+      }
+      return lines;
+    }
+
+    private static String describe(long timeMs, long nowMs) {
+      return timeMs == 0
+          ? "an unknown time"
+          : String.format(
+              Locale.ROOT, "%s (%.1f s ago)", RecoveryTime.format(timeMs), (nowMs - timeMs) / 1e3);
+    }
+  }
+
+  @Command(
+      name = "rejoin",
+      description =
+          "Turn this replaced primary into a standby. Writes that the new primary lacks are saved for 'vedette lost-writes'.",
+      mixinStandardHelpOptions = true)
+  static final class Rejoin implements Callable<Integer> {
+    /** A restarted site reads the destination a few seconds after it is ready. */
+    private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(15);
+
+    @Mixin private Target target;
+
+    @Override
+    public Integer call() {
+      Await.until(FENCE_TIMEOUT, () -> !target.status().role().ownsStreams());
+      SiteRequest request =
+          new SiteRequest(SiteRequest.Kind.REJOIN, target.status().term(), SiteRequest.LATEST);
+      target.run(request, SiteRole.STANDBY, "the new primary must be archiving");
+      System.out.println(
+          "This cluster is now a standby. 'vedette lost-writes' shows the writes that it has given up.");
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollSleep;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads and changes the role of a cluster among the sites that share an archive. Blocking. */
+public final class SiteClient {
+  private static final int TIMEOUT_MS = 2_000;
+  private static final int POLL_MS = 50;
+
+  /** A sentinel drops a request that is not repeated. */
+  private static final long REPEAT_MS = 1_000;
+
+  private static final long REPORT_MS = 5_000;
+
+  /** A standby that is this close to the newest cut applies new writes, which is no progress. */
+  private static final long CAUGHT_UP_MS = 10_000;
+
+  private final ClientAccess access;
+
+  /** The sentinels in the order in which they are tried; one that fails moves to the end. */
+  private final List<Address> sentinels;
+
+  public SiteClient(ClusterInventory inventory) {
+    this(inventory.sentinels(), inventory.access());
+  }
+
+  public SiteClient(List<Address> sentinels, ClientAccess access) {
+    this.access = access;
+    this.sentinels = new ArrayList<>(sentinels);
+  }
+
+  /**
+   * Returns the status; it prefers a sentinel that reports no error, as one that is cut off does.
+   */
+  public SiteStatus status() {
+    SiteStatus status = SiteStatus.parse(call("INFO", "sentinel").text());
+    for (int i = 1; i < sentinels.size() && !status.error().isEmpty(); i++) {
+      Collections.rotate(sentinels, -1);
+      status = SiteStatus.parse(call("INFO", "sentinel").text());
+    }
+    return status;
+  }
+
+  /**
+   * Sends a request, and repeats it until the cluster has a role.
+   *
+   * @param stallTimeout how long to wait while the standby applies no data that it is behind with
+   * @return the last status, which has another role after a timeout
+   * @throws ClusterException if the sentinel refuses the request
+   */
+  public SiteStatus run(
+      SiteRequest request, SiteRole goal, Duration stallTimeout, Consumer<String> progress) {
+    String[] command =
+        Stream.concat(Stream.of("SENTINEL", "STANDBY"), request.arguments().stream())
+            .toArray(String[]::new);
+    if (call(command) instanceof Reply.Failure(String message)) {
+      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
+    }
+    long sentMs = nowMs();
+    long reportedMs = sentMs;
+    long progressMs = sentMs;
+    SiteStatus status = status();
+    while (status.role() != goal && nowMs() - progressMs < stallTimeout.toMillis()) {
+      PollSleep.ms(POLL_MS);
+      if (nowMs() - sentMs >= REPEAT_MS) {
+        // A repeated request is refused once the first one has taken effect.
+        call(command);
+        sentMs = nowMs();
+      }
+      SiteStatus before = status;
+      status = status();
+      if (status.appliedBytes() != before.appliedBytes()
+          && status.archiveMs() - status.cutMs() > CAUGHT_UP_MS) {
+        progressMs = nowMs();
+      }
+      if (nowMs() - reportedMs >= REPORT_MS) {
+        reportedMs = nowMs();
+        progress.accept(
+            "waiting: "
+                + status.summary()
+                + (status.error().isEmpty() ? "" : "; " + status.error()));
+      }
+    }
+    return status;
+  }
+
+  private Reply call(String... command) {
+    IOException failure = new IOException("no sentinel is known");
+    for (int i = 0; i < sentinels.size(); i++) {
+      try (RespClient client = RespClient.connect(sentinels.getFirst(), TIMEOUT_MS, access)) {
+        return client.call(command);
+      } catch (IOException e) {
+        failure = e;
+        Collections.rotate(sentinels, -1);
+      }
+    }
+    throw new ClusterException("no sentinel responds: " + failure.getMessage(), failure);
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

@@ -1,0 +1,73 @@
+package io.vedette.protocol.topology;
+
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * An operator's request to change the role of a site, as in {@code SENTINEL STANDBY}.
+ *
+ * @param term the term that the operator has seen. The request ends with it, so a repeated request
+ *     cannot undo a later promotion.
+ * @param untilMs a promotion applies no cut after this time
+ */
+public record SiteRequest(Kind kind, long term, long untilMs) {
+  /** The value of {@code untilMs} for the newest cut. */
+  public static final long LATEST = Long.MAX_VALUE;
+
+  public static final Refusal USAGE =
+      Refusal.of(
+          ErrorCode.ERR,
+          "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL or REJOIN, the current"
+              + " site_term, and optionally a Unix time in milliseconds; use 'vedette standby'");
+
+  /** What the operator asks for. */
+  public enum Kind {
+    SWITCHOVER,
+    PROMOTE,
+    /** A promotion that also accepts shards which are not at one cut. */
+    PROMOTE_PARTIAL,
+    REJOIN
+  }
+
+  /** Parses the result of {@link #arguments}; empty if it is malformed. */
+  public static Optional<SiteRequest> parse(List<String> arguments) {
+    try {
+      return arguments.size() < 2 || arguments.size() > 3
+          ? Optional.empty()
+          : Optional.of(
+              new SiteRequest(
+                  Kind.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT).replace('-', '_')),
+                  Long.parseLong(arguments.get(1)),
+                  arguments.size() == 3 ? Long.parseLong(arguments.get(2)) : LATEST));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  public List<String> arguments() {
+    return List.of(kind.name().replace('_', '-'), Long.toString(term), Long.toString(untilMs));
+  }
+
+  public boolean isForced() {
+    return kind == Kind.PROMOTE || kind == Kind.PROMOTE_PARTIAL;
+  }
+
+  /** Returns why a site cannot carry out the request; null if it can. */
+  public Refusal refusal(Site site) {
+    SiteRole role = site.role();
+    String reason = "";
+    if (role.ownsStreams()) {
+      reason = "this cluster is the primary; run the command against the other site";
+    } else if (site.term() != term) {
+      reason = "a site was promoted in the meantime (term " + site.term() + "); see the status";
+    } else if (kind == Kind.REJOIN && role != SiteRole.FENCED) {
+      reason = "only a fenced cluster can rejoin, but this cluster's role is " + role.text();
+    } else if (kind == Kind.SWITCHOVER && !role.isFollowing() && role != SiteRole.PROMOTING) {
+      reason = "only a standby can request a switchover, but this cluster's role is " + role.text();
+    }
+    return reason.isEmpty() ? null : Refusal.of(ErrorCode.ERR, reason);
+  }
+}

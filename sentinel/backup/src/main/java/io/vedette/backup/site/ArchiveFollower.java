@@ -1,0 +1,231 @@
+package io.vedette.backup.site;
+
+import io.vedette.backup.ParallelRequests;
+import io.vedette.backup.SiteRecord;
+import io.vedette.backup.archive.ArchiveTail;
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.backup.archive.catalog.BaseSnapshot;
+import io.vedette.backup.archive.catalog.ReplayStep;
+import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Moves a standby's masters from one cut of the archive to a later one, and gives the standby the
+ * shards, slots, users and settings of that cut. The masters know their positions, so any sentinel
+ * can continue the work.
+ */
+final class ArchiveFollower {
+  /**
+   * A step of at most this size is read completely before any master sees it. If the destination
+   * then fails, the shards are still at one cut and can be promoted.
+   */
+  private static final long MAX_PREFETCHED_BYTES = 24 << 20;
+
+  /** Bounds the memory for segments. */
+  private static final int MAX_PARALLEL_FEEDS = 4;
+
+  private final SiteCluster cluster;
+  private final ArchiveTail archive;
+  private final Consumer<String> log;
+  private final AtomicLong appliedBytes = new AtomicLong();
+
+  /** The last cut that all shards have reached; null if it is not known. */
+  private volatile ArchivedCut applied;
+
+  /** Whether no shard is known to have left that cut. */
+  private boolean isAtCut;
+
+  private String configuration = "";
+
+  ArchiveFollower(SiteCluster cluster, ArchiveTail archive, Consumer<String> log) {
+    this.cluster = cluster;
+    this.archive = archive;
+    this.log = log;
+  }
+
+  /** Returns the time up to which all writes are applied; 0 if it is not known. Thread-safe. */
+  long appliedUntilMs() {
+    ArchivedCut cut = applied;
+    return cut == null ? 0 : cut.untilMs();
+  }
+
+  /** Thread-safe. */
+  long appliedBytes() {
+    return appliedBytes.get();
+  }
+
+  /** Returns the cut at which all shards were last seen, if there is one. */
+  Optional<ArchivedCut> cut() {
+    return isAtCut ? Optional.of(applied) : Optional.empty();
+  }
+
+  /** Like {@link #cut}, after comparing it with the current data of the masters. */
+  Optional<ArchivedCut> verify(Map<String, SiteMasters.Data> masters) {
+    isAtCut = isAtCut && SiteMasters.areAt(applied, masters);
+    return cut();
+  }
+
+  /**
+   * Takes the next step toward the newest cut up to a time.
+   *
+   * @return whether the standby is at that cut; if not, the topology has to change first
+   */
+  boolean advance(Topology topology, SiteRecord primary, long untilMs) throws IOException {
+    SiteMasters masters = new SiteMasters(cluster, topology);
+    Map<String, SiteMasters.Data> before = masters.read();
+    verify(before);
+    ArchiveTail.Plan plan = plan(before, primary, untilMs);
+    List<SlotSet> slots = slotsOf(plan.cut());
+    boolean isSyncing = topology.site().role() == SiteRole.SYNCING;
+    if (!isSyncing && tryPrepareNewShards(masters, plan, slots.size())) {
+      return false;
+    }
+    boolean hidesOtherSlots = plan.cut().shards().stream().anyMatch(ArchivedShard::hidesOtherSlots);
+    if (!slots.equals(topology.slots())
+        || hidesOtherSlots && !topology.hasMoved()
+        || !isSyncing && plan.steps().stream().anyMatch(step -> step.base().isPresent())) {
+      Site syncing = topology.site().in(SiteRole.SYNCING);
+      cluster.request(new SiteChange(topology, syncing, slots, hidesOtherSlots));
+      return false;
+    }
+    apply(masters, plan);
+    applyConfiguration(plan.cut(), primary);
+    if (isSyncing) {
+      cluster.request(SiteChange.of(topology, topology.site().in(SiteRole.STANDBY)));
+    }
+    return !isSyncing;
+  }
+
+  private ArchiveTail.Plan plan(
+      Map<String, SiteMasters.Data> masters, SiteRecord primary, long untilMs) throws IOException {
+    Map<String, List<StreamPosition>> paths = new HashMap<>();
+    masters.forEach((shard, data) -> paths.put(shard, data.path()));
+
+    long fromMs = applied == null ? 0 : applied.timeMs();
+    return archive
+        .plan(paths, fromMs, Math.max(fromMs, untilMs), primary)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "the destination has no restorable cut for this standby yet; check that the"
+                        + " primary has backup-archive on and the same backup-destination"));
+  }
+
+  /** Returns the slots of each shard. A shard that a cut leaves out has none. */
+  private static List<SlotSet> slotsOf(ArchivedCut cut) {
+    List<SlotSet> slots = new ArrayList<>();
+    for (ArchivedShard shard : cut.shards()) {
+      int index = Integer.parseInt(shard.name().substring(shard.name().lastIndexOf('-') + 1));
+      while (slots.size() <= index) {
+        slots.add(SlotSet.NONE);
+      }
+      slots.set(index, SlotSet.parse(shard.slots()));
+    }
+    return slots;
+  }
+
+  /**
+   * Creates and loads the shards that a reshard has added, while the others serve reads and stay at
+   * their cut. Returns false if there is nothing to do.
+   */
+  private boolean tryPrepareNewShards(SiteMasters masters, ArchiveTail.Plan plan, int shards)
+      throws IOException {
+    Topology topology = masters.topology();
+    if (shards > topology.shards().size()) {
+      List<SlotSet> slots = new ArrayList<>(topology.slots());
+      slots.addAll(Collections.nCopies(shards - slots.size(), SlotSet.NONE));
+      cluster.request(new SiteChange(topology, topology.site(), slots, true));
+      return true;
+    }
+    List<ReplayStep> loads =
+        plan.steps().stream()
+            .filter(step -> step.base().isPresent())
+            .filter(step -> topology.shard(step.shard().name()).orElseThrow().slots().isEmpty())
+            .toList();
+    feed(masters, loads, Map.of());
+    return !loads.isEmpty();
+  }
+
+  private void apply(SiteMasters masters, ArchiveTail.Plan plan) throws IOException {
+    if (!plan.steps().isEmpty()) {
+      Map<ReplayStep, byte[]> streams = prefetch(plan.steps());
+      isAtCut = false;
+      feed(masters, plan.steps(), streams);
+      if (!SiteMasters.areAt(plan.cut(), masters.read())) {
+        throw new ShardUnavailableException(
+            "a shard",
+            "the master has not applied the whole stream; see the nodes' logs, and compare their"
+                + " release and 'databases' with the primary's");
+      }
+    }
+    applied = plan.cut();
+    isAtCut = true;
+  }
+
+  private Map<ReplayStep, byte[]> prefetch(List<ReplayStep> steps) throws IOException {
+    Map<ReplayStep, byte[]> streams = new HashMap<>();
+    if (steps.stream().mapToLong(ReplayStep::streamBytes).sum() <= MAX_PREFETCHED_BYTES) {
+      ParallelRequests.run(
+          steps,
+          MAX_PARALLEL_FEEDS,
+          step -> {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream((int) step.streamBytes());
+            archive.copy(step.stream(), bytes);
+            return bytes.toByteArray();
+          },
+          streams::put);
+    }
+    return streams;
+  }
+
+  private void feed(SiteMasters masters, List<ReplayStep> steps, Map<ReplayStep, byte[]> streams)
+      throws IOException {
+    ParallelRequests.run(
+        steps,
+        Math.min(MAX_PARALLEL_FEEDS, cluster.maxParallelCalls()),
+        step -> {
+          OutputStream feed = masters.openFeed(step, appliedBytes);
+          if (step.base().isPresent()) {
+            BaseSnapshot base = step.base().get();
+            log.accept(
+                "Loading " + step.shard().name() + " from " + base.directory() + base.file());
+            archive.copy(base, feed);
+            // The master adopts the snapshot at this mark, which follows the checksum test.
+            feed.write(step.shard().history().getBytes(StandardCharsets.US_ASCII));
+          }
+          if (streams.containsKey(step)) {
+            feed.write(streams.get(step));
+          } else {
+            archive.copy(step.stream(), feed);
+          }
+          feed.flush();
+          return step;
+        },
+        (_, _) -> {});
+  }
+
+  private void applyConfiguration(ArchivedCut cut, SiteRecord primary) throws IOException {
+    String path = archive.configurationAt(cut.untilMs(), primary).orElse(configuration);
+    if (!path.equals(configuration)) {
+      cluster.configure(archive.readConfiguration(path));
+      configuration = path;
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package io.vedette.backup.site;
+
+import io.vedette.backup.SiteRecord;
+import io.vedette.backup.SiteRecords;
+import io.vedette.backup.archive.ArchiveTail;
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.Topology;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The duties of a standby: it follows the archive, requests switchovers, and promotes itself. */
+final class StandbySite {
+  /** How long a forced promotion retries the destination before it gives up the unapplied cuts. */
+  private static final long MAX_DESTINATION_WAIT_MS = 2_000;
+
+  /** A standby requests a switchover only if it has reached the newest cut within this time. */
+  private static final long MAX_CATCH_UP_MS = 2_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final SiteCluster cluster;
+  private final SiteDestination destination;
+  private final ArchiveTail archive;
+  private final ArchiveFollower follower;
+  private final Consumer<String> log;
+  private volatile long archiveMs;
+  private long failingSinceMs = NEVER;
+
+  /** The current primary when the destination was last read. */
+  private SiteRecord primary = SiteRecord.FIRST_PRIMARY;
+
+  StandbySite(
+      SiteCluster cluster, SiteDestination destination, ArchiveTail archive, Consumer<String> log) {
+    this.cluster = cluster;
+    this.destination = destination;
+    this.archive = archive;
+    this.follower = new ArchiveFollower(cluster, archive, log);
+    this.log = log;
+  }
+
+  ArchiveFollower follower() {
+    return follower;
+  }
+
+  /** Returns the time of the archive's newest cut; 0 if it is not known. Thread-safe. */
+  long archiveMs() {
+    return archiveMs;
+  }
+
+  /**
+   * Takes the next step; returns whether another one follows at once.
+   *
+   * @param delayMs how far the standby stays behind, unless it is about to be promoted
+   */
+  boolean step(Topology topology, Optional<SiteRequest> request, long delayMs) throws IOException {
+    Optional<SiteRequest> forced = request.filter(SiteRequest::isForced);
+    if (topology.site().role() == SiteRole.PROMOTING) {
+      promote(topology, forced);
+      return true;
+    }
+    try {
+      boolean isBusy = follow(topology, request, delayMs);
+      failingSinceMs = NEVER;
+      return isBusy;
+    } catch (ShardUnavailableException e) {
+      throw e;
+    } catch (IOException e) {
+      failingSinceMs = Math.min(failingSinceMs, cluster.nowMs());
+      if (forced.isEmpty() || cluster.nowMs() - failingSinceMs < MAX_DESTINATION_WAIT_MS) {
+        throw e;
+      }
+      if (!allowsPartial(forced)
+          && (follower.cut().isEmpty() || topology.site().role() != SiteRole.STANDBY)) {
+        throw new IOException(
+            "the shards are not known to be at one cut, and the archive cannot complete it ("
+                + e.getMessage()
+                + "); --allow-partial promotes them as they are, and can tear transactions",
+            e);
+      }
+      log.accept("Promoting without the archive, which fails: " + e.getMessage());
+      cluster.request(SiteChange.of(topology, topology.site().in(SiteRole.PROMOTING)));
+      return true;
+    }
+  }
+
+  private static boolean allowsPartial(Optional<SiteRequest> forced) {
+    return forced.filter(it -> it.kind() == SiteRequest.Kind.PROMOTE_PARTIAL).isPresent();
+  }
+
+  /** Whether the destination names this site as the primary of a new term. */
+  private boolean isNamed(Topology topology) {
+    return primary.siteId() == topology.databaseId() && primary.term() > topology.site().term();
+  }
+
+  private boolean follow(Topology topology, Optional<SiteRequest> request, long delayMs)
+      throws IOException {
+    Site site = topology.site();
+    long startMs = cluster.nowMs();
+    SiteRecords records = destination.read();
+    primary = records.primary();
+    boolean isNamed = isNamed(topology);
+    if (!isNamed && primary.term() > site.term()) {
+      // A promotion without the destination must still choose a higher term.
+      cluster.request(
+          SiteChange.of(topology, site.in(site.role(), primary.term(), primary.timeMs())));
+      return true;
+    }
+    boolean wantsSwitchover =
+        !isNamed && request.filter(it -> it.kind() == SiteRequest.Kind.SWITCHOVER).isPresent();
+    if (!wantsSwitchover) {
+      withdrawRequests(topology, records);
+    }
+    // A shard may be beyond the cut in the record, so this site's own promotion hides no cuts.
+    SiteRecord history =
+        isNamed
+            ? new SiteRecord(SiteRecord.Kind.PRIMARY, site.term(), Topology.NO_ID, site.cutMs())
+            : primary;
+    archiveMs = archive.newestCut(history).map(ArchivedCut::untilMs).orElse(0L);
+    long untilMs =
+        request
+            .map(SiteRequest::untilMs)
+            .orElse(delayMs == 0 ? SiteRequest.LATEST : startMs - delayMs);
+    if (!follower.advance(topology, history, isNamed ? primary.timeMs() : untilMs)) {
+      return true;
+    }
+    cluster.keepDestination();
+    if (!records.hasStandby(topology.databaseId())) {
+      new SiteRecord(SiteRecord.Kind.STANDBY, 0, topology.databaseId(), 0)
+          .write(destination.storage());
+    }
+    if (isNamed && follower.cut().orElseThrow().timeMs() >= primary.timeMs()
+        || request.filter(SiteRequest::isForced).isPresent()) {
+      cluster.request(SiteChange.of(topology, site.in(SiteRole.PROMOTING)));
+      return true;
+    }
+    if (isNamed) {
+      throw new IOException("the archive lacks files for the last cut of the switchover");
+    }
+    if (wantsSwitchover
+        && follower.appliedUntilMs() >= archiveMs
+        && cluster.nowMs() - startMs < MAX_CATCH_UP_MS) {
+      requestSwitchover(topology, records);
+    }
+    return wantsSwitchover;
+  }
+
+  private static List<SiteRecord> ownRequests(Topology topology, SiteRecords records) {
+    return records.of(SiteRecord.Kind.SWITCHOVER).stream()
+        .filter(request -> request.siteId() == topology.databaseId())
+        .toList();
+  }
+
+  private void requestSwitchover(Topology topology, SiteRecords records) throws IOException {
+    long nowMs = cluster.nowMs();
+    long term = topology.site().term() + 1;
+    if (ownRequests(topology, records).stream()
+        .noneMatch(
+            it ->
+                it.term() == term
+                    && nowMs - it.timeMs() < SiteDestination.MAX_REQUEST_AGE_MS / 2)) {
+      new SiteRecord(SiteRecord.Kind.SWITCHOVER, term, topology.databaseId(), nowMs)
+          .write(destination.storage());
+    }
+  }
+
+  private void withdrawRequests(Topology topology, SiteRecords records) throws IOException {
+    for (SiteRecord request : ownRequests(topology, records)) {
+      request.delete(destination.storage());
+    }
+  }
+
+  /**
+   * Completes a promotion. The masters refuse the archive in this role, so no sentinel can move a
+   * shard between this check and the change.
+   */
+  private void promote(Topology topology, Optional<SiteRequest> forced) throws IOException {
+    Site site = topology.site();
+    Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
+    Optional<ArchivedCut> cut = follower.verify(masters);
+    boolean isWanted =
+        forced.isPresent()
+            || isNamed(topology) && cut.filter(it -> it.timeMs() >= primary.timeMs()).isPresent();
+    if (!isWanted || cut.isEmpty() && !allowsPartial(forced)) {
+      cluster.request(SiteChange.of(topology, site.in(SiteRole.STANDBY)));
+      return;
+    }
+    // A failover right after the promotion must not move one shard back.
+    Optional<String> waiting =
+        masters.keySet().stream().filter(shard -> !masters.get(shard).isDurable()).findFirst();
+    if (waiting.isPresent() && !allowsPartial(forced)) {
+      throw new ShardUnavailableException(
+          waiting.get(), "a majority of the copies lacks the last cut");
+    }
+    long term = isNamed(topology) ? primary.term() : Math.max(site.term(), primary.term()) + 1;
+    long cutMs = cut.map(ArchivedCut::timeMs).orElse(follower.appliedUntilMs());
+    try {
+      if (failingSinceMs == NEVER) {
+        destination.claim(term, cutMs);
+        primary = new SiteRecord(SiteRecord.Kind.PRIMARY, term, topology.databaseId(), cutMs);
+      }
+    } catch (IOException e) {
+      log.accept("Cannot record the promotion yet: " + e.getMessage());
+    }
+    cluster.request(SiteChange.of(topology, site.in(SiteRole.PRIMARY, term, cutMs)));
+  }
+}

@@ -1,0 +1,69 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.placement.Resharding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Holds the {@link SiteChange} that this sentinel is to propose, and applies it to a topology. */
+public final class SiteChanges {
+  /** The requester repeats a change for as long as it wants it. */
+  private static final int REQUEST_MS = 3_000;
+
+  private final Resharding resharding;
+  private Optional<SiteChange> requested = Optional.empty();
+  private long requestedUntilMs;
+
+  SiteChanges(Resharding resharding) {
+    this.resharding = resharding;
+  }
+
+  public void request(SiteChange change, long nowMs) {
+    requested = Optional.of(change);
+    requestedUntilMs = nowMs + REQUEST_MS;
+  }
+
+  boolean isRequested() {
+    return requested.isPresent();
+  }
+
+  /** Drops a request that is done, outdated or too old. */
+  void expire(Topology committed, long nowMs) {
+    requested = requested.filter(change -> change.appliesTo(committed) && nowMs < requestedUntilMs);
+  }
+
+  /**
+   * Returns the topology after the requested change, with every master reappointed in the epoch.
+   * Returns empty if the change no longer applies, or if a new shard finds no node.
+   */
+  Optional<Topology> next(Topology base, long epoch, long nowMs) {
+    SiteChange change = requested.filter(it -> it.appliesTo(base)).orElse(null);
+    if (change == null) {
+      return Optional.empty();
+    }
+    List<Shard> placed =
+        resharding.withNewShards(base, change.slots().size(), epoch, nowMs).shards();
+    if (placed.size() < change.slots().size()) {
+      requested = Optional.empty();
+      return Optional.empty();
+    }
+    List<Shard> shards = new ArrayList<>();
+    for (SlotSet slots : change.slots()) {
+      Shard shard = placed.get(shards.size());
+      boolean gainsSlots = !slots.without(shard.slots()).isEmpty();
+      shards.add(
+          shard
+              .withMaster(shard.master(), shard.masterIncarnation(), epoch)
+              .withSlots(slots)
+              .withSlotsEpoch(gainsSlots ? epoch : shard.slotsEpoch()));
+    }
+    Topology next = base.with(List.of()).withShards(shards).withSite(change.site());
+    boolean hasMoved = change.hidesOtherSlots() || !base.moves().isEmpty();
+    boolean isHandover = hasMoved && (!base.hasMoved() || !next.slots().equals(base.slots()));
+    return Optional.of(isHandover ? next.afterHandover() : next);
+  }
+}
