@@ -187,6 +187,35 @@ tests:
             exp_annotations:
               summary: 'The archive has a new gap'
               description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'
+  - name: a standby may refuse writes, but must keep up
+    interval: 1m
+    input_series:
+      - {series: 'vedette_accepts_writes{job="vedette", database="delayed", shard="shard-0", instance="a"}', values: '0x10'}
+      - {series: 'vedette_site_standby{job="vedette", database="delayed", instance="b"}', values: '1x10'}
+      - {series: 'vedette_site_lag_seconds{job="vedette", database="delayed", instance="b"}', values: '3603x10'}
+      - {series: 'vedette_site_delay_seconds{job="vedette", database="delayed", instance="b"}', values: '3600x10'}
+      - {series: 'vedette_site_standby{job="vedette", database="behind", instance="c"}', values: '1x10'}
+      - {series: 'vedette_site_lag_seconds{job="vedette", database="behind", instance="c"}', values: '3+60x10'}
+      - {series: 'vedette_site_delay_seconds{job="vedette", database="behind", instance="c"}', values: '0x10'}
+      - {series: 'vedette_site_standby{job="vedette", database="replaced", instance="d"}', values: '0x10'}
+      - {series: 'vedette_site_lag_seconds{job="vedette", database="replaced", instance="d"}', values: '-1x10'}
+      - {series: 'vedette_site_fenced{job="vedette", database="replaced", instance="d"}', values: '1x10'}
+    alert_rule_test:
+      - {alertname: VedetteWritesRefused, eval_time: 9m, exp_alerts: []}
+      - alertname: VedetteStandbyLags
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, database: behind}
+            exp_annotations:
+              summary: 'The standby is more than a minute behind'
+              description: 'A promotion could be slow or lose many writes. Run "vedette status" on both sites.'
+      - alertname: VedetteSiteFenced
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, database: replaced}
+            exp_annotations:
+              summary: 'Another site has replaced this primary'
+              description: 'Direct the clients to the promoted site, and run "vedette standby rejoin" against this one.'
   - name: databases do not hide each other
     interval: 1m
     input_series:

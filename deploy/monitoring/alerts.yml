@@ -39,7 +39,7 @@ groups:
           summary: '{{ $labels.master_name }} has no master'
           description: 'The shard cannot accept writes, and the sentinels have not promoted a replica yet. Run SENTINEL CKQUORUM and check the sentinel logs.'
       - alert: VedetteWritesRefused
-        expr: max by (database, shard) (vedette_accepts_writes{job="vedette"}) == 0
+        expr: max by (database, shard) (vedette_accepts_writes{job="vedette"}) == 0 unless on (database) vedette_site_standby{job="vedette"} == 1
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -158,6 +158,19 @@ groups:
         annotations:
           summary: 'The archive has a new gap'
           description: 'Times within the gap cannot be restored. Check the destination, and consider a larger repl-backlog-size.'
+      - alert: VedetteStandbyLags
+        expr: max by (job, database) (vedette_site_lag_seconds - vedette_site_delay_seconds) > 60 or (max by (job, database) (vedette_site_lag_seconds) == -1 and max by (job, database) (vedette_site_standby) == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The standby is more than a minute behind'
+          description: 'A promotion could be slow or lose many writes. Run "vedette status" on both sites.'
+      - alert: VedetteSiteFenced
+        expr: max by (job, database) (vedette_site_fenced) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: 'Another site has replaced this primary'
+          description: 'Direct the clients to the promoted site, and run "vedette standby rejoin" against this one.'
       - alert: VedetteCertificateExpires
         expr: vedette_tls_certificate_days_left < 30
         labels: {severity: warning}

@@ -5,6 +5,13 @@ shards: 1
 # Replicas per shard, fewer than nodes.count.
 replicas: 2
 
+# Creates the database as a standby of another cluster; see docs/STANDBY.md. Put the credentials into sentinels.envSecret.
+standby:
+  # The primary's backup-destination, such as s3://my-bucket/orders. Empty: create a primary.
+  of: ""
+  # How far the standby stays behind, such as 1h.
+  delay: ""
+
 image:
   # Build the image from share/image/Containerfile and push it to your registry.
   repository: vedette

@@ -69,5 +69,11 @@ quorum {{ div .Values.sentinels.count 2 | add1 }}
 nodes {{ int .Values.nodes.count }}
 shards {{ int .Values.shards }}
 replicas {{ int .Values.replicas }}
+{{- with (.Values.standby).of }}
+standby-of {{ quote . }}
+{{- end }}
+{{- with (.Values.standby).delay }}
+backup-standby-delay {{ . }}
+{{- end }}
 {{- include "vedette.directives" .Values.sentinels.config }}
 {{ end }}
