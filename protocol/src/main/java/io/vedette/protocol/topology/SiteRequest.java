@@ -12,8 +12,10 @@ import java.util.Optional;
  * @param term the term that the operator has seen. The request ends with it, so a repeated request
  *     cannot undo a later promotion.
  * @param untilMs a promotion applies no cut after this time
+ * @param minMs the time up to which the operator was promised the writes. A promotion gives up the
+ *     archive only if the standby has reached it.
  */
-public record SiteRequest(Kind kind, long term, long untilMs) {
+public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   /** The value of {@code untilMs} for the newest cut. */
   public static final long LATEST = Long.MAX_VALUE;
 
@@ -21,7 +23,7 @@ public record SiteRequest(Kind kind, long term, long untilMs) {
       Refusal.of(
           ErrorCode.ERR,
           "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL or REJOIN, the current"
-              + " site_term, and optionally a Unix time in milliseconds; use 'vedette standby'");
+              + " site_term, and optionally two Unix times in milliseconds; use 'vedette standby'");
 
   /** What the operator asks for. */
   public enum Kind {
@@ -32,23 +34,33 @@ public record SiteRequest(Kind kind, long term, long untilMs) {
     REJOIN
   }
 
+  /** Creates a request for the newest cut, which promises nothing. */
+  public SiteRequest(Kind kind, long term) {
+    this(kind, term, LATEST, 0);
+  }
+
   /** Parses the result of {@link #arguments}; empty if it is malformed. */
   public static Optional<SiteRequest> parse(List<String> arguments) {
     try {
-      return arguments.size() < 2 || arguments.size() > 3
+      return arguments.size() < 2 || arguments.size() > 4
           ? Optional.empty()
           : Optional.of(
               new SiteRequest(
                   Kind.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT).replace('-', '_')),
                   Long.parseLong(arguments.get(1)),
-                  arguments.size() == 3 ? Long.parseLong(arguments.get(2)) : LATEST));
+                  arguments.size() > 2 ? Long.parseLong(arguments.get(2)) : LATEST,
+                  arguments.size() > 3 ? Long.parseLong(arguments.get(3)) : 0));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
 
   public List<String> arguments() {
-    return List.of(kind.name().replace('_', '-'), Long.toString(term), Long.toString(untilMs));
+    return List.of(
+        kind.name().replace('_', '-'),
+        Long.toString(term),
+        Long.toString(untilMs),
+        Long.toString(minMs));
   }
 
   public boolean isForced() {

@@ -59,6 +59,11 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
     return DIRECTORY + name + "-" + term + "-" + Long.toHexString(siteId) + "-" + timeMs;
   }
 
+  /** Whether this primary is another site, to which a cluster that owns its streams must yield. */
+  public boolean replaces(Topology cluster) {
+    return term >= Math.max(1, cluster.site().term()) && siteId != cluster.databaseId();
+  }
+
   /** Whether this primary's history includes what the primary of a term archived at a time. */
   public boolean includes(long writerTerm, long writtenMs) {
     return writerTerm >= term || writtenMs <= timeMs;

@@ -3,6 +3,7 @@ package io.vedette.sentinel.backup;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.backup.ArchivedConfiguration;
+import io.vedette.backup.SiteRecord;
 import io.vedette.backup.schedule.BackupJob;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
@@ -110,6 +111,11 @@ final class BackupSource implements BackupJob.Database {
     Map<String, String> settings = new HashMap<>(wire.settings().texts());
     settings.putAll(backupSettings.get(List.of("*")));
     return Optional.of(new ArchivedConfiguration(users, settings));
+  }
+
+  @Override
+  public boolean isReplacedBy(SiteRecord primary) {
+    return primary.replaces(topology);
   }
 
   private Map<String, String> readUsers() throws IOException {

@@ -6,6 +6,7 @@ import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.site.SiteCluster;
 import io.vedette.backup.site.SiteController;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.backup.storage.DeadlineStorage;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class SiteJob implements SiteCluster {
   private static final Logger LOG = LoggerFactory.getLogger("Site");
   private static final int CONNECT_TIMEOUT_MS = 2_000;
+  private static final int URGENT_TIMEOUT_MS = 2_000;
   private static final int MAX_PARALLEL_CALLS = 64;
 
   private final BackupSource source;
@@ -63,7 +65,10 @@ final class SiteJob implements SiteCluster {
     this.destination = destination;
     this.archiver = archiver;
     this.changes = changes;
-    this.controller = new SiteController(this, BackupStorage.at(destination), LOG::info);
+    BackupStorage storage =
+        new DeadlineStorage(
+            BackupStorage.at(destination), URGENT_TIMEOUT_MS, () -> controller().isUrgent());
+    this.controller = new SiteController(this, storage, LOG::info);
   }
 
   SiteController controller() {
@@ -171,7 +176,7 @@ final class SiteJob implements SiteCluster {
 
   @Override
   public long archivedUntilMs() {
-    return archiver.get().map(running -> running.status().lastCutMs()).orElse(0L);
+    return archiver.get().map(Archiver::ownCutMs).orElse(0L);
   }
 
   @Override

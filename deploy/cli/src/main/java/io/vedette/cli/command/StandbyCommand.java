@@ -100,8 +100,7 @@ final class StandbyCommand implements Runnable {
 
     @Override
     public Integer call() {
-      SiteRequest request =
-          new SiteRequest(SiteRequest.Kind.SWITCHOVER, target.status().term(), SiteRequest.LATEST);
+      SiteRequest request = new SiteRequest(SiteRequest.Kind.SWITCHOVER, target.status().term());
       return reportPromoted(
           target.run(
               request,
@@ -141,6 +140,25 @@ final class StandbyCommand implements Runnable {
     public Integer call() throws IOException {
       long untilMs = RecoveryTime.parse(until, ZoneId.systemDefault()).orElse(SiteRequest.LATEST);
       SiteStatus status = target.status();
+      requirePromotable(status, untilMs);
+      describeLoss(status, untilMs, System.currentTimeMillis()).forEach(System.out::println);
+      if (!isConfirmed && !Confirmation.ask()) {
+        return NOT_CHANGED;
+      }
+      // The standby has advanced while the operator was reading.
+      requirePromotable(target.status(), untilMs);
+      SiteRequest.Kind kind =
+          allowsPartial ? SiteRequest.Kind.PROMOTE_PARTIAL : SiteRequest.Kind.PROMOTE;
+      reportPromoted(
+          target.run(
+              new SiteRequest(kind, status.term(), untilMs, keptMs(status, untilMs)),
+              SiteRole.PRIMARY,
+              "every shard needs a master; --allow-partial does not wait for the rest of the archive"));
+      System.out.println("When the other site is back, run 'vedette standby rejoin' there.");
+      return 0;
+    }
+
+    private static void requirePromotable(SiteStatus status, long untilMs) {
       if (status.role().ownsStreams()) {
         throw new ClusterException(
             "this cluster is the primary; run the command against the other site");
@@ -150,22 +168,14 @@ final class StandbyCommand implements Runnable {
         throw new ClusterException(
             "this cluster already has later writes than --until; use 'vedette restore --until'");
       }
-      describeLoss(status, untilMs, System.currentTimeMillis()).forEach(System.out::println);
-      if (!isConfirmed && !Confirmation.ask()) {
-        return NOT_CHANGED;
-      }
-      SiteRequest.Kind kind =
-          allowsPartial ? SiteRequest.Kind.PROMOTE_PARTIAL : SiteRequest.Kind.PROMOTE;
-      reportPromoted(
-          target.run(
-              new SiteRequest(kind, status.term(), untilMs),
-              SiteRole.PRIMARY,
-              "every shard needs a master"));
-      System.out.println("When the other site is back, run 'vedette standby rejoin' there.");
-      return 0;
     }
 
-    static List<String> describeLoss(SiteStatus status, long untilMs, long nowMs) {
+    /** Returns the time up to which a promotion is expected to keep the writes. */
+    private static long keptMs(SiteStatus status, long untilMs) {
+      return status.error().isEmpty() ? Math.min(untilMs, status.archiveMs()) : status.cutMs();
+    }
+
+    private static List<String> describeLoss(SiteStatus status, long untilMs, long nowMs) {
       if (status.role() == SiteRole.FENCED || status.role() == SiteRole.HANDING_OVER) {
         return List.of(
             "This cluster was the primary, and continues with its own data.",
@@ -178,9 +188,7 @@ final class StandbyCommand implements Runnable {
       if (!status.error().isEmpty()) {
         lines.add("The standby may not get further than it is: " + status.error());
       }
-      long keptMs =
-          status.error().isEmpty() ? Math.min(untilMs, status.archiveMs()) : status.cutMs();
-      lines.add("Writes after " + describe(keptMs, nowMs) + " may be lost.");
+      lines.add("Writes after " + describe(keptMs(status, untilMs), nowMs) + " may be lost.");
       if (nowMs - status.archiveMs() < RUNNING_MS) {
         lines.add("If the primary is still running, 'vedette standby switchover' loses nothing.");
       }
@@ -209,8 +217,7 @@ final class StandbyCommand implements Runnable {
     @Override
     public Integer call() {
       Await.until(FENCE_TIMEOUT, () -> !target.status().role().ownsStreams());
-      SiteRequest request =
-          new SiteRequest(SiteRequest.Kind.REJOIN, target.status().term(), SiteRequest.LATEST);
+      SiteRequest request = new SiteRequest(SiteRequest.Kind.REJOIN, target.status().term());
       target.run(request, SiteRole.STANDBY, "the new primary must be archiving");
       System.out.println(
           "This cluster is now a standby. 'vedette lost-writes' shows the writes that it has given up.");

@@ -173,7 +173,7 @@ public final class SiteDrill {
 
   private void change(DrillSite site, SiteRequest.Kind kind, SiteRole goal) {
     SiteClient client = site.client();
-    SiteRequest request = new SiteRequest(kind, client.status().term(), SiteRequest.LATEST);
+    SiteRequest request = new SiteRequest(kind, client.status().term());
     SiteStatus status = client.run(request, goal, STEP_TIMEOUT, this::report);
     if (status.role() != goal) {
       throw new ClusterException(

@@ -267,8 +267,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       keys.execute(List.of(ascii("FLUSHALL")));
       keys.execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
     } else if (!migrationState.topology().site().role().ownsStreams()) {
-      // A relay cannot send the deletion to its replicas.
-      replication.discardData(false);
+      // A relay cannot send the deletion to its replicas. A former primary may have unique writes.
+      replication.discardData(true);
     }
     replication.cutLink();
     copy.clients().disconnectAll(own.redirectsClients());

@@ -146,8 +146,10 @@ final class ArchiveFiles {
   List<StreamRun> runsAfter(String shard, String history, long offset) throws IOException {
     List<StreamRun> runs = new ArrayList<>();
     for (String hour : timed(STREAMS + shard + "/" + history + "/").reversed()) {
+      // An archiver with a slower clock may have continued the stream in the hour before.
+      boolean isLast = runs.stream().anyMatch(run -> run.from() <= offset);
       runs.addAll(segments.runs(hour, history));
-      if (runs.stream().anyMatch(run -> run.from() <= offset)) {
+      if (isLast || runs.stream().anyMatch(run -> run.from() <= offset && offset < run.to())) {
         break;
       }
     }

@@ -19,6 +19,7 @@ final class ArchiveHealth {
   private final Map<String, Long> failingSinceNs = new HashMap<>();
   private final Map<String, String> errors = new TreeMap<>();
   private long lastCutMs;
+  private long ownCutMs;
   private long gaps;
   private boolean wasFull;
 
@@ -65,8 +66,13 @@ final class ArchiveHealth {
     log("The archive has a gap: " + reason);
   }
 
-  synchronized void onRestorable(long timeMs) {
+  synchronized void onRestorable(long timeMs, boolean isOwn) {
     lastCutMs = timeMs;
+    ownCutMs = isOwn ? timeMs : 0;
+  }
+
+  synchronized long ownCutMs() {
+    return ownCutMs;
   }
 
   synchronized Archiver.Status status() {

@@ -76,6 +76,14 @@ public final class Archiver {
     return health.takeFull();
   }
 
+  /**
+   * Returns the time of the last restorable cut if this archiver took it; otherwise 0. The time of
+   * an earlier archiver's cut comes from another clock. Thread-safe.
+   */
+  public long ownCutMs() {
+    return health.ownCutMs();
+  }
+
   public ArchivePace pace() {
     return pace;
   }

@@ -65,6 +65,10 @@ final class CutRecorder {
   private boolean isLogStored = true;
 
   private long storedUntilMs;
+  private boolean hasOwnCut;
+
+  /** The time of the first cut with the latest configuration. */
+  private volatile long configuredMs;
 
   /** Continues after the last cut of an earlier archiver, if there is one. */
   CutRecorder(ArchiveState state, Optional<ArchivedCut> last) {
@@ -77,6 +81,7 @@ final class CutRecorder {
   void setConfiguration(long cutMs, ArchivedConfiguration current) {
     if (!current.equals(latestConfiguration)) {
       latestConfiguration = current;
+      configuredMs = cutMs;
       configurations.put(cutMs, current);
       if (configurations.size() > MAX_PENDING_CONFIGURATIONS) {
         configurations.pollFirstEntry();
@@ -137,6 +142,7 @@ final class CutRecorder {
     }
     for (Cut cut : cuts) {
       if (append(cut)) {
+        hasOwnCut = true;
         // An earlier cut that is still not stored has discarded writes or lies in a gap.
         pending.removeIf(earlier -> earlier.timeMs() <= cut.timeMs());
         stopRemovedShards(cut);
@@ -223,6 +229,10 @@ final class CutRecorder {
     if (log.isEmpty() || log.getLast().shards().size() != cut.shards().size()) {
       return false;
     }
+    // A promotion keeps only the configurations up to the start of its cut.
+    if (log.getLast().timeMs() < configuredMs && configuredMs <= cut.timeMs()) {
+      return false;
+    }
     for (int i = 0; i < cut.shards().size(); i++) {
       ShardPosition shard = cut.shards().get(i);
       long recorded = log.getLast().offsets().get(i);
@@ -292,7 +302,7 @@ final class CutRecorder {
       }
     }
     if (hasBases(last)) {
-      state.health.onRestorable(last.untilMs());
+      state.health.onRestorable(last.untilMs(), hasOwnCut);
     }
   }
 

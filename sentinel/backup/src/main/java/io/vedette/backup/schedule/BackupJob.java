@@ -2,6 +2,7 @@ package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupWriter;
+import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.Archiver;
 import io.vedette.backup.cut.Cut;
@@ -30,9 +31,15 @@ public final class BackupJob {
 
     /** Returns the IDs of the known sentinels. */
     Set<String> sentinelIds();
+
+    /** Whether the primary that the destination names has replaced this cluster. */
+    boolean isReplacedBy(SiteRecord primary);
   }
 
   private static final Duration CUT_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The archive must resume as soon as an outage ends, so its probes do not back off. */
+  private static final long PROBE_MS = 1_000;
 
   private final Database database;
   private final BackupStorage storage;
@@ -125,15 +132,20 @@ public final class BackupJob {
   private void run() {
     for (int failures = 0; !isStopped; ) {
       long waitMs;
+      boolean isReachable = false;
       try {
-        requirePrimary();
+        SiteRecord primary = SiteRecords.read(storage).primary();
+        isReachable = true;
+        requirePrimary(primary);
         waitMs = schedule.runPass(settings);
         failures = 0;
         error = schedule.problem();
       } catch (IOException | BackupException | RuntimeException | Error e) {
-        waitMs = RetentionPlan.retryDelayMs(++failures);
+        boolean isProbing = !isReachable && settings.isArchiving() && archiver().isEmpty();
+        boolean isRepeated = isProbing && !error.isEmpty();
+        waitMs = isProbing ? PROBE_MS : RetentionPlan.retryDelayMs(++failures);
         error = describe(e);
-        if (!isStopped) {
+        if (!isStopped && !isRepeated) {
           warn.accept("Scheduled backups failed; retrying in " + waitMs / 1000 + " s: " + error);
         }
       }
@@ -150,8 +162,8 @@ public final class BackupJob {
   }
 
   /** A replaced primary must not add an outdated backup before it has stepped down. */
-  private void requirePrimary() throws IOException, BackupException {
-    if (SiteRecords.read(storage).primary().term() > database.term()) {
+  private void requirePrimary(SiteRecord primary) throws BackupException {
+    if (database.isReplacedBy(primary)) {
       throw new BackupException(
           storage + " belongs to a site that was promoted; choose another backup-destination");
     }

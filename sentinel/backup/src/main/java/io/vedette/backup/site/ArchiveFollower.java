@@ -85,13 +85,18 @@ final class ArchiveFollower {
   /**
    * Takes the next step toward the newest cut up to a time.
    *
+   * @param limitMs no later cut may be applied, even if no earlier one can be reached
    * @return whether the standby is at that cut; if not, the topology has to change first
    */
-  boolean advance(Topology topology, SiteRecord primary, long untilMs) throws IOException {
+  boolean advance(Topology topology, SiteRecord primary, long untilMs, long limitMs)
+      throws IOException {
     SiteMasters masters = new SiteMasters(cluster, topology);
     Map<String, SiteMasters.Data> before = masters.read();
     verify(before);
     ArchiveTail.Plan plan = plan(before, primary, untilMs);
+    if (plan.cut().timeMs() > limitMs) {
+      throw new IOException("the next restorable cut is later than --until");
+    }
     List<SlotSet> slots = slotsOf(plan.cut());
     boolean isSyncing = topology.site().role() == SiteRole.SYNCING;
     if (!isSyncing && tryPrepareNewShards(masters, plan, slots.size())) {

@@ -43,7 +43,7 @@ final class PrimarySite {
     if (!records.all().isEmpty() && !destination.isMember(records)) {
       return false;
     }
-    if (primary.term() >= Math.max(1, site.term()) && primary.siteId() != topology.databaseId()) {
+    if (primary.replaces(topology)) {
       boolean isPlanned =
           site.role() == SiteRole.HANDING_OVER && primary.siteId() == site.successorId();
       SiteRole next = isPlanned ? SiteRole.STANDBY : SiteRole.FENCED;
@@ -126,7 +126,8 @@ final class PrimarySite {
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> last =
         archive.newestCut(primary).filter(cut -> SiteMasters.areAt(cut, masters));
-    if (last.isPresent()) {
+    // The cut must have its base snapshots before this site stops archiving.
+    if (last.isPresent() && cluster.archivedUntilMs() >= last.get().timeMs()) {
       new SiteRecord(
               SiteRecord.Kind.PRIMARY, site.term() + 1, site.successorId(), last.get().timeMs())
           .write(destination.storage());

@@ -95,11 +95,7 @@ public final class SiteController {
       logged = topology.site();
       log.accept("This site's role is " + logged.role().text() + ", in term " + logged.term());
     }
-    Optional<SiteRequest> request =
-        Optional.ofNullable(pending)
-            .filter(
-                it -> cluster.nowMs() < it.untilMs && it.request.refusal(topology.site()) == null)
-            .map(Pending::request);
+    Optional<SiteRequest> request = pendingRequest(topology);
     try {
       boolean isBusy = step(topology, request);
       failingSinceMs = NEVER;
@@ -108,6 +104,19 @@ public final class SiteController {
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return onFailure(e, request.isPresent());
     }
+  }
+
+  private Optional<SiteRequest> pendingRequest(Topology topology) {
+    return Optional.ofNullable(pending)
+        .filter(it -> cluster.nowMs() < it.untilMs && it.request.refusal(topology.site()) == null)
+        .map(Pending::request);
+  }
+
+  /** Whether writes wait for a step that can do without the destination. Thread-safe. */
+  public boolean isUrgent() {
+    Topology topology = cluster.topology();
+    return topology.site().role() == SiteRole.DRAINING
+        || pendingRequest(topology).filter(SiteRequest::isForced).isPresent();
   }
 
   private long onFailure(Throwable cause, boolean isAwaited) {

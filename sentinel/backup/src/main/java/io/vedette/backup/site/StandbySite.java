@@ -20,8 +20,14 @@ final class StandbySite {
   /** How long a forced promotion retries the destination before it gives up the unapplied cuts. */
   private static final long MAX_DESTINATION_WAIT_MS = 2_000;
 
-  /** A standby requests a switchover only if it has reached the newest cut within this time. */
+  /** A standby requests a switchover once it has reached the newest cut within this time. */
   private static final long MAX_CATCH_UP_MS = 2_000;
+
+  /** After this many slower rounds that have reached the newest cut, it will not get closer. */
+  private static final int MAX_CATCH_UP_ROUNDS = 3;
+
+  /** How long a partial promotion waits for shards that cannot apply the archive. */
+  private static final long MAX_STALL_MS = 10_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -32,6 +38,12 @@ final class StandbySite {
   private final Consumer<String> log;
   private volatile long archiveMs;
   private long failingSinceMs = NEVER;
+  private int catchUpRounds;
+
+  /** The epochs in the last round, and since when a partial promotion has waited in them. */
+  private List<Long> epochs = List.of();
+
+  private long stalledSinceMs = NEVER;
 
   /** The current primary when the destination was last read. */
   private SiteRecord primary = SiteRecord.FIRST_PRIMARY;
@@ -65,6 +77,12 @@ final class StandbySite {
       promote(topology, forced);
       return true;
     }
+    boolean isWaiting = allowsPartial(forced) && topology.epochs().equals(epochs);
+    epochs = topology.epochs();
+    stalledSinceMs = isWaiting ? Math.min(stalledSinceMs, cluster.nowMs()) : NEVER;
+    if (cluster.nowMs() - stalledSinceMs > MAX_STALL_MS) {
+      return giveUpArchive(topology, "the shards make no progress");
+    }
     try {
       boolean isBusy = follow(topology, request, delayMs);
       failingSinceMs = NEVER;
@@ -76,18 +94,41 @@ final class StandbySite {
       if (forced.isEmpty() || cluster.nowMs() - failingSinceMs < MAX_DESTINATION_WAIT_MS) {
         throw e;
       }
-      if (!allowsPartial(forced)
-          && (follower.cut().isEmpty() || topology.site().role() != SiteRole.STANDBY)) {
-        throw new IOException(
-            "the shards are not known to be at one cut, and the archive cannot complete it ("
-                + e.getMessage()
-                + "); --allow-partial promotes them as they are, and can tear transactions",
-            e);
-      }
-      log.accept("Promoting without the archive, which fails: " + e.getMessage());
-      cluster.request(SiteChange.of(topology, topology.site().in(SiteRole.PROMOTING)));
-      return true;
+      requireAcceptable(topology, forced.get(), e);
+      return giveUpArchive(topology, e.getMessage());
     }
+  }
+
+  /** Fails unless the standby's present data is what the operator has agreed to. */
+  private void requireAcceptable(Topology topology, SiteRequest forced, IOException failure)
+      throws IOException {
+    if (forced.kind() == SiteRequest.Kind.PROMOTE_PARTIAL) {
+      return;
+    }
+    if (follower.cut().isEmpty() || topology.site().role() != SiteRole.STANDBY) {
+      throw new IOException(
+          "the shards are not known to be at one cut, and the archive cannot complete it ("
+              + failure.getMessage()
+              + "); --allow-partial promotes them as they are, and can tear transactions",
+          failure);
+    }
+    if (follower.appliedUntilMs() < forced.minMs() || isBeyond(forced)) {
+      throw new IOException(
+          "the standby cannot reach the time that 'standby promote' has shown ("
+              + failure.getMessage()
+              + "); run it again to see the loss",
+          failure);
+    }
+  }
+
+  private boolean isBeyond(SiteRequest forced) {
+    return follower.cut().filter(cut -> cut.timeMs() > forced.untilMs()).isPresent();
+  }
+
+  private boolean giveUpArchive(Topology topology, String reason) {
+    log.accept("Promoting without the rest of the archive: " + reason);
+    cluster.request(SiteChange.of(topology, topology.site().in(SiteRole.PROMOTING)));
+    return true;
   }
 
   private static boolean allowsPartial(Optional<SiteRequest> forced) {
@@ -127,7 +168,8 @@ final class StandbySite {
         request
             .map(SiteRequest::untilMs)
             .orElse(delayMs == 0 ? SiteRequest.LATEST : startMs - delayMs);
-    if (!follower.advance(topology, history, isNamed ? primary.timeMs() : untilMs)) {
+    long limitMs = request.map(SiteRequest::untilMs).orElse(SiteRequest.LATEST);
+    if (!follower.advance(topology, history, isNamed ? primary.timeMs() : untilMs, limitMs)) {
       return true;
     }
     cluster.keepDestination();
@@ -143,9 +185,9 @@ final class StandbySite {
     if (isNamed) {
       throw new IOException("the archive lacks files for the last cut of the switchover");
     }
-    if (wantsSwitchover
-        && follower.appliedUntilMs() >= archiveMs
-        && cluster.nowMs() - startMs < MAX_CATCH_UP_MS) {
+    catchUpRounds =
+        wantsSwitchover && follower.appliedUntilMs() >= archiveMs ? catchUpRounds + 1 : 0;
+    if (catchUpRounds >= (cluster.nowMs() - startMs < MAX_CATCH_UP_MS ? 1 : MAX_CATCH_UP_ROUNDS)) {
       requestSwitchover(topology, records);
     }
     return wantsSwitchover;
@@ -185,7 +227,7 @@ final class StandbySite {
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> cut = follower.verify(masters);
     boolean isWanted =
-        forced.isPresent()
+        forced.filter(it -> !isBeyond(it)).isPresent()
             || isNamed(topology) && cut.filter(it -> it.timeMs() >= primary.timeMs()).isPresent();
     if (!isWanted || cut.isEmpty() && !allowsPartial(forced)) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.STANDBY)));

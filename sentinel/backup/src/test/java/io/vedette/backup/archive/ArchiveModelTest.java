@@ -355,7 +355,7 @@ class ArchiveModelTest {
 
     storage.files.keySet().removeIf(path -> path.startsWith(hour + "8-"));
     ShardReplay.Part part = new ShardReplay.Part(run, 0, 18);
-    assertThatThrownBy(() -> files.segments.copy(part, new ByteArrayOutputStream()))
+    assertThatThrownBy(() -> files.segments.copy(part, 18, new ByteArrayOutputStream()))
         .hasMessageContaining("the segment at offset 10 was deleted");
   }
 

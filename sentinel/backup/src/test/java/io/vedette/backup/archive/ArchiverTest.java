@@ -167,6 +167,30 @@ class ArchiverTest {
   }
 
   @Test
+  void aCutWaitsUntilItsOffsetIsConfirmed() throws Exception {
+    String state =
+        replyAsNewMaster(List.of("CUT"))
+            .replace("0-99", "0-16383")
+            .replaceFirst("16", "18\r\n+confirmed-offset\r\n+CONFIRMED");
+    AtomicInteger polls = new AtomicInteger();
+    Function<List<String>, String> confirmsLate =
+        command ->
+            state.replace(
+                "CONFIRMED",
+                command.contains("STATE") && polls.incrementAndGet() >= 3 ? "1000000" : "-1");
+    try (ServerSocket master = listen(confirmsLate);
+        CutClient cuts =
+            new CutClient(
+                new Masters(
+                    ClientAccess.OPEN, Map.of("a", Address.local(master.getLocalPort()))))) {
+      Cut cut = cuts.take();
+      polls.set(0);
+      cuts.awaitConfirmation(cut);
+      assertThat(polls).hasValue(3);
+    }
+  }
+
+  @Test
   void aSlowMasterMakesCutsRareAndItsUnfinishedRestoreIsReported() throws Exception {
     String state =
         replyAsNewMaster(List.of("CUT"))

@@ -2,6 +2,7 @@ package io.vedette.backup.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.cut.Cut;
@@ -12,6 +13,7 @@ import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,18 @@ class CutRecorderTest {
     return new Cut(
         timeMs,
         List.of(new ShardPosition("a", SlotSet.parse(slots), false, false, false, "id", 10)));
+  }
+
+  @Test
+  void aChangeOfUsersStartsANewCutInAnIdleDatabase() throws Exception {
+    BackupStorage storage = new MapStorage();
+    CutRecorder recorder = resumedRecorder(storage);
+    recorder.setConfiguration(2_000, new ArchivedConfiguration(Map.of("a", "on"), Map.of()));
+    recorder.add(cut(2_000, "0-1"));
+
+    recorder.record(3_000);
+
+    assertThat(new ArchiveFiles(storage).lastCut().orElseThrow().timeMs()).isEqualTo(2_000);
   }
 
   @Test

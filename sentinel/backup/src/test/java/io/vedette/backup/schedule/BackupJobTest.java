@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.backup.BackupManifest;
+import io.vedette.backup.SiteRecord;
+import io.vedette.backup.archive.MapStorage;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.client.Address;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,11 @@ class BackupJobTest {
     @Override
     public Set<String> sentinelIds() {
       return Set.of("a", "b");
+    }
+
+    @Override
+    public boolean isReplacedBy(SiteRecord primary) {
+      return primary.term() > 0;
     }
   }
 
@@ -122,6 +130,37 @@ class BackupJobTest {
     assertThat(runUntil(seen -> !seen.error().isEmpty()).error()).contains("another database");
     assertThat(expired).exists();
     assertThat(attempts).hasValue(0);
+  }
+
+  @Test
+  void aReplacedPrimaryAddsNoBackup() throws Exception {
+    destination().claim(Set.of("a"));
+    new SiteRecord(SiteRecord.Kind.PRIMARY, 1, 7, nowMs).write(new DirectoryStorage(directory));
+    assertThat(runUntil(seen -> !seen.error().isEmpty()).error()).contains("was promoted");
+    assertThat(attempts).hasValue(0);
+  }
+
+  @Test
+  void anArchiveThatWaitsForItsDestinationDoesNotBackOff() {
+    AtomicInteger probes = new AtomicInteger();
+    BackupStorage down =
+        new MapStorage()
+            .observedBy(
+                (_, _, _) -> {
+                  probes.incrementAndGet();
+                  throw new IOException("down");
+                });
+    Duration hour = Duration.ofHours(1);
+    BackupSettings settings =
+        new BackupSettings("/archive", hour, hour, hour, true, Duration.ofSeconds(2));
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    BackupJob job = BackupJob.start(new Database(), down, settings, _ -> {}, warnings::add);
+    try {
+      await().atMost(Duration.ofMinutes(1)).until(() -> probes.get() >= 3);
+      assertThat(warnings).containsExactly("Scheduled backups failed; retrying in 1 s: down");
+    } finally {
+      job.stop();
+    }
   }
 
   @Test

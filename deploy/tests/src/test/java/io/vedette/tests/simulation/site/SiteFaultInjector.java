@@ -26,6 +26,7 @@ final class SiteFaultInjector {
 
   private static final int MAX_START_US = 1_200_000;
   private static final int MAX_DURATION_US = 1_500_000;
+  private static final int OUTAGE_US = 4_000_000;
 
   private final Scheduler scheduler;
   private final SimNetwork network;
@@ -67,6 +68,19 @@ final class SiteFaultInjector {
                 repair.run();
                 active--;
               });
+        });
+  }
+
+  /** Takes the destination from a site for longer than a forced promotion waits for it. */
+  void startOutage(SimSite site) {
+    site.log("loses the destination");
+    site.setStorageDown(true);
+    active++;
+    scheduler.after(
+        OUTAGE_US,
+        () -> {
+          site.setStorageDown(false);
+          active--;
         });
   }
 

@@ -126,6 +126,9 @@ final class SiteSimulation {
     } else {
       primary.cluster().processes().forEach(SimProcess::powerOff);
     }
+    if (scheduler.random().nextInt(4) == 0) {
+      faults.startOutage(standby);
+    }
     faults.schedule(standby, true);
     change(standby, SiteRequest.Kind.PROMOTE, SiteRole.PRIMARY);
     NavigableMap<Long, Map<String, List<String>>> before =
@@ -217,8 +220,7 @@ final class SiteSimulation {
 
   private void change(SimSite site, SiteRequest.Kind kind, SiteRole goal) {
     site.log("is asked to " + kind);
-    SiteRequest request =
-        new SiteRequest(kind, site.cluster().topology().site().term(), SiteRequest.LATEST);
+    SiteRequest request = new SiteRequest(kind, site.cluster().topology().site().term());
     await(
         kind.toString(),
         () -> {

@@ -1,0 +1,98 @@
+package io.vedette.backup.storage;
+
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Abandons a request that hangs, but only while its caller cannot wait. Each request runs on its
+ * own thread, because a file system may ignore interrupts. {@link #create} has no deadline.
+ *
+ * @param isUrgent whether the timeout applies at the moment, also to requests in flight
+ */
+public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupplier isUrgent)
+    implements BackupStorage {
+  private static final long POLL_MS = 100;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  @Override
+  public BackupStorage directory(String name) {
+    return new DeadlineStorage(storage.directory(name), timeoutMs, isUrgent);
+  }
+
+  @Override
+  public Upload create(String name) throws IOException {
+    return storage.create(name);
+  }
+
+  @Override
+  public InputStream open(String name) throws IOException {
+    InputStream file =
+        new FilterInputStream(await(() -> storage.open(name))) {
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            return await(() -> in.read(bytes, offset, length));
+          }
+        };
+    return new BufferedInputStream(file, BUFFER_BYTES);
+  }
+
+  @Override
+  public SortedMap<String, Long> sizes() throws IOException {
+    return await(storage::sizes);
+  }
+
+  @Override
+  public void write(String name, byte[] content) throws IOException {
+    await(
+        () -> {
+          storage.write(name, content);
+          return null;
+        });
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    await(
+        () -> {
+          storage.delete(name);
+          return null;
+        });
+  }
+
+  private <T> T await(Callable<T> request) throws IOException {
+    FutureTask<T> task = new FutureTask<>(request);
+    Thread.startVirtualThread(task);
+    try {
+      for (long waitedMs = 0; waitedMs < timeoutMs || !isUrgent.getAsBoolean(); ) {
+        try {
+          return task.get(POLL_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+          waitedMs += POLL_MS;
+        }
+      }
+      throw new IOException(storage + " does not respond");
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the request was canceled");
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return storage.toString();
+  }
+}

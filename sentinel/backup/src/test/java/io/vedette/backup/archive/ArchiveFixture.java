@@ -1,0 +1,31 @@
+package io.vedette.backup.archive;
+
+import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.backup.archive.catalog.CutLog;
+import io.vedette.backup.storage.BackupStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes small archives for the tests of other packages. */
+public final class ArchiveFixture {
+  private ArchiveFixture() {}
+
+  /** Writes the stream of {@code shard-0} without a base, and one cut per second at the offsets. */
+  public static void write(BackupStorage storage, String history, long firstMs, long... offsets)
+      throws IOException {
+    ArchiveFiles files = new ArchiveFiles(storage, () -> firstMs);
+    int length = (int) offsets[offsets.length - 1];
+    files.writeSegment("shard-0", history, 0, new byte[length], length);
+    List<ArchivedShard> shards =
+        List.of(new ArchivedShard("shard-0", history, "0-16383", false, 0, false));
+    List<ArchivedCut> cuts = new ArrayList<>();
+    for (long offset : offsets) {
+      long timeMs = firstMs + 1_000L * cuts.size();
+      long previousMs = cuts.isEmpty() ? 0 : cuts.getLast().timeMs();
+      cuts.add(new ArchivedCut(timeMs, timeMs, previousMs, shards, List.of(offset), List.of(), ""));
+    }
+    files.writeLog(firstMs, CutLog.encode(cuts));
+  }
+}

@@ -1,0 +1,41 @@
+package io.vedette.backup.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.backup.archive.MapStorage;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class DeadlineStorageTest {
+  @Test
+  void aHangingRequestIsAbandonedOnceTheCallerCannotWait() {
+    Semaphore response = new Semaphore(0);
+    BackupStorage hanging =
+        new MapStorage().observedBy((_, _, _) -> response.acquireUninterruptibly());
+    AtomicInteger checks = new AtomicInteger();
+    BackupStorage storage = new DeadlineStorage(hanging, 1, () -> checks.incrementAndGet() == 3);
+    try {
+      assertThatThrownBy(() -> storage.directory("sites").list())
+          .hasMessage("sites/ does not respond");
+      assertThat(checks).hasValue(3);
+    } finally {
+      response.release();
+    }
+  }
+
+  @Test
+  void resultsAndErrorsPassThrough() throws IOException {
+    BackupStorage storage = new DeadlineStorage(new MapStorage(), 60_000, () -> true);
+    byte[] content = new byte[200_000];
+    new Random(1).nextBytes(content);
+    storage.write("file", content);
+    assertThat(storage.read("file")).isEqualTo(content);
+    storage.delete("file");
+    assertThatThrownBy(() -> storage.read("file")).isInstanceOf(NoSuchFileException.class);
+  }
+}
