@@ -3,20 +3,21 @@ package io.vedette.protocol.topology;
 import java.util.List;
 
 /**
- * A compare-and-set of a cluster's {@link Site}, and of a standby's slots. Every shard gets a new
- * epoch with it, so masters reject the commands of a sentinel that has missed the change.
+ * A compare-and-set of a cluster's {@link SiteState}, and of a standby's slots. Every shard gets a
+ * new epoch with it, so masters reject the commands of a sentinel that has missed the change.
  *
  * @param base the topology on which the decision rests
  * @param slots the slots of each shard, which also gives the number of shards
  * @param hidesOtherSlots whether the shards may have keys of slots that they do not own
  */
-public record SiteChange(Topology base, Site site, List<SlotSet> slots, boolean hidesOtherSlots) {
+public record SiteChange(
+    Topology base, SiteState site, List<SlotSet> slots, boolean hidesOtherSlots) {
   public SiteChange {
     slots = List.copyOf(slots);
   }
 
   /** Returns a change that keeps the slots. Like every change, it abandons slot migrations. */
-  public static SiteChange of(Topology base, Site site) {
+  public static SiteChange of(Topology base, SiteState site) {
     return new SiteChange(base, site, base.slots(), false);
   }
 

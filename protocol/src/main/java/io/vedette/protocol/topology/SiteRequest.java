@@ -68,7 +68,7 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   }
 
   /** Returns why a site cannot carry out the request; null if it can. */
-  public Refusal refusal(Site site) {
+  public Refusal refusal(SiteState site) {
     SiteRole role = site.role();
     String reason = "";
     if (role.ownsStreams()) {

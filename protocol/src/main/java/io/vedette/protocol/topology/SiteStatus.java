@@ -41,7 +41,7 @@ public record SiteStatus(
   }
 
   /** Returns this status with the current role and lag, which change while a round is running. */
-  public SiteStatus at(Site site, long nowMs) {
+  public SiteStatus at(SiteState site, long nowMs) {
     long appliedMs = site.role().isArchiving() ? 0 : cutMs;
     long ageMs = appliedMs == 0 ? -1 : Math.max(0, nowMs - appliedMs);
     return new SiteStatus(

@@ -28,7 +28,7 @@ public record Topology(
     int handovers,
     long databaseId,
     SentinelGroup sentinels,
-    Site site) {
+    SiteState site) {
   /** The number of shards that the proxy's SCAN cursor can address. */
   public static final int MAX_SHARDS = 1024;
 
@@ -71,7 +71,7 @@ public record Topology(
   /** Creates a topology without a database ID. */
   public Topology(
       TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
-    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE, Site.INITIAL);
+    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE, SiteState.INITIAL);
   }
 
   /** Creates a topology in which no slot is migrating or has ever changed owner. */
@@ -184,7 +184,7 @@ public record Topology(
     return new Topology(version, shards, moves, handovers, databaseId, group, site);
   }
 
-  public Topology withSite(Site newSite) {
+  public Topology withSite(SiteState newSite) {
     return new Topology(version, shards, moves, handovers, databaseId, sentinels, newSite);
   }
 

@@ -13,10 +13,10 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.InvalidValueException;
@@ -170,7 +170,7 @@ public final class BackupSupervisor {
   /** Returns the status of the site, whichever sentinel runs its job. Thread-safe. */
   public SiteStatus siteStatus() {
     SiteJob local = siteJob;
-    Site site = source.topology().site();
+    SiteState site = source.topology().site();
     Report runner = runnerReport();
     if (runner.state() != State.RUNNING && site.role() != SiteRole.PRIMARY) {
       String reason = runner.status().isEnabled() ? NO_RUNNER : "backup-destination is not set";
@@ -300,7 +300,7 @@ public final class BackupSupervisor {
 
   /** Runs the backups if this site is the primary, and returns their status. */
   private BackupStatus runBackups(BackupSettings wanted) {
-    Site site = source.topology().site();
+    SiteState site = source.topology().site();
     if (!site.role().isArchiving() || site.term() != jobTerm) {
       stopBackups();
     }

@@ -8,7 +8,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Site;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -402,7 +402,7 @@ public final class Leader {
     Topology created =
         InitialPlacement.place(
                 new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas())
-            .withSite(config.isStandby() ? Site.NEW_STANDBY : Site.INITIAL);
+            .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL);
     // The incarnation is a random number, so it can serve as the database ID.
     return monitor.isUpgradeInProgress(nowMs)
         ? created

@@ -10,8 +10,8 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -153,7 +153,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public Refusal requestSite(SiteRequest request) {
-    return request.refusal(Site.INITIAL);
+    return request.refusal(SiteState.INITIAL);
   }
 
   @Override

@@ -7,8 +7,8 @@ import io.vedette.control.message.MalformedMessageException;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -124,7 +124,9 @@ class VoteLedgerTest {
   void theSiteSurvivesARestart() {
     Topology plain = topology(7, 1);
     Topology draining =
-        plain.withSite(new Site(SiteRole.DRAINING, 3, 1_000, -5)).at(new TopologyVersion(7, 2));
+        plain
+            .withSite(new SiteState(SiteRole.DRAINING, 3, 1_000, -5))
+            .at(new TopologyVersion(7, 2));
     LedgerEvent accepted = new TopologyAccepted(draining);
     assertThat(LedgerCodec.decodeEvent(LedgerCodec.encode(accepted))).isEqualTo(accepted);
     LedgerState state = LedgerState.EMPTY.apply(new TopologyCommitted(plain)).apply(accepted);

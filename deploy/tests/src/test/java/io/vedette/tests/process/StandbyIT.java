@@ -9,6 +9,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
@@ -90,7 +91,7 @@ class StandbyIT {
     run("reshard", "--shards=3", "--dir=" + eastDir);
     call(east, "DEL", "expiring");
     awaitFollowed(west);
-    assertThat(Servers.call(west.sentinels().getFirst(), "SENTINEL", "MASTERS").items()).hasSize(3);
+    assertThat(ClusterView.look(west.state().inventory()).shards()).hasSize(3);
     awaitReply(west, "" + KEYS, "DBSIZE");
     assertThat(call(west, "KEYS", "*").items()).hasSize(KEYS);
   }

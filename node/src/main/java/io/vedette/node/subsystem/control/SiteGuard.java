@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.runtime.config.Directive;
 
 /**
@@ -33,7 +33,7 @@ public final class SiteGuard {
   /** A restarted node refuses writes until it learns that its site is still the primary. */
   private static final long NEVER_ARCHIVED = Long.MIN_VALUE;
 
-  private Site site = Site.INITIAL;
+  private SiteState site = SiteState.INITIAL;
   private long maxLagMs;
   private long archivedAtMs = NEVER_ARCHIVED;
 
@@ -41,7 +41,7 @@ public final class SiteGuard {
     return site.role();
   }
 
-  void follow(Site next, long nowMs) {
+  void follow(SiteState next, long nowMs) {
     if (!role().ownsStreams() && next.role().ownsStreams()) {
       // The archiver of a promoted site needs a moment to start.
       archivedAtMs = nowMs;

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import org.junit.jupiter.api.Test;
 
 class SiteGuardTest {
@@ -23,11 +23,12 @@ class SiteGuardTest {
   @Test
   void aPromotedSiteAcceptsWritesUntilItsOwnArchiveIsOverdue() {
     guard.setMaxLagSeconds(10);
-    guard.follow(Site.NEW_STANDBY, 0);
+    guard.follow(SiteState.NEW_STANDBY, 0);
     assertThat(guard.readRefusal()).isNotNull();
     assertThat(guard.writeRefusal(0)).isSameAs(SiteRole.SYNCING.writeRefusal());
 
-    Site promoted = Site.NEW_STANDBY.in(SiteRole.PROMOTING).in(SiteRole.PRIMARY, 1, 40_000);
+    SiteState promoted =
+        SiteState.NEW_STANDBY.in(SiteRole.PROMOTING).in(SiteRole.PRIMARY, 1, 40_000);
     guard.follow(promoted, 50_000);
     assertThat(guard.readRefusal()).isNull();
     assertThat(guard.writeRefusal(60_000)).isNull();

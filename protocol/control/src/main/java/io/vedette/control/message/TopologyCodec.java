@@ -5,8 +5,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
@@ -133,7 +133,7 @@ public final class TopologyCodec {
   public static boolean hasVoters(Topology topology) {
     return topology.databaseId() != Topology.NO_ID
         || !topology.sentinels().isNone()
-        || !topology.site().equals(Site.INITIAL)
+        || !topology.site().equals(SiteState.INITIAL)
         || topology.shards().stream()
             .anyMatch(
                 shard ->
@@ -246,10 +246,10 @@ public final class TopologyCodec {
 
   /**
    * Appends the sites, which must follow the handovers. It omits them while all are {@link
-   * Site#INITIAL}, so that only a cluster that has used a standby needs this release.
+   * SiteState#INITIAL}, so that only a cluster that has used a standby needs this release.
    */
   public static void writeSites(WireWriter out, Topology... topologies) {
-    if (Arrays.stream(topologies).allMatch(topology -> topology.site().equals(Site.INITIAL))) {
+    if (Arrays.stream(topologies).allMatch(topology -> topology.site().equals(SiteState.INITIAL))) {
       return;
     }
     for (Topology topology : topologies) {
@@ -266,7 +266,7 @@ public final class TopologyCodec {
       return topology;
     }
     SiteRole role = MemberMessages.constant(SiteRole.values(), in.readByte());
-    return topology.withSite(new Site(role, in.readLong(), in.readLong(), in.readFixedLong()));
+    return topology.withSite(new SiteState(role, in.readLong(), in.readLong(), in.readFixedLong()));
   }
 
   static void writeSettings(WireWriter out, Map<String, Integer> settings) {

@@ -8,9 +8,9 @@ import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.ReplayStep;
 import io.vedette.backup.archive.catalog.StreamPosition;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import java.io.ByteArrayOutputStream;
@@ -106,7 +106,7 @@ final class ArchiveFollower {
     if (!slots.equals(topology.slots())
         || hidesOtherSlots && !topology.hasMoved()
         || !isSyncing && plan.steps().stream().anyMatch(step -> step.base().isPresent())) {
-      Site syncing = topology.site().in(SiteRole.SYNCING);
+      SiteState syncing = topology.site().in(SiteRole.SYNCING);
       cluster.request(new SiteChange(topology, syncing, slots, hidesOtherSlots));
       return false;
     }

@@ -6,9 +6,9 @@ import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +38,7 @@ final class PrimarySite {
 
   /** Takes the next step; returns whether another one follows at once. */
   boolean step(Topology topology, SiteRecords records) throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     SiteRecord primary = records.primary();
     if (!records.all().isEmpty() && !destination.isMember(records)) {
       return false;
@@ -84,7 +84,7 @@ final class PrimarySite {
     }
   }
 
-  private static ArchivePace.Demand demand(Site site, SiteRecords records) {
+  private static ArchivePace.Demand demand(SiteState site, SiteRecords records) {
     if (site.role() != SiteRole.PRIMARY) {
       return ArchivePace.Demand.SWITCHOVER;
     }
@@ -107,7 +107,7 @@ final class PrimarySite {
    * partly applied after that cut.
    */
   private void drain(Topology topology, boolean isRequested) throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     if (!isRequested) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.PRIMARY)));
     } else if (!topology.epochs().equals(drainingEpochs)) {
@@ -122,7 +122,7 @@ final class PrimarySite {
 
   /** Names the successor once the archive has every byte, so the way back needs no snapshot. */
   private void handOver(Topology topology, SiteRecord primary) throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> last =
         archive.newestCut(primary).filter(cut -> SiteMasters.areAt(cut, masters));

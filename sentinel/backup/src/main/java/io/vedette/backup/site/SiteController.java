@@ -3,10 +3,10 @@ package io.vedette.backup.site;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.storage.BackupStorage;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.Topology;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class SiteController {
   private volatile String error = "";
   private long failingSinceMs = NEVER;
   private long unusedUntilMs;
-  private Site logged = Site.INITIAL;
+  private SiteState logged = SiteState.INITIAL;
 
   public SiteController(SiteCluster cluster, BackupStorage storage, Consumer<String> log) {
     this.cluster = cluster;
@@ -139,7 +139,7 @@ public final class SiteController {
   }
 
   private boolean step(Topology topology, Optional<SiteRequest> request) throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     if (site.role().isFollowing() || site.role() == SiteRole.PROMOTING) {
       return standby.step(topology, request, delayMs);
     }
@@ -175,7 +175,7 @@ public final class SiteController {
    * switchover that another sentinel may still be recording. The next round records the term.
    */
   private void resume(Topology topology) {
-    Site site = topology.site();
+    SiteState site = topology.site();
     boolean isHandingOver = site.role() == SiteRole.HANDING_OVER;
     long term = isHandingOver ? site.term() + 1 : site.term();
     long cutMs = isHandingOver ? cluster.nowMs() : site.cutMs();

@@ -4,10 +4,10 @@ import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -142,7 +142,7 @@ final class StandbySite {
 
   private boolean follow(Topology topology, Optional<SiteRequest> request, long delayMs)
       throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     long startMs = cluster.nowMs();
     SiteRecords records = destination.read();
     primary = records.primary();
@@ -223,7 +223,7 @@ final class StandbySite {
    * shard between this check and the change.
    */
   private void promote(Topology topology, Optional<SiteRequest> forced) throws IOException {
-    Site site = topology.site();
+    SiteState site = topology.site();
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> cut = follower.verify(masters);
     boolean isWanted =

@@ -10,10 +10,10 @@ import io.vedette.client.Reply;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -53,7 +53,7 @@ class SiteControllerTest {
       topology =
           new Topology(new TopologyVersion(1, 1), List.of(shard))
               .withDatabaseId(7)
-              .withSite(Site.NEW_STANDBY.in(SiteRole.STANDBY));
+              .withSite(SiteState.NEW_STANDBY.in(SiteRole.STANDBY));
     }
 
     @Override

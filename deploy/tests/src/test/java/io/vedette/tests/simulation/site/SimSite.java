@@ -1,9 +1,9 @@
 package io.vedette.tests.simulation.site;
 
 import io.vedette.protocol.slot.Slots;
-import io.vedette.protocol.topology.Site;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -147,7 +147,7 @@ final class SimSite {
       job.controller().setDelayMs(delayMs);
       job.runRoundIfDue();
     }
-    Site site = cluster.topology().site();
+    SiteState site = cluster.topology().site();
     if (!site.role().isArchiving() || site.term() != archiverTerm) {
       archiver = null;
       archiverTerm = site.term();

@@ -9,25 +9,25 @@ package io.vedette.protocol.topology;
  * @param successorId the database ID of the standby that a switchover promotes; otherwise {@link
  *     Topology#NO_ID}
  */
-public record Site(SiteRole role, long term, long cutMs, long successorId) {
+public record SiteState(SiteRole role, long term, long cutMs, long successorId) {
   /** A cluster that was created as a primary and has never changed its role. */
-  public static final Site INITIAL = new Site(SiteRole.PRIMARY, 0, 0, Topology.NO_ID);
+  public static final SiteState INITIAL = new SiteState(SiteRole.PRIMARY, 0, 0, Topology.NO_ID);
 
   /** A cluster that was just created as a standby. */
-  public static final Site NEW_STANDBY = new Site(SiteRole.SYNCING, 0, 0, Topology.NO_ID);
+  public static final SiteState NEW_STANDBY = new SiteState(SiteRole.SYNCING, 0, 0, Topology.NO_ID);
 
   /** Returns the site in its next role. */
-  public Site in(SiteRole next) {
+  public SiteState in(SiteRole next) {
     return in(next, term, cutMs);
   }
 
   /** Returns the site in its next role and term. */
-  public Site in(SiteRole next, long newTerm, long newCutMs) {
-    return new Site(role.transitionTo(next), newTerm, newCutMs, Topology.NO_ID);
+  public SiteState in(SiteRole next, long newTerm, long newCutMs) {
+    return new SiteState(role.transitionTo(next), newTerm, newCutMs, Topology.NO_ID);
   }
 
   /** Returns the site at the next step of a switchover. */
-  public Site switchingOver(SiteRole next, long standbyId) {
-    return new Site(role.transitionTo(next), term, cutMs, standbyId);
+  public SiteState switchingOver(SiteRole next, long standbyId) {
+    return new SiteState(role.transitionTo(next), term, cutMs, standbyId);
   }
 }
