@@ -72,7 +72,7 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
     SiteRole role = site.role();
     String reason = "";
     if (role.ownsStreams()) {
-      reason = "this cluster is the primary; run the command against the other site";
+      reason = "this cluster is already the primary, in term " + site.term();
     } else if (site.term() != term) {
       reason = "a site was promoted in the meantime (term " + site.term() + "); see the status";
     } else if (kind == Kind.REJOIN && role != SiteRole.FENCED) {

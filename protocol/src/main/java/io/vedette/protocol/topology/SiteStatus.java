@@ -30,6 +30,9 @@ public record SiteStatus(
 
   private static final int MAX_ERROR_CHARS = 1_000;
 
+  /** Longer than a failover delays the archive. */
+  private static final long MAX_ARCHIVE_AGE_MS = 15_000;
+
   public SiteStatus {
     // The text may come from a server, and must fit on one line of INFO.
     error =
@@ -111,6 +114,12 @@ public record SiteStatus(
       parts.add("delay " + delaySeconds + " s");
     }
     parts.add("term " + term);
-    return String.join(", ", parts);
+    boolean isArchiveStale =
+        role == SiteRole.STANDBY
+            && cutMs >= archiveMs
+            && lagMs > MAX_ARCHIVE_AGE_MS
+            && error.isEmpty();
+    return String.join(", ", parts)
+        + (isArchiveStale ? "; the primary is down or does not archive" : "");
   }
 }

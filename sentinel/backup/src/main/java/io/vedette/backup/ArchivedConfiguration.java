@@ -26,6 +26,9 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
   /** The rules of the user {@code default} in a new database, apart from payload sanitization. */
   public static final String OPEN_RULES = "on nopass (\\S+-payload )?~\\* &\\* \\+@all";
 
+  /** An internal setting with the destination that a cluster has shared with another site. */
+  public static final String SHARED_DESTINATION = "backup-shared-destination";
+
   /** Settings that describe one cluster or its temporary state, rather than the database. */
   private static final Set<String> LOCAL =
       Set.of(
@@ -34,6 +37,7 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
           LeavingNodes.SETTING,
           "keep-expired-until",
           "backup-destination",
+          SHARED_DESTINATION,
           "backup-standby-delay");
 
   private static final String USER = "user.";

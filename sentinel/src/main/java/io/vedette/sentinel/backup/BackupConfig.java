@@ -1,6 +1,9 @@
 package io.vedette.sentinel.backup;
 
+import io.vedette.backup.ArchivedConfiguration;
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.schedule.BackupSettings;
+import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -10,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -102,12 +106,26 @@ public final class BackupConfig {
     return values;
   }
 
-  /**
-   * Makes the destination of the configuration file a database-wide setting, unless there is one.
-   */
-  void publishDestination(String destination) {
+  /** Makes a destination that several sites use a database-wide setting, unless there is one. */
+  void markShared(String destination) {
     if (!databaseSettings.get().containsKey(BackupSettings.DESTINATION.name())) {
       publisher.accept(BackupSettings.DESTINATION.name(), destination);
     }
+    if (!isShared(destination)) {
+      publisher.accept(ArchivedConfiguration.SHARED_DESTINATION, destination);
+    }
+  }
+
+  private boolean isShared(String destination) {
+    return destination.equals(databaseSettings.get().get(ArchivedConfiguration.SHARED_DESTINATION));
+  }
+
+  /**
+   * Returns the storage of a destination. A shared one is never created again, because the other
+   * sites would not see the new one.
+   */
+  BackupStorage storageAt(String destination) {
+    return BackupStorage.at(destination)
+        .requiring(() -> Optional.of(BackupInventory.OWNER).filter(_ -> isShared(destination)));
   }
 }

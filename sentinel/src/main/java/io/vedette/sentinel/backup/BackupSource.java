@@ -11,6 +11,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.SettingsReplication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -133,7 +134,7 @@ final class BackupSource implements BackupJob.Database {
 
   /** Gives a standby the primary's users and settings. It never removes the standby's password. */
   void adopt(ArchivedConfiguration primary) {
-    primary.settings().forEach(wire.settings()::publish);
+    publishDifferences(primary.settings(), wire.settings());
     Map<String, String> users = new HashMap<>();
     wire.users().texts().keySet().forEach(name -> users.put(name, UserReplication.DELETED));
     users.putAll(primary.users());
@@ -142,6 +143,16 @@ final class BackupSource implements BackupJob.Database {
         || defaultRules.matches(ArchivedConfiguration.OPEN_RULES)) {
       users.remove(User.DEFAULT);
     }
-    users.forEach(wire.users()::publish);
+    publishDifferences(users, wire.users());
+  }
+
+  private static void publishDifferences(Map<String, String> wanted, SettingsReplication target) {
+    Map<String, String> current = target.texts();
+    wanted.forEach(
+        (name, text) -> {
+          if (!text.equals(current.get(name))) {
+            target.publish(name, text);
+          }
+        });
   }
 }

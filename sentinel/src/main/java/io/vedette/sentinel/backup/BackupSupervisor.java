@@ -309,7 +309,7 @@ public final class BackupSupervisor {
     }
     if (job == null) {
       LOG.info("This sentinel now runs the scheduled backups to {}", wanted.destination());
-      BackupStorage storage = BackupStorage.at(wanted.destination());
+      BackupStorage storage = settings.storageAt(wanted.destination());
       jobTerm = site.term();
       job = BackupJob.start(source, storage, wanted, LOG::info, LOG::warn);
     }

@@ -67,7 +67,7 @@ final class SiteJob implements SiteCluster {
     this.changes = changes;
     BackupStorage storage =
         new DeadlineStorage(
-            BackupStorage.at(destination), URGENT_TIMEOUT_MS, () -> controller().isUrgent());
+            settings.storageAt(destination), URGENT_TIMEOUT_MS, () -> controller().isUrgent());
     this.controller = new SiteController(this, storage, LOG::info);
   }
 
@@ -166,7 +166,7 @@ final class SiteJob implements SiteCluster {
 
   @Override
   public void keepDestination() {
-    settings.publishDestination(destination);
+    settings.markShared(destination);
   }
 
   @Override

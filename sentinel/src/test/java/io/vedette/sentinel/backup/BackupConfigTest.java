@@ -1,14 +1,21 @@
 package io.vedette.sentinel.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.schedule.BackupSettings;
+import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +43,24 @@ class BackupConfigTest {
                 false,
                 Duration.ofSeconds(2)));
     assertThat(config.get(List.of("backup-*"))).containsOnlyKeys(BackupQueries.SETTINGS);
+  }
+
+  @Test
+  void aSharedDirectoryThatIsUnmountedIsNotCreatedAgain(@TempDir Path parent) throws IOException {
+    Path share = parent.resolve("share");
+    BackupStorage storage = config.storageAt(share.toString());
+    storage.write(BackupInventory.OWNER, new byte[1]);
+    config.markShared(share.toString());
+
+    Path elsewhere = Files.move(share, parent.resolve("elsewhere"));
+    BackupStorage sites = storage.directory("sites");
+    assertThatThrownBy(sites::list).hasMessageContaining("is unavailable");
+    assertThatThrownBy(() -> sites.write("file", new byte[1])).hasMessageContaining("mount");
+    assertThat(share).doesNotExist();
+
+    Files.move(elsewhere, share);
+    sites.write("file", new byte[1]);
+    assertThat(sites.list()).containsExactly("file");
   }
 
   @ParameterizedTest

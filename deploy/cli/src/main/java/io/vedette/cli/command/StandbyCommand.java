@@ -160,8 +160,7 @@ final class StandbyCommand implements Runnable {
 
     private static void requirePromotable(SiteStatus status, long untilMs) {
       if (status.role().ownsStreams()) {
-        throw new ClusterException(
-            "this cluster is the primary; run the command against the other site");
+        throw new ClusterException("this cluster is already the primary, in term " + status.term());
       }
       if (untilMs != SiteRequest.LATEST
           && (untilMs < status.cutMs() || !status.role().isFollowing())) {
@@ -184,12 +183,16 @@ final class StandbyCommand implements Runnable {
       List<String> lines = new ArrayList<>();
       lines.add(
           "The standby has applied the writes up to " + describe(status.cutMs(), nowMs) + ".");
-      lines.add("The archive ends at " + describe(status.archiveMs(), nowMs) + ".");
-      if (!status.error().isEmpty()) {
-        lines.add("The standby may not get further than it is: " + status.error());
-      }
-      lines.add("Writes after " + describe(keptMs(status, untilMs), nowMs) + " may be lost.");
-      if (nowMs - status.archiveMs() < RUNNING_MS) {
+      lines.add(
+          status.error().isEmpty()
+              ? "The archive ends at " + describe(status.archiveMs(), nowMs) + "."
+              : "The standby cannot apply the rest of the archive: " + status.error());
+      boolean isLatest = untilMs == SiteRequest.LATEST;
+      lines.add(
+          "Writes after "
+              + describe(keptMs(status, untilMs), nowMs)
+              + (isLatest ? " may be lost." : " will be discarded."));
+      if (isLatest && nowMs - status.archiveMs() < RUNNING_MS) {
         lines.add("If the primary is still running, 'vedette standby switchover' loses nothing.");
       }
       return lines;
@@ -218,9 +221,10 @@ final class StandbyCommand implements Runnable {
     public Integer call() {
       Await.until(FENCE_TIMEOUT, () -> !target.status().role().ownsStreams());
       SiteRequest request = new SiteRequest(SiteRequest.Kind.REJOIN, target.status().term());
-      target.run(request, SiteRole.STANDBY, "the new primary must be archiving");
-      System.out.println(
-          "This cluster is now a standby. 'vedette lost-writes' shows the writes that it has given up.");
+      SiteStatus status =
+          target.run(request, SiteRole.STANDBY, "the new primary must be archiving");
+      System.out.println("This cluster is now a standby (" + status.summary() + ").");
+      System.out.println("'vedette lost-writes' shows its writes that the new primary lacks.");
       return 0;
     }
   }

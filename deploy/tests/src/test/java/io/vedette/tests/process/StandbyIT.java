@@ -77,14 +77,16 @@ class StandbyIT {
     assertThat(call(west, "FUNCTION", "LIST").items()).hasSize(1);
     assertThat(Servers.call(west.proxy(), "SET", "a", "b").text()).startsWith("READONLY");
     awaitReply(west, "OK", "AUTH", "reader", "secret");
+    // Without an archive, the standby would be unfit as a primary.
+    call(west, "CONFIG", "SET", "backup-archive", "no");
+    awaitSetting(west, "backup-archive", "yes");
+    awaitSetting(west, "hash-max-listpack-entries", "77");
+  }
+
+  private static void awaitSetting(TestDeployment site, String name, String value) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                call(west, "CONFIG", "GET", "hash-max-listpack-entries")
-                    .items()
-                    .getLast()
-                    .is("77"));
+        .until(() -> call(site, "CONFIG", "GET", name).items().getLast().is(value));
   }
 
   private void followAReshard() throws IOException {

@@ -117,7 +117,10 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
     LostWritesHeader head =
         new LostWritesHeader(
             Instant.ofEpochMilli(copy.clock().wallMs()),
-            replication.master().map(master -> master.endpoint().toString()).orElse(""),
+            replication
+                .master()
+                .map(master -> master.isArchive() ? "other-site" : master.endpoint().toString())
+                .orElse(""),
             replication.history().idAfter(from),
             from,
             log.offset(),

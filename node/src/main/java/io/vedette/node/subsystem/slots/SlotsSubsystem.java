@@ -357,7 +357,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public CopyWeight weight() {
     SlotSet own = migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    return weightSampler.weight(replication.isReplica() ? SlotSet.NONE : own);
+    return weightSampler.weight(
+        replication.isReplica() && !replication.isRelay() ? SlotSet.NONE : own);
   }
 
   @Override

@@ -51,7 +51,7 @@ final class ArchiveHealth {
   synchronized void onSuccess(String activity) {
     failingSinceNs.remove(activity);
     if (errors.remove(activity) != null) {
-      log("The archiver no longer fails to " + activity);
+      log("The archiver can " + activity + " again");
     }
   }
 

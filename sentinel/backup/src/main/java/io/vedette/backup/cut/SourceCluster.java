@@ -15,7 +15,7 @@ public interface SourceCluster {
   /** Returns the current master of every shard, by shard name. The answer may be out of date. */
   Map<String, Address> masters() throws IOException;
 
-  /** Returns the cluster's {@link io.vedette.protocol.topology.Site#term}. */
+  /** Returns the cluster's {@link io.vedette.protocol.topology.SiteState#term}. */
   default long term() {
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.vedette.backup.site;
 
+import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.SiteRecord;
 import io.vedette.backup.archive.ArchiveTail;
@@ -52,7 +53,10 @@ final class ArchiveFollower {
   /** Whether no shard is known to have left that cut. */
   private boolean isAtCut;
 
-  private String configuration = "";
+  /** The primary's users and settings, and their file; null before the archive has any. */
+  private ArchivedConfiguration configuration;
+
+  private String configurationPath = "";
 
   ArchiveFollower(SiteCluster cluster, ArchiveTail archive, Consumer<String> log) {
     this.cluster = cluster;
@@ -226,11 +230,15 @@ final class ArchiveFollower {
         (_, _) -> {});
   }
 
+  /** Also undoes local changes, with which a promoted site might stop the archive, for example. */
   private void applyConfiguration(ArchivedCut cut, SiteRecord primary) throws IOException {
-    String path = archive.configurationAt(cut.untilMs(), primary).orElse(configuration);
-    if (!path.equals(configuration)) {
-      cluster.configure(archive.readConfiguration(path));
-      configuration = path;
+    String path = archive.configurationAt(cut.untilMs(), primary).orElse(configurationPath);
+    if (!path.equals(configurationPath)) {
+      configuration = archive.readConfiguration(path);
+      configurationPath = path;
+    }
+    if (configuration != null) {
+      cluster.configure(configuration);
     }
   }
 }

@@ -127,7 +127,10 @@ public final class SiteController {
     // The message of a file system error is often only the path.
     boolean isPlain =
         cause.getClass() == IOException.class || cause instanceof ShardUnavailableException;
-    String text = isPlain ? cause.getMessage() : cause.toString();
+    String text =
+        isPlain
+            ? cause.getMessage()
+            : cause.getMessage() + " (" + cause.getClass().getSimpleName() + ")";
     // A primary's backups report a failure of the destination.
     if (cluster.topology().site().role() != SiteRole.PRIMARY) {
       if (error.isEmpty()) {

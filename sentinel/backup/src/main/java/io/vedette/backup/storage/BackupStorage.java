@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A directory tree of files that are written once and appear atomically. Names are relative paths
@@ -72,6 +74,14 @@ public interface BackupStorage {
    * seconds, and logs each retry.
    */
   default BackupStorage withLongRetries(Consumer<String> log) {
+    return this;
+  }
+
+  /**
+   * Returns this storage, but unavailable while its root lacks the given file, if one is given. An
+   * unmounted share otherwise looks like an empty directory. Object stores need no such test.
+   */
+  default BackupStorage requiring(Supplier<Optional<String>> file) {
     return this;
   }
 

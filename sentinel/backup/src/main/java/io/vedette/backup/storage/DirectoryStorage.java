@@ -18,11 +18,13 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,22 +40,43 @@ public final class DirectoryStorage implements BackupStorage {
   private final Path root;
   private final Path path;
 
+  /** The file without which the root counts as unavailable; empty if there is none. */
+  private final Supplier<Optional<String>> marker;
+
   public DirectoryStorage(Path path) {
-    this(path, path);
+    this(path, path, Optional::empty);
   }
 
-  private DirectoryStorage(Path root, Path path) {
+  private DirectoryStorage(Path root, Path path, Supplier<Optional<String>> marker) {
     this.root = root;
     this.path = path;
+    this.marker = marker;
+  }
+
+  @Override
+  public BackupStorage requiring(Supplier<Optional<String>> file) {
+    return new DirectoryStorage(root, path, file);
+  }
+
+  private void requireMounted() throws IOException {
+    Optional<String> missing = marker.get().filter(name -> !Files.exists(root.resolve(name)));
+    if (missing.isPresent()) {
+      throw new IOException(
+          root
+              + " is unavailable: its file '"
+              + missing.get()
+              + "' is missing; mount the directory, or set a new backup-destination on all sites");
+    }
   }
 
   @Override
   public BackupStorage directory(String name) {
-    return new DirectoryStorage(root, path.resolve(name));
+    return new DirectoryStorage(root, path.resolve(name), marker);
   }
 
   @Override
   public Upload create(String name) throws IOException {
+    requireMounted();
     Path target = path.resolve(name).toAbsolutePath();
     try {
       createDurably(target.getParent());
@@ -82,11 +105,13 @@ public final class DirectoryStorage implements BackupStorage {
 
   @Override
   public InputStream open(String name) throws IOException {
+    requireMounted();
     return Files.newInputStream(path.resolve(name));
   }
 
   @Override
   public SortedMap<String, Long> sizes() throws IOException {
+    requireMounted();
     SortedMap<String, Long> sizes = new TreeMap<>();
     try (Stream<Path> entries = Files.list(path)) {
       entries.forEach(entry -> addSize(entry, sizes));
