@@ -113,7 +113,7 @@ class StandbyIT {
     long untilMs = System.currentTimeMillis();
     call(west, "SET", "last", "mistake");
     assertThat(run("standby", "promote", "--yes", "--until=" + untilMs, "--dir=" + eastDir))
-        .contains("may be lost", "in term 2");
+        .contains("will be discarded", "in term 2");
     awaitReply(east, "west", "SET", "last", "promoted", "GET");
     await().atMost(WAIT_TIMEOUT).until(() -> statusOf(west).role() == SiteRole.FENCED);
     awaitReply(west, SiteRole.FENCED.writeRefusal().reply(), "DEL", "probe");
