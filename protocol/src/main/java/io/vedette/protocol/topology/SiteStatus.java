@@ -120,6 +120,6 @@ public record SiteStatus(
             && lagMs > MAX_ARCHIVE_AGE_MS
             && error.isEmpty();
     return String.join(", ", parts)
-        + (isArchiveStale ? "; the primary is down or does not archive" : "");
+        + (isArchiveStale ? "; the archive has nothing newer, so check the primary" : "");
   }
 }

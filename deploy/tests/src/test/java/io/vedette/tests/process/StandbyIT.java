@@ -7,15 +7,19 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +31,12 @@ class StandbyIT {
   private static final String DESTINATION = SeaweedServer.BUCKET + "/sites";
   private static final int KEYS = 100;
 
+  /** Starting a standby loads the S3 client in two processes, one after the other. */
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+
   private final Path eastDir = TestDirectory.of("standby-east");
   private final Path westDir = TestDirectory.of("standby-west");
-  private final List<TestDeployment> sites = new ArrayList<>();
+
   private SeaweedServer s3;
 
   private TestDeployment east;
@@ -37,7 +44,9 @@ class StandbyIT {
 
   @AfterEach
   void stop() {
-    sites.forEach(TestDeployment::close);
+    Stream.of(eastDir, westDir)
+        .filter(Files::exists)
+        .forEach(dir -> new LocalCluster(dir, Launcher.ofCheckout()).destroy());
     if (s3 != null) {
       s3.close();
     }
@@ -127,8 +136,7 @@ class StandbyIT {
   private TestDeployment up(Path dir, String option) {
     Servers.onFreePort(
         port -> run("up", "--dir=" + dir, "--port=" + port, "--nodes=2", "--sentinels=1", option));
-    sites.add(TestDeployment.of(dir));
-    return sites.getLast();
+    return TestDeployment.of(dir);
   }
 
   private static void awaitFollowed(TestDeployment standby) {
@@ -163,7 +171,7 @@ class StandbyIT {
     s3.environment().forEach((name, value) -> command.add(name + "=" + value));
     command.add(Launcher.checkout().resolve("deploy/vedette").toString());
     command.addAll(List.of(arguments));
-    ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
+    ExternalProgram.Output output = ExternalProgram.run(command, COMMAND_TIMEOUT);
     assertThat(output.status()).as(output.text()).isZero();
     return output.text();
   }

@@ -8,7 +8,9 @@ import java.io.InterruptedIOException;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -23,6 +25,10 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
     implements BackupStorage {
   private static final long POLL_MS = 100;
   private static final int BUFFER_BYTES = 64 << 10;
+
+  /** A virtual thread that hangs in a file system would block the others. */
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("destination").daemon().factory());
 
   @Override
   public BackupStorage directory(String name) {
@@ -70,8 +76,7 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
   }
 
   private <T> T await(Callable<T> request) throws IOException {
-    FutureTask<T> task = new FutureTask<>(request);
-    Thread.startVirtualThread(task);
+    Future<T> task = THREADS.submit(request);
     try {
       for (long waitedMs = 0; waitedMs < timeoutMs || !isUrgent.getAsBoolean(); ) {
         try {

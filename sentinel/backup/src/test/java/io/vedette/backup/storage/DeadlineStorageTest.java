@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.backup.archive.MapStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,15 @@ class DeadlineStorageTest {
     } finally {
       response.release();
     }
+  }
+
+  @Test
+  void requestsDoNotOccupyTheCarriersOfVirtualThreads() throws IOException {
+    List<Thread> threads = new CopyOnWriteArrayList<>();
+    BackupStorage files =
+        new MapStorage().observedBy((_, _, _) -> threads.add(Thread.currentThread()));
+    new DeadlineStorage(files, 1, () -> false).list();
+    assertThat(threads).hasSize(1).noneMatch(Thread::isVirtual);
   }
 
   @Test

@@ -459,7 +459,10 @@ public final class ReplicaRole {
       copy.disk().historyChanged();
     }
     linkUp(continued.origin(), nowMs);
-    port.logInfo("Partial resynchronization with master from offset " + log.offset());
+    // A relay gets a new link for each cut.
+    if (!copy.isRelay()) {
+      port.logInfo("Partial resynchronization with master from offset " + log.offset());
+    }
   }
 
   private void linkUp(LinkEvent.Origin origin, long nowMs) {
