@@ -1,7 +1,7 @@
 package io.vedette.sentinel.backup;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupInventory;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;

@@ -2,8 +2,8 @@ package io.vedette.sentinel.backup;
 
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.UserReplication;
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.SiteRecord;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.schedule.BackupJob;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;

@@ -1,8 +1,8 @@
 package io.vedette.sentinel.backup;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.Archiver;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.site.SiteCluster;
 import io.vedette.backup.site.SiteController;
 import io.vedette.backup.storage.BackupStorage;

@@ -5,6 +5,7 @@ import io.vedette.control.message.TopologyCodec;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
@@ -129,7 +130,10 @@ public final class LedgerCodec {
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
       Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeHandovers(out, topology));
-      TopologyCodec.writeSites(out, topologies);
+      // Only a cluster that has had another role writes journals that need this release.
+      if (Arrays.stream(topologies).anyMatch(it -> !it.site().equals(SiteState.INITIAL))) {
+        Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSite(out, topology));
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package io.vedette.cli.recovery;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.StoredBackup;
@@ -9,6 +8,7 @@ import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.cli.restore.RdbSource;

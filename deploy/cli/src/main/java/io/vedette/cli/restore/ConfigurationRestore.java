@@ -1,6 +1,6 @@
 package io.vedette.cli.restore;
 
-import io.vedette.backup.ArchivedConfiguration;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.cli.importer.Latin1;
 import io.vedette.cluster.ClusterException;
 import io.vedette.runtime.config.Directive;

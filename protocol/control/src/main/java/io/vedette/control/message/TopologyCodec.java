@@ -14,7 +14,6 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.protocol.topology.Voters;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -244,23 +243,15 @@ public final class TopologyCodec {
             .toList());
   }
 
-  /**
-   * Appends the sites, which must follow the handovers. It omits them while all are {@link
-   * SiteState#INITIAL}, so that only a cluster that has used a standby needs this release.
-   */
-  public static void writeSites(WireWriter out, Topology... topologies) {
-    if (Arrays.stream(topologies).allMatch(topology -> topology.site().equals(SiteState.INITIAL))) {
-      return;
-    }
-    for (Topology topology : topologies) {
-      out.writeByte(topology.site().role().ordinal());
-      out.writeLong(topology.site().term());
-      out.writeLong(topology.site().cutMs());
-      out.writeFixedLong(topology.site().successorId());
-    }
+  /** Appends the site, which must follow the handovers. */
+  public static void writeSite(WireWriter out, Topology topology) {
+    out.writeByte(topology.site().role().ordinal());
+    out.writeLong(topology.site().term());
+    out.writeLong(topology.site().cutMs());
+    out.writeFixedLong(topology.site().successorId());
   }
 
-  /** Returns the topology with the site that {@link #writeSites} appended, if any. */
+  /** Returns the topology with the site that {@link #writeSite} appended, if any. */
   public static Topology readSite(WireReader in, Topology topology) {
     if (!in.hasMore()) {
       return topology;
@@ -291,7 +282,7 @@ public final class TopologyCodec {
     writeVoters(out, topology);
     writeSentinels(out, topology);
     writeHandovers(out, topology);
-    writeSites(out, topology);
+    writeSite(out, topology);
   }
 
   public static Topology readAdditions(WireReader in, Topology topology) {

@@ -124,6 +124,7 @@ class MessageCodecTest {
     TopologyCodec.writeVoters(out, topology);
     TopologyCodec.writeSentinels(out, topology);
     TopologyCodec.writeHandovers(out, topology);
+    TopologyCodec.writeSite(out, topology);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.vedette.backup.archive;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.SiteRecord;
@@ -10,6 +9,7 @@ import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.StreamRun;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

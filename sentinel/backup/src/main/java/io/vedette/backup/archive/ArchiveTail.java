@@ -1,6 +1,5 @@
 package io.vedette.backup.archive;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.SiteRecord;
@@ -14,6 +13,7 @@ import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.archive.catalog.Timelines;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.io.OutputStream;

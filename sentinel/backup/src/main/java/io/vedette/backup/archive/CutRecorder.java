@@ -1,12 +1,12 @@
 package io.vedette.backup.archive;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedFlush;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.vedette.backup.archive;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupInventory;
 import io.vedette.backup.ParallelRequests;
@@ -13,6 +12,7 @@ import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
 import io.vedette.backup.archive.catalog.Timelines;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package io.vedette.backup.cut;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.vedette.backup.site;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.ParallelRequests;
 import io.vedette.backup.SiteRecord;
 import io.vedette.backup.archive.ArchiveTail;
@@ -9,6 +8,7 @@ import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.ReplayStep;
 import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;

@@ -1,7 +1,7 @@
 package io.vedette.backup.site;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.ArchivePace;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteChange;

@@ -2,9 +2,9 @@ package io.vedette.backup.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.backup.storage.BackupStorage;

@@ -2,10 +2,10 @@ package io.vedette.backup.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.ArchiveFixture;
 import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.MapStorage;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;

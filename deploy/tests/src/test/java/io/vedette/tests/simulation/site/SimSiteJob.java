@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.site;
 
-import io.vedette.backup.ArchivedConfiguration;
 import io.vedette.backup.archive.ArchivePace;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.site.SiteCluster;
 import io.vedette.backup.site.SiteController;
 import io.vedette.backup.storage.BackupStorage;

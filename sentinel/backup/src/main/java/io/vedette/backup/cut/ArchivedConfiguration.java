@@ -1,4 +1,4 @@
-package io.vedette.backup;
+package io.vedette.backup.cut;
 
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.protocol.topology.DatabaseSize;
