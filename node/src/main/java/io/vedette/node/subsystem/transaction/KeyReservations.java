@@ -8,6 +8,7 @@ import io.vedette.store.transaction.LockQueue;
 import io.vedette.store.transaction.LockScope;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -81,6 +82,23 @@ final class KeyReservations {
         .forEach(this::remove);
   }
 
+  /**
+   * Ends all reservations of a demoted master. Its proxies keep their sockets if it stays the
+   * shard's master as a relay, and would otherwise wait for ever.
+   */
+  void reset() {
+    for (Ticket ticket : List.copyOf(reservations.keySet())) {
+      end(ticket);
+    }
+  }
+
+  private void end(Ticket ticket) {
+    if (!reservations.get(ticket).request.isGranted()) {
+      results.send(ticket.connection, ticket.id, TIMED_OUT);
+    }
+    remove(ticket);
+  }
+
   boolean isEmpty() {
     return reservations.isEmpty();
   }
@@ -90,10 +108,7 @@ final class KeyReservations {
     for (Ticket ticket : reservations.keySet().stream().toList()) {
       Reservation reservation = reservations.get(ticket);
       if (nowMs - reservation.sinceMs >= reservation.timeoutMs) {
-        if (!reservation.request.isGranted()) {
-          results.send(ticket.connection, ticket.id, TIMED_OUT);
-        }
-        remove(ticket);
+        end(ticket);
       }
     }
   }

@@ -258,6 +258,7 @@ public final class TransactionSubsystem implements Subsystem {
   private void reset() {
     coordinator.broadcast(new Demoted());
     participant.reset();
+    reservations.reset();
     legacy.reset();
     delivery.reset();
     context.durability.clear();
