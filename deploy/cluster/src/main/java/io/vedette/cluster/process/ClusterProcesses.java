@@ -1,8 +1,10 @@
 package io.vedette.cluster.process;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,6 +22,10 @@ public final class ClusterProcesses {
   private static final Path PROC = Path.of("/proc");
   private static final String CONFIG = "--config";
   private static final String SENTINEL_MAIN = "io.vedette.sentinel.SentinelMain";
+  private static final int MAX_EXEC_MS = 2_000;
+
+  /** Leaves room beside a class path of the largest size that Linux allows. */
+  private static final int MAX_COMMAND_LINE_BYTES = 256 * 1024;
 
   private ClusterProcesses() {}
 
@@ -34,7 +40,6 @@ public final class ClusterProcesses {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
         ProcessId.find(pid)
-            .filter(ProcessId::isAlive)
             .flatMap(id -> look(process, id, config))
             .ifPresent(one -> found.put(one.name() + " " + pid, one));
       }
@@ -46,8 +51,7 @@ public final class ClusterProcesses {
 
   private static Optional<Found> look(Path process, ProcessId id, Path config) {
     try {
-      String commandLine = Files.readString(process.resolve("cmdline"), StandardCharsets.UTF_8);
-      Optional<Started> started = read(List.of(commandLine.split("\0")));
+      Optional<Started> started = read(commandLine(process, id));
       return started.isPresent() && config.equals(real(directoryOf(process, started.get().file())))
           ? Optional.of(new Found(started.get().role(), started.get().name(), id))
           : Optional.empty();
@@ -55,6 +59,27 @@ public final class ClusterProcesses {
       // The process has exited or belongs to another user.
       return Optional.empty();
     }
+  }
+
+  /**
+   * Waits while the process executes another program, because the kernel shows no command line
+   * then. A new process does that several times before its JVM runs.
+   */
+  private static List<String> commandLine(Path process, ProcessId id) throws IOException {
+    byte[] bytes = new byte[MAX_COMMAND_LINE_BYTES];
+    for (int waitedMs = 0;
+        waitedMs < MAX_EXEC_MS && id.isAlive() && !id.isKernelThread();
+        waitedMs++) {
+      try (InputStream in = Files.newInputStream(process.resolve("cmdline"))) {
+        // A second read could continue in the command line of the next program.
+        int length = in.read(bytes);
+        if (length > 0) {
+          return List.of(new String(bytes, 0, length, StandardCharsets.UTF_8).split("\0"));
+        }
+      }
+      PollSleep.ms(1);
+    }
+    return List.of();
   }
 
   /** The role and configuration file in a command line. */

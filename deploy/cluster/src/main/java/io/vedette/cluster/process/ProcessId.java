@@ -26,7 +26,9 @@ public record ProcessId(long pid, long startTicks) {
   private static final Set<String> HALTED = Set.of("T", "t", "Z", "X");
 
   private static final int STATE_FIELD = 0;
+  private static final int FLAGS_FIELD = 6;
   private static final int START_TICKS_FIELD = 19;
+  private static final long PF_KTHREAD = 0x0020_0000;
 
   /** Returns the process with this pid. Throws if there is none. */
   public static ProcessId of(long pid) {
@@ -49,6 +51,11 @@ public record ProcessId(long pid, long startTicks) {
         && Long.parseLong(stat[START_TICKS_FIELD]) == startTicks
         && !stat[STATE_FIELD].equals("Z")
         && !stat[STATE_FIELD].equals("X");
+  }
+
+  boolean isKernelThread() {
+    String[] stat = stat(pid);
+    return stat.length > 0 && (Long.parseLong(stat[FLAGS_FIELD]) & PF_KTHREAD) != 0;
   }
 
   /** Returns whether all of its threads are suspended or have exited. */

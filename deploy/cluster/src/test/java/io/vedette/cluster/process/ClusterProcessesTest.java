@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterProcesses.Started;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ClusterProcessesTest {
   private static final Path NODE = Path.of("/c d/config/node-1.conf");
@@ -29,6 +31,23 @@ class ClusterProcessesTest {
     assertThat(read("nginx", "--config", NODE)).isNull();
     assertThat(read("java", "node", "--config")).isNull();
     assertThat(read("--config", NODE)).isNull();
+  }
+
+  /** A process that has just been started executes setsid, the launcher and then the JVM. */
+  @Test
+  void aProcessIsFoundWhileItExecutesAnotherProgram(@TempDir Path dir) throws IOException {
+    String again = "exec sh -c \"$0\" \"$0\" \"$@\"";
+    Process process =
+        new ProcessBuilder(
+                "sh", "-c", again, again, "node", "--config", dir + "/config/node-1.conf")
+            .start();
+    try {
+      for (int i = 0; i < 50; i++) {
+        assertThat(ClusterProcesses.of(dir)).map(found -> found.id().pid()).contains(process.pid());
+      }
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   private static Started read(Object... commandLine) {
