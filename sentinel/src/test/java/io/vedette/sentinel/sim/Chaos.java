@@ -262,7 +262,7 @@ final class Chaos {
             || copy == null
             || !copy.intact
             || copy.dataEpoch() != shard.epoch()
-            || !copy.log.containsAll(acknowledged)) {
+            || !copy.missing(acknowledged).isEmpty()) {
           return false;
         }
       }

@@ -193,9 +193,9 @@ class ChaosSimTest {
       Set<Long> acknowledged = cluster.invariants.acknowledged(shard.name());
       assertThat(acknowledged).as("writes flow again").hasSizeGreaterThan(before.get(k));
       if (!mayLose) {
-        assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+        assertThat(cluster.node(shard.master()).copies.get(shard.name()).missing(acknowledged))
             .as("%s keeps what was acknowledged", shard.name())
-            .containsAll(acknowledged);
+            .isEmpty();
       }
     }
   }

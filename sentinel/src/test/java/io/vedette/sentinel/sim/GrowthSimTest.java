@@ -39,9 +39,9 @@ class GrowthSimTest {
     for (Shard shard : cluster.topology().shards()) {
       Set<Long> acknowledged = cluster.invariants.acknowledged(shard.name());
       assertThat(acknowledged).isNotEmpty();
-      assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+      assertThat(cluster.node(shard.master()).copies.get(shard.name()).missing(acknowledged))
           .as("%s keeps what was acknowledged, seed %d, %s", shard.name(), seed, cluster)
-          .containsAll(acknowledged);
+          .isEmpty();
     }
   }
 

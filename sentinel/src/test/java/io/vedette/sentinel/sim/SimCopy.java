@@ -418,6 +418,13 @@ public final class SimCopy {
     }
   }
 
+  /** Returns those of the given writes that are not in the log. */
+  Set<Long> missing(Set<Long> writes) {
+    Set<Long> missing = new HashSet<>(writes);
+    log.forEach(missing::remove);
+    return missing;
+  }
+
   private static boolean isPrefix(List<Long> some, List<Long> all) {
     return some.size() <= all.size() && all.subList(0, some.size()).equals(some);
   }

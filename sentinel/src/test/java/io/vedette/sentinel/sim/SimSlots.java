@@ -7,6 +7,7 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
+import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -58,9 +59,14 @@ final class SimSlots {
 
   /** Maps a write's number to one that belongs to a slot in this set. */
   static long numberIn(SlotSet slots, long number) {
-    int slot = (int) (number * 7919 % SLOTS);
-    while (!slots.contains(slot)) {
-      slot = (slot + 1) % SLOTS;
+    int wanted = (int) (number * 7919 % SLOTS);
+    List<SlotRange> ranges = slots.ranges();
+    int slot = ranges.getFirst().first();
+    for (SlotRange range : ranges) {
+      if (range.last() >= wanted) {
+        slot = Math.max(range.first(), wanted);
+        break;
+      }
     }
     return number * SLOTS + slot;
   }

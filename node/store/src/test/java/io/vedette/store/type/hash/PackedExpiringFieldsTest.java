@@ -8,6 +8,8 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.ActiveExpiry;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
@@ -18,11 +20,14 @@ import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
 import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -178,9 +183,7 @@ class PackedExpiringFieldsTest {
           expireActively(server);
         }
       }
-      assertThat(packed.keyspace().digest(Types::value))
-          .as(where)
-          .isEqualTo(tables.keyspace().digest(Types::value));
+      assertThat(content(packed)).as(where).isEqualTo(content(tables));
       assertThat(packed.keyspace().isPartlyExpiring())
           .as(where)
           .isEqualTo(tables.keyspace().isPartlyExpiring());
@@ -188,12 +191,41 @@ class PackedExpiringFieldsTest {
           .as(where)
           .isEqualTo(tables.expired().stream().sorted().toList());
       both.forEach(server -> server.expired().clear());
+      if (step % 100 == 0) {
+        assertThat(packed.keyspace().digest(Types::value))
+            .as(where)
+            .isEqualTo(tables.keyspace().digest(Types::value));
+      }
       if (step % 10 == 0) {
         packedSteps += packed.run("OBJECT ENCODING h0").equals(LISTPACKEX) ? 1 : 0;
         tables.run("OBJECT ENCODING h0");
       }
     }
     assertThat(packedSteps).as("samples with a packed hash, seed %d", seed).isGreaterThan(30);
+  }
+
+  /** Returns every key and field with its expiry time. This is far cheaper than a digest. */
+  private static Set<List<Object>> content(CommandRunner server) {
+    Set<List<Object>> content = new HashSet<>();
+    for (Database database : server.keyspace().nonEmpty()) {
+      database.forEach(
+          entry -> {
+            ByteBuffer name =
+                ByteBuffer.wrap(
+                    Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+            String key = database.index() + " " + StandardCharsets.ISO_8859_1.decode(name);
+            content.add(List.of(key, Entry.expiresAtMs(entry)));
+            ((HashValue) Types.value(entry))
+                .forEachField(
+                    (field, value, expireAtMs) ->
+                        content.add(List.of(key, text(field), text(value), expireAtMs)));
+          });
+    }
+    return content;
+  }
+
+  private static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   /** Splits a reply, and sorts it if the order of its fields depends on the encoding. */
