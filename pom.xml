@@ -62,22 +62,23 @@
     <redisson.version>4.8.0</redisson.version>
     <spring-integration.version>7.0.2</spring-integration.version>
     <google-java-format.version>1.34.1</google-java-format.version>
-    <!-- Most test JVMs exit before the C2 compiler pays off. Set this to 4 to enable it. -->
-    <test.compiler.level>1</test.compiler.level>
-    <test.compiler>-XX:TieredStopAtLevel=${test.compiler.level}</test.compiler>
-    <test.jvm.flags>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders -XX:+UseParallelGC -Xmx1g -Xss8m
+    <!-- On busy cores, the C2 compiler takes more time than it saves, even in the simulations. Test JVMs share a
+         directory, so jqwik keeps no file. Lettuce supports only Netty's older native transports. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders
+      -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xms600m -Xmn300m -Xmx1g -Xss8m
       --sun-misc-unsafe-memory-access=allow
       --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
-      -Djqwik.reporting.onlyfailures=true
+      ${compiler.exports}
+      -Djqwik.reporting.onlyfailures=true -Djqwik.database=
+      -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false
       -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml</test.jvm.flags>
-    <!-- With -am, -Dtest=X and -Dit.test=X name a class that most modules do not have. -->
+    <!-- With -am, -Dtest=X names a class that most modules do not have. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The coverage profile sets this to JaCoCo's agent. -->
     <coverage.agent/>
-    <format.write>false</format.write>
+    <!-- FormatTest runs google-java-format, which needs javac's internal packages. -->
     <compiler.exports>--add-exports jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
       --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
@@ -296,11 +297,6 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
         </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -397,13 +393,6 @@
             <goals>
               <goal>test</goal>
             </goals>
-            <configuration>
-              <!-- FormatTest runs google-java-format in this JVM, which needs access to javac's internal packages. -->
-              <argLine>${test.jvm.flags} ${compiler.exports}</argLine>
-              <systemPropertyVariables>
-                <format.write>${format.write}</format.write>
-              </systemPropertyVariables>
-            </configuration>
           </execution>
         </executions>
       </plugin>

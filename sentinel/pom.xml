@@ -11,11 +11,6 @@
   <artifactId>vedette-sentinel</artifactId>
   <name>Vedette: sentinel</name>
 
-  <properties>
-    <!-- The simulations run long enough to benefit from the C2 compiler. -->
-    <test.compiler.level>4</test.compiler.level>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.vedette</groupId>

@@ -10,12 +10,17 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>vedette-testkit</artifactId>
-  <name>Vedette: seeds for tests</name>
+  <name>Vedette: test runner and seeds</name>
 
   <dependencies>
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.vedette.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.FormatterException;
@@ -10,20 +11,40 @@ import com.google.googlejavaformat.java.RemoveUnusedImports;
 import io.vedette.lint.SourceTree.Source;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that all sources are formatted with google-java-format. To reformat them, run {@code mvn
- * -N test -Dtest=FormatTest -Dformat.write=true}.
+ * Checks that the sources are formatted with google-java-format. {@code -Dformat.write=true}
+ * reformats them.
  */
 class FormatTest {
   private static final boolean WRITE = Boolean.getBoolean("format.write");
 
   @Test
-  void sourcesAreFormatted() {
+  @Tag("full")
+  void allSourcesAreFormatted() {
+    assertFormatted(SourceTree.all());
+  }
+
+  /** Formatting all sources would take a sixth of the quick tier's time. */
+  @Test
+  void uncommittedSourcesAreFormatted() throws IOException, InterruptedException {
+    assumeTrue(Files.exists(Path.of(".git")), "the sources are not in a Git repository");
+    Process git =
+        new ProcessBuilder("git", "status", "--porcelain", "--untracked-files=all")
+            .redirectErrorStream(true)
+            .start();
+    String changes = git.inputReader().readAllAsString();
+    assertThat(git.waitFor()).as(changes).isZero();
+    assertFormatted(SourceTree.all().stream().filter(it -> changes.contains(it.path())).toList());
+  }
+
+  private static void assertFormatted(List<Source> sources) {
     List<String> unformatted =
-        SourceTree.all().parallelStream().filter(FormatTest::isRefused).map(Source::path).toList();
+        sources.parallelStream().filter(FormatTest::isRefused).map(Source::path).toList();
     assertThat(unformatted).as("run with -Dformat.write=true to rewrite").isEmpty();
   }
 

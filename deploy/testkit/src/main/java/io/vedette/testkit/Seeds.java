@@ -14,6 +14,9 @@ import java.util.stream.LongStream;
 public final class Seeds {
   public static final String SEED_PROPERTY = "vedette.seed";
 
+  /** The share of a loop's fixed seeds that runs. The quick tier sets it. */
+  public static final String PERCENT_PROPERTY = "sim.percent";
+
   private static final String COUNT_PROPERTY = "sim.seeds";
   private static final long DEFAULT_SEED = 20_261_122;
   private static final AtomicInteger LARGEST_REQUEST = new AtomicInteger();
@@ -44,7 +47,8 @@ public final class Seeds {
     LARGEST_REQUEST.accumulateAndGet(count, Math::max);
     Optional<Long> chosen = number(SEED_PROPERTY);
     long from = chosen.orElse(first);
-    long length = number(COUNT_PROPERTY).orElse(chosen.isPresent() ? 1L : count);
+    long share = Math.ceilDiv(count * number(PERCENT_PROPERTY).orElse(100L), 100);
+    long length = number(COUNT_PROPERTY).orElse(chosen.isPresent() ? 1L : share);
     LongStream regressions =
         chosen.isPresent() ? LongStream.empty() : RegressionSeeds.ofCallingTest();
     return LongStream.concat(LongStream.range(from, from + length), regressions)

@@ -1,2 +1,2 @@
-/** Chooses the seeds of the randomized tests of all modules. No release contains this package. */
+/** Gives the tests of all modules their seeds and directories. No release contains this package. */
 package io.vedette.testkit;

@@ -15,6 +15,7 @@ class SeedsTest {
   void clearOptions() {
     System.clearProperty("vedette.seed");
     System.clearProperty("sim.seeds");
+    System.clearProperty("sim.percent");
   }
 
   @AfterEach
@@ -35,6 +36,13 @@ class SeedsTest {
     assertThat(Seeds.range(50)).containsExactly(900);
     System.setProperty("sim.seeds", "2");
     assertThat(Seeds.range(50)).containsExactly(900, 901);
+  }
+
+  @Test
+  void aShareOfTheSeedsIsNeverEmptyAndKeepsTheRegressionSeeds() {
+    System.setProperty("sim.percent", "10");
+    assertThat(Seeds.range(5, 20)).containsExactly(5, 6, 42);
+    assertThat(Seeds.range(5, 3)).containsExactly(5, 42);
   }
 
   @Test

@@ -44,7 +44,7 @@ import picocli.CommandLine.ParameterException;
       "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
       "  ping [PORT]                            Check that a local server responds.",
       "For developers:",
-      "  test [--full] [MAVEN_OPTION...]        Run the quick or the full test suite.",
+      "  test [--full | --release] [CLASS...]   Run a tier of the tests, or the named ones.",
       "  package [DIR]                          Build self-contained packages.",
     })
 public final class VedetteCommand implements Runnable {

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import picocli.CommandLine;
  * Generates the command line reference from the help texts, and checks that the page is current.
  */
 class CliReferenceTest {
-  private static final Path PAGE = Path.of("../../docs/reference/CLI.md");
+  private static final Path PAGE = Checkout.resolve("docs/reference/CLI.md");
   private static final int WIDTH = 130;
 
   @Test

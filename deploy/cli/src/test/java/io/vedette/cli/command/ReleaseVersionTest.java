@@ -3,7 +3,7 @@ package io.vedette.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.runtime.Release;
-import java.nio.file.Path;
+import io.vedette.testkit.Checkout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +16,6 @@ class ReleaseVersionTest {
     "deploy/package/kubernetes/kustomization.yaml, 'newTag: '"
   })
   void thePackagesHaveTheReportedVersion(String file, String label) {
-    assertThat(Path.of("../..", file)).content().contains(label + Release.VERSION);
+    assertThat(Checkout.resolve(file)).content().contains(label + Release.VERSION);
   }
 }

@@ -82,7 +82,8 @@ public final class Launcher {
     return Files.isRegularFile(home.resolve(PACKAGED));
   }
 
-  private String script() {
+  /** Returns the path of the launcher script. */
+  public String script() {
     return home.resolve(isPackage(home) ? PACKAGED : IN_CHECKOUT).toString();
   }
 

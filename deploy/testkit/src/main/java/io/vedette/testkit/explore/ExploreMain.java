@@ -1,10 +1,13 @@
 package io.vedette.testkit.explore;
 
+import io.vedette.testkit.worker.WorkerJvm;
 import java.io.IOException;
+import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -65,11 +68,11 @@ final class ExploreMain {
   }
 
   private static Void explore(Exploration exploration, Instant end) throws IOException {
-    try (WorkerJvm jvm = new WorkerJvm(MAX_RUN_TIME)) {
+    try (WorkerJvm jvm = new WorkerJvm(SeedRunner.class, List.of(), Map.of())) {
       Optional<ExploredTest> next;
       while (until(end).isPositive() && (next = exploration.startNext()).isPresent()) {
         long seed = ThreadLocalRandom.current().nextLong(MAX_SEED);
-        SeedResult result = jvm.run(next.get(), seed, until(end));
+        SeedResult result = run(jvm, next.get(), seed, until(end));
         exploration.record(next.get(), seed, result);
         if (result instanceof SeedResult.Failed(String message)) {
           System.out.println(describe(next.get(), seed, message));
@@ -77,6 +80,21 @@ final class ExploreMain {
       }
     }
     return null;
+  }
+
+  private static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration timeLeft)
+      throws IOException {
+    boolean isLast = timeLeft.compareTo(MAX_RUN_TIME) < 0;
+    SeedRunner.Request request = new SeedRunner.Request(test.selector(), seed);
+    Duration timeout = isLast ? timeLeft : MAX_RUN_TIME;
+    return switch (jvm.call(request, SeedResult.class, timeout, Writer.nullWriter())) {
+      case WorkerJvm.Replied(SeedResult result) -> result;
+      case WorkerJvm.TimedOut() when isLast -> new SeedResult.Unfinished();
+      case WorkerJvm.TimedOut() ->
+          new SeedResult.Failed("no result after " + timeout.toSeconds() + " s");
+      case WorkerJvm.Exited(int status) ->
+          new SeedResult.Failed("the JVM exited with status " + status);
+    };
   }
 
   private static Duration until(Instant end) {

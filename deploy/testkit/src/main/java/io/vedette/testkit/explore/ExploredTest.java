@@ -1,57 +1,31 @@
 package io.vedette.testkit.explore;
 
 import io.vedette.testkit.Seeds;
-import java.io.File;
+import io.vedette.testkit.worker.TestClass;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/**
- * A test method that may take a seed.
- *
- * @param module the directory of its Maven module
- */
-record ExploredTest(String module, String className, String method, String parameterTypes) {
-  private static final Path CLASSES = Path.of("target", "test-classes");
-
+/** A test method that may take a seed. */
+record ExploredTest(String className, String method, String parameterTypes) {
   /** Finds the test methods of all simulations, and of the unit tests that use seeds. */
   static List<ExploredTest> findAll() throws IOException {
-    Launcher launcher = LauncherFactory.create();
-    List<ExploredTest> tests = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      Path root = Path.of(entry).toAbsolutePath();
-      if (root.endsWith(CLASSES) && Files.isDirectory(root)) {
-        Path module = Path.of("").toAbsolutePath().relativize(root.getParent().getParent());
-        tests.addAll(methodsOf(launcher, module.toString(), classesIn(root)));
+    List<String> classes = new ArrayList<>();
+    for (TestClass test : TestClass.findAll()) {
+      boolean isOwn = test.name().startsWith(Seeds.class.getPackageName());
+      if (test.isSimulation() || !test.isSystemTest() && !isOwn && usesSeeds(test.file())) {
+        classes.add(test.name());
       }
     }
-    return tests;
-  }
-
-  private static List<String> classesIn(Path root) throws IOException {
-    List<String> names = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted().toList()) {
-        String name = root.relativize(file).toString().replace(File.separatorChar, '.');
-        boolean isOwn = name.startsWith(Seeds.class.getPackageName());
-        if (name.matches(".*Sim(Test|IT)\\.class")
-            || name.endsWith("Test.class") && !isOwn && usesSeeds(file)) {
-          names.add(name.replaceFirst("\\.class$", ""));
-        }
-      }
-    }
-    return names;
+    return methodsOf(classes);
   }
 
   /** A class file contains the names of the classes that it uses. */
@@ -61,13 +35,13 @@ record ExploredTest(String module, String className, String method, String param
         || content.contains("net/jqwik/api/Property");
   }
 
-  private static List<ExploredTest> methodsOf(
-      Launcher launcher, String module, List<String> classes) {
+  private static List<ExploredTest> methodsOf(List<String> classes) {
     TestPlan plan =
-        launcher.discover(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
-                .build());
+        LauncherFactory.create()
+            .discover(
+                LauncherDiscoveryRequestBuilder.request()
+                    .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
+                    .build());
     return plan.getRoots().stream()
         .flatMap(engine -> plan.getDescendants(engine).stream())
         .flatMap(test -> test.getSource().stream())
@@ -76,7 +50,7 @@ record ExploredTest(String module, String className, String method, String param
         .map(
             it ->
                 new ExploredTest(
-                    module, it.getClassName(), it.getMethodName(), it.getMethodParameterTypes()))
+                    it.getClassName(), it.getMethodName(), it.getMethodParameterTypes()))
         .toList();
   }
 
@@ -94,12 +68,6 @@ record ExploredTest(String module, String className, String method, String param
   }
 
   String replayCommand(long seed) {
-    return String.format(
-        Locale.ROOT,
-        "mvn -pl %s -am test -Dtest='%s' -D%s=%s",
-        module,
-        name(),
-        Seeds.SEED_PROPERTY,
-        seed);
+    return "deploy/vedette test '" + name() + "' -D" + Seeds.SEED_PROPERTY + "=" + seed;
   }
 }

@@ -1,7 +1,9 @@
 package io.vedette.testkit.explore;
 
+import java.io.Serializable;
+
 /** The outcome of one test method with one seed. */
-sealed interface SeedResult {
+sealed interface SeedResult extends Serializable {
   /**
    * The test has passed or was skipped.
    *

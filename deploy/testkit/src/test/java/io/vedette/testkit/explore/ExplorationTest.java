@@ -7,8 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExplorationTest {
-  private static final ExploredTest LARGE = new ExploredTest("node", "a.LargeSimTest", "run", "");
-  private static final ExploredTest SMALL = new ExploredTest("node", "a.SmallSimTest", "run", "");
+  private static final ExploredTest LARGE = new ExploredTest("a.LargeSimTest", "run", "");
+  private static final ExploredTest SMALL = new ExploredTest("a.SmallSimTest", "run", "");
 
   private final Exploration exploration = new Exploration(List.of(LARGE, SMALL));
 
@@ -36,7 +36,7 @@ class ExplorationTest {
     assertThat(exploration.summary())
         .contains(
             "30 seeds run, " + Exploration.MAX_FAILURES_PER_TEST + " failed",
-            "replay: mvn -pl node -am test -Dtest='SmallSimTest#run' -Dvedette.seed=1");
+            "replay: deploy/vedette test 'SmallSimTest#run' -Dvedette.seed=1");
   }
 
   private void run(int seeds, SeedResult ofLarge, SeedResult ofSmall) {

@@ -1,7 +1,7 @@
 package io.vedette.tests.application;
 
 import io.vedette.cluster.process.ExternalProgram;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import io.vedette.tests.process.RealTools;
 import io.vedette.tests.process.TestDirectory;
 import java.io.IOException;
@@ -71,6 +71,6 @@ final class JavaScript {
 
   /** Returns the directory of the non-Java applications. */
   static Path resources() {
-    return Launcher.checkout().resolve("deploy/tests/src/test/resources/applications");
+    return Checkout.resolve("deploy/tests/src/test/resources/applications");
   }
 }

@@ -2,7 +2,6 @@ package io.vedette.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.process.Launcher;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.proxy.ProxyDirectives;
@@ -10,6 +9,7 @@ import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.sentinel.SentinelSettings;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -32,7 +32,7 @@ class DirectivesTest {
 
   private static String page() {
     try {
-      return Files.readString(Launcher.checkout().resolve("docs/reference/DIRECTIVES.md"));
+      return Files.readString(Checkout.resolve("docs/reference/DIRECTIVES.md"));
     } catch (IOException e) {
       throw new AssertionError(e);
     }

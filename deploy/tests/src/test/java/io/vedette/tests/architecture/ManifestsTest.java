@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.vedette.cluster.process.Launcher;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.sentinel.SentinelSettings;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import org.yaml.snakeyaml.Yaml;
  * Vedette.
  */
 class ManifestsTest {
-  private static final Path PACKAGE = Launcher.checkout().resolve("deploy/package");
+  private static final Path PACKAGE = Checkout.resolve("deploy/package");
 
   private static List<JsonObject> documents(String file) throws IOException {
     Gson gson = new Gson();
@@ -159,7 +159,7 @@ class ManifestsTest {
   void theChartAndTheManifestsNameTheImageOfThisRelease() throws IOException {
     Matcher version =
         Pattern.compile("<version>(.+)</version>")
-            .matcher(Files.readString(Launcher.checkout().resolve("pom.xml")));
+            .matcher(Files.readString(Checkout.resolve("pom.xml")));
     assertThat(version.find()).isTrue();
     JsonObject chart = documents("helm/vedette/Chart.yaml").getFirst();
     JsonObject image =

@@ -1,6 +1,6 @@
 package io.vedette.tests.architecture;
 
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ final class Modules {
 
   static List<Path> directories() throws IOException {
     try (Stream<Path> files =
-        Files.find(Launcher.checkout(), DEPTH, (file, _) -> file.endsWith("pom.xml"))) {
+        Files.find(Checkout.root(), DEPTH, (file, _) -> file.endsWith("pom.xml"))) {
       return files.map(Path::getParent).sorted().toList();
     }
   }

@@ -2,6 +2,7 @@ package io.vedette.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps the references of metrics, sentinel events and JSON fields equal to the sources. */
 class ReferencePagesTest {
-  private static final Path PAGES = Path.of("../../docs/reference");
+  private static final Path PAGES = Checkout.resolve("docs/reference");
   private static final String METRIC_TABLE_HEAD = "| metric | description |\n|---|---|\n";
   private static final String METRIC = "((?:vedette|redis|jvm|process)_\\w+)";
 

@@ -2,15 +2,13 @@ package io.vedette.tests.dashboard;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import io.vedette.tests.process.RealTools;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Runs headless Chromium. */
 final class Browser {
@@ -55,15 +53,9 @@ final class Browser {
   }
 
   private static String find() {
-    String found =
-        Pattern.compile(File.pathSeparator)
-            .splitAsStream(System.getenv("PATH"))
-            .map(directory -> Path.of(directory, "chromium"))
-            .filter(Files::isExecutable)
-            .map(Path::toString)
-            .findFirst()
-            .orElse("");
-    assumeTrue(!found.isEmpty(), "there is no chromium: install the package to test the page");
-    return found;
+    return RealTools.onPath("google-chrome")
+        .or(() -> RealTools.onPath("chromium"))
+        .orElseGet(() -> RealTools.skip("chromium is not installed (package chromium)"))
+        .toString();
   }
 }

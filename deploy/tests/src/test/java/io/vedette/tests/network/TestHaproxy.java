@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.client.Address;
-import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +69,7 @@ final class TestHaproxy {
 
   /** Makes the edits that the file's comments ask for, and lets the test observe HAProxy. */
   private static String configuration(String options, int... servers) throws IOException {
-    return Files.readString(Launcher.checkout().resolve("deploy/package/haproxy/haproxy.cfg"))
+    return Files.readString(Checkout.resolve("deploy/package/haproxy/haproxy.cfg"))
             .replace("# default-server check-ssl", "default-server check-ssl")
             .replace("maxconn 10000", "maxconn 100")
             .replace("log /dev/log", "stats socket ipv4@" + STATISTICS + "\n    log stdout")

@@ -222,7 +222,7 @@ final class TestHosts implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(there(host)));
     command.add("VEDETTE_BUILD=never");
     command.add("REDISCLI_AUTH=" + files.password());
-    command.add(Launcher.checkout().resolve("deploy/vedette").toString());
+    command.add(Launcher.ofCheckout().script());
     command.addAll(arguments);
     return ExternalProgram.run(command, WAIT_TIMEOUT);
   }
@@ -329,6 +329,22 @@ final class TestHosts implements AutoCloseable {
       String info = ask(copy(masterBySentinel(1)), "INFO", "replication").text();
       return info.contains("role:master") && info.split("state=online").length == COUNT;
     } catch (IOException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether no copy has an AOF write, fsync or rewrite left to do. */
+  boolean areAofsSynced() {
+    List<String> idle =
+        List.of("aof_pending_bio_fsync:0", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
+    try {
+      for (int host = 1; host <= COUNT; host++) {
+        if (!ask(copy(host), "INFO", "persistence").text().lines().toList().containsAll(idle)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException e) {
       return false;
     }
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import io.vedette.cluster.local.ClusterStateFile.Running;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /** Evaluates the packaged alert rules with {@code promtool} on the metrics of a real cluster. */
 final class AlertRules {
-  private static final Path FILES = Launcher.checkout().resolve("deploy/monitoring");
+  private static final Path FILES = Checkout.resolve("deploy/monitoring");
   private static final Pattern SAMPLE =
       Pattern.compile("(?m)^(\\w+)(?:\\{(.*)})? (-?[\\d.]+(?:[eE][-+]?\\d+)?)$");
   private static final Pattern ALERT = Pattern.compile("\\{[^{}]*alertname=\"(\\w+)\"[^{}]*}");

@@ -7,14 +7,16 @@ import io.vedette.cluster.process.Launcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code vedette bench compare}. It checks the report's form, not the speed. */
+@Tag("release")
 class BenchCompareIT {
   private static ExternalProgram.Output compare(String... options) {
     RealTools.require("redis-server", "redis-server");
     RealTools.require("redis-benchmark", "redis-tools");
-    String launcher = Launcher.checkout().resolve("deploy/vedette").toString();
+    String launcher = Launcher.ofCheckout().script();
     List<String> command =
         new ArrayList<>(List.of("env", "VEDETTE_BUILD=never", launcher, "bench", "compare"));
     command.addAll(List.of(options));

@@ -5,7 +5,7 @@ import static io.vedette.tests.process.ContainerHost.quote;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +36,8 @@ final class ChartPods {
         Installation.bash(
             "%s template vedette %s --namespace %s --set nodes.count=1,replicas=0,sentinels.count=1"
                 + " --set auth.existingSecret=mine,controlSecret.existingSecret=mine --set %s",
-            quote(RealTools.fromCondaForge("helm", "helm")),
-            quote(Launcher.checkout().resolve("deploy/package/helm/vedette")),
+            quote(RealTools.fromCache("helm", "helm")),
+            quote(Checkout.resolve("deploy/package/helm/vedette")),
             NAMESPACE,
             values);
     for (Object document : new Yaml().loadAll(yaml.substring(yaml.indexOf("---")))) {

@@ -292,7 +292,7 @@ class ClusterFaultIT {
             List.of(
                 "env",
                 "VEDETTE_BUILD=never",
-                Launcher.checkout().resolve("deploy/vedette").toString(),
+                Launcher.ofCheckout().script(),
                 process.member().role().command(),
                 "--config",
                 changed.toString()));

@@ -14,11 +14,9 @@ import io.vedette.client.RespClient;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code confirm-writes}, under which an OK means that another process has the write. */
-@Tag("quick")
 class ConfirmedWritesIT {
   private static final Reply OK = new Reply.Text("OK");
   private static final int WRITES = 200;

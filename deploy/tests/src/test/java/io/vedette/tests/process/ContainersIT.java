@@ -5,11 +5,10 @@ import static io.vedette.tests.process.ContainerHost.quote;
 import static io.vedette.tests.process.SystemdMachine.FORMER_PACKAGE;
 import static io.vedette.tests.process.SystemdMachine.PACKAGE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
+import io.vedette.testkit.TestPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * Runs the image, the Compose file and the Debian package's services with podman. The tests are
  * skipped without root, and on a machine that refuses to run containers.
  */
+@Tag("release")
 class ContainersIT {
   private static final String IMAGE = "localhost/vedette";
   private static final String PASSWORD = "container-password";
@@ -52,7 +53,7 @@ class ContainersIT {
   @BeforeEach
   @Timeout(20 * 60)
   void prepareHost() throws IOException {
-    assumeTrue(System.getProperty("user.name").equals("root"), "containers need root");
+    RealTools.skipUnless(System.getProperty("user.name").equals("root"), "containers need root");
     for (String tool : List.of("podman", "runc", "debootstrap", "iptables")) {
       RealTools.skipUnless(RealTools.onPath(tool).isPresent(), tool + " is not installed");
     }
@@ -63,9 +64,7 @@ class ContainersIT {
     if (host == null && refusal == null) {
       refusal = startHost();
     }
-    if (refusal != null) {
-      abort("this machine refuses to run containers: " + refusal);
-    }
+    RealTools.skipUnless(refusal == null, "this machine refuses to run containers: " + refusal);
     if (packages == null) {
       packages = buildImages();
     }
@@ -86,12 +85,9 @@ class ContainersIT {
     return trial.status() == 0 ? null : trial.text();
   }
 
-  private static TestPackages buildImages() throws IOException {
-    CompletableFuture<String> base =
-        CompletableFuture.supplyAsync(
-            () -> host.run("podman import %s %s", quote(DebianBase.build()), DebianBase.IMAGE));
-    TestPackages built = TestPackages.build();
-    base.join();
+  private static TestPackages buildImages() {
+    TestPackages built = RealTools.requirePackages();
+    host.run("podman import %s %s", quote(DebianBase.build()), DebianBase.IMAGE);
     host.run(
         "cp %s . && podman build --format docker --layers=false --build-arg BASE=%s -f %s -t %s .",
         quote(built.tarball()), DebianBase.IMAGE, imageFile("Containerfile"), IMAGE);
@@ -172,7 +168,8 @@ class ContainersIT {
 
   @Test
   void theDebianPackageManagesItsServicesFromInstallationToPurge() {
-    SystemdMachine machine = SystemdMachine.start(host, "db", "none", packages.deb());
+    SystemdMachine machine =
+        SystemdMachine.start(host, "db", "none", RealTools.requireDebianPackage());
     machine.run("umask 077; apt-get install -y " + FORMER_PACKAGE);
     assertThat(machine.run("getent passwd vedette")).endsWith("nologin");
     assertThat(machine.run("cd /etc/vedette; stat -c '%U %a' control.secret; cat control.secret"))
@@ -241,7 +238,7 @@ class ContainersIT {
     List<SystemdMachine> machines =
         inParallel(
             List.of("db1", "db2", "db3"),
-            name -> SystemdMachine.start(host, name, "hosts", packages.deb()));
+            name -> SystemdMachine.start(host, name, "hosts", RealTools.requireDebianPackage()));
     inParallel(machines, machine -> machine.run("apt-get install -y " + FORMER_PACKAGE));
     SystemdMachine first = machines.getFirst();
     first.run("vedette init --hosts db1,db2,db3 --dir /srv/prod");
@@ -303,7 +300,7 @@ class ContainersIT {
                     + " cat memory.max memory/memory.limit_in_bytes'",
                 RUN_OPTIONS, DebianBase.IMAGE)
             .text();
-    assumeTrue(
+    RealTools.skipUnless(
         limit.contains(Long.toString(64 << 20)), "containers cannot have a memory limit: " + limit);
   }
 
@@ -319,7 +316,7 @@ class ContainersIT {
   }
 
   private static String imageFile(String name) {
-    return quote(Launcher.checkout().resolve("deploy/package/image").resolve(name));
+    return quote(Checkout.resolve("deploy/package/image").resolve(name));
   }
 
   private static <T, R> List<R> inParallel(List<T> inputs, Function<T, R> action) {

@@ -2,8 +2,6 @@ package io.vedette.tests.process;
 
 import static io.vedette.tests.process.Installation.bash;
 
-import io.vedette.cluster.process.Launcher;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -13,12 +11,13 @@ import java.nio.file.Path;
 final class DebianBase {
   static final String IMAGE = "localhost/base";
 
-  private static final Path ARCHIVE = Launcher.checkout().resolve("deploy/target/test-base.tar");
+  private static final Path ARCHIVE = RealTools.cacheDirectory("debian-base").resolve("base.tar");
 
   /** Works in memory, because dpkg syncs every file. Each machine generates its own machine ID. */
   private static final String BOOTSTRAP =
       """
       set -e
+      [ ! -f "$0" ] || exit 0
       . /etc/os-release
       mount -t tmpfs -o mode=755 tmpfs "$0.root"
       cd "$0.root"
@@ -31,13 +30,12 @@ final class DebianBase {
 
   private DebianBase() {}
 
-  /** Returns a tar archive of the root file system. Later test runs reuse it. */
+  /** Returns a tar archive of the root file system. All clones reuse it. */
   static Path build() {
-    if (!Files.exists(ARCHIVE)) {
-      bash(
-          "mkdir -p %1$s.root && exec unshare --mount --pid --kill-child bash -c %2$s %1$s",
-          ContainerHost.quote(ARCHIVE), ContainerHost.quote(BOOTSTRAP));
-    }
+    bash(
+        "mkdir -p %1$s.root && exec flock %1$s.lock"
+            + " unshare --mount --pid --kill-child bash -c %2$s %1$s",
+        ContainerHost.quote(ARCHIVE), ContainerHost.quote(BOOTSTRAP));
     return ARCHIVE;
   }
 }

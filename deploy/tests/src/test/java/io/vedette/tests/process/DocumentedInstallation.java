@@ -9,6 +9,7 @@ import io.vedette.cli.command.VedetteCommand;
 import io.vedette.client.Address;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.yaml.snakeyaml.Yaml;
  */
 final class DocumentedInstallation implements AutoCloseable {
   static final String PASSWORD = "first-password";
-  private static final Path PACKAGE = Launcher.checkout().resolve("deploy/package");
+  private static final Path PACKAGE = Checkout.resolve("deploy/package");
 
   /**
    * One process.
@@ -127,7 +128,7 @@ final class DocumentedInstallation implements AutoCloseable {
     RealTools.Output rendered =
         RealTools.run(
             List.of(
-                RealTools.fromCondaForge("helm", "helm").toString(),
+                RealTools.fromCache("helm", "helm").toString(),
                 "template",
                 PACKAGE.resolve("helm/vedette").toString(),
                 "--set",

@@ -13,6 +13,7 @@ import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,8 +31,7 @@ class EarlierFilesIT {
   private static Path copy(String released) throws IOException {
     Path directory = TestDirectory.of("earlier-files/" + released);
     Directories.copy(
-        Launcher.checkout().resolve("deploy/tests/src/test/resources/released").resolve(released),
-        directory);
+        Checkout.resolve("deploy/tests/src/test/resources/released").resolve(released), directory);
     return directory;
   }
 
@@ -56,8 +56,15 @@ class EarlierFilesIT {
   void upStartsAClusterOfAnEarlierRelease() throws IOException {
     withCluster(
         "f105a3e/cluster",
-        (_, proxy) ->
-            assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1")));
+        (_, proxy) -> {
+          assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1"));
+          assertThat(Servers.info(proxy, "server")).containsEntry("redis_version", "7.2.4");
+          assertThat(Servers.call(proxy, "CONFIG", "SET", "redis-version", "8.6.2").is("OK"))
+              .isTrue();
+          await()
+              .atMost(WAIT_TIMEOUT)
+              .until(() -> Servers.info(proxy, "server").get("redis_version").equals("8.6.2"));
+        });
   }
 
   /**

@@ -1,26 +1,33 @@
 package io.vedette.tests.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.vedette.tests.process.ContainerHost.quote;
+import static io.vedette.tests.process.Installation.bash;
 
-import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.vedette.testkit.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /**
- * Provides the launcher and jars of 0.5, the oldest release from which a rolling upgrade must work.
- * It is built once under {@code deploy/target} from this clone's history, unless {@code
+ * Provides the launcher and jars of 0.6, the release from which a rolling upgrade must work. It is
+ * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
-  private static final String COMMIT = "2fbe2fe2ca1ff56b57bc424a42684faa15463f87";
-  private static final Duration GIT = Duration.ofSeconds(60);
-  private static final Duration BUILD = Duration.ofMinutes(10);
+  /** Release 0.6 has the version number of 0.5. */
+  static final String REPORTED_VERSION = "0.5.0";
+
+  private static final String COMMIT = "b4d558768c2e802be9575747f47c4395e74f5688";
+
+  /** Another clone may have built the release while this one waited for the lock. */
+  private static final String BUILD =
+      """
+      set -e -o pipefail
+      [ ! -f "$0/deploy/target/.built" ] || exit 0
+      git -C "$1" archive "$2" | tar -x -C "$0"
+      env -u VEDETTE_BUILD VEDETTE_AOT=never "$0/deploy/vedette" --help
+      """;
 
   private EarlierRelease() {}
 
@@ -30,33 +37,17 @@ final class EarlierRelease {
   }
 
   private static Path build() {
-    Path checkout = Launcher.checkout();
-    Path home = checkout.resolve("deploy/target/released").resolve(COMMIT.substring(0, 7));
+    Path home = RealTools.cacheDirectory("releases").resolve(COMMIT);
     if (!Files.exists(home.resolve("deploy/target/.built"))) {
-      String git = "git -C '" + checkout + "' ";
-      Assumptions.assumeTrue(
-          ExternalProgram.run(shell(git + "cat-file -e " + COMMIT + "^{commit}"), GIT).status()
-              == 0,
-          "this clone lacks commit "
-              + COMMIT
-              + ", from which the earlier release is built: git fetch --unshallow");
-      try {
-        Files.createDirectories(home);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      succeed(git + "archive " + COMMIT + " | tar -x -C '" + home + "'", GIT);
-      succeed("env -u VEDETTE_BUILD VEDETTE_AOT=never '" + home + "/deploy/vedette' --help", BUILD);
+      Path checkout = Checkout.root();
+      List<String> findCommit = List.of("git", "-C", checkout.toString(), "cat-file", "-e", COMMIT);
+      RealTools.skipUnless(
+          RealTools.run(findCommit).status() == 0,
+          "this clone lacks commit " + COMMIT + " of the earlier release: git fetch --unshallow");
+      bash(
+          "mkdir -p %1$s && flock %1$s.lock bash -c %2$s %1$s %3$s %4$s",
+          quote(home), quote(BUILD), quote(checkout), COMMIT);
     }
     return home;
-  }
-
-  private static void succeed(String command, Duration bound) {
-    ExternalProgram.Output output = ExternalProgram.run(shell(command), bound);
-    assertThat(output.status()).as(output.text()).isZero();
-  }
-
-  private static List<String> shell(String command) {
-    return List.of("bash", "-o", "pipefail", "-c", command);
   }
 }

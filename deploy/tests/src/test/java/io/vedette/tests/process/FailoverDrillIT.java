@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no confirmed write is lost when a master crashes or hangs under load. */
-@Tag("quick")
 class FailoverDrillIT {
   private static final int WRITES_PER_SECOND = 500;
   private static final int SECONDS = 9;
@@ -46,6 +45,7 @@ class FailoverDrillIT {
   }
 
   @Test
+  @Tag("quick")
   void aKilledMasterIsReplacedWithoutLoss() {
     assertGreen(
         new Drill(cluster.cluster(), options(MasterFault.KILL_MASTER), System.out::println));

@@ -2,7 +2,7 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ class HeapSizeTest {
             "bash",
             "-uc",
             ". \"$0\"; jvm=(); " + commands,
-            Launcher.checkout().resolve("deploy/package/launch.sh").toString());
+            Checkout.resolve("deploy/package/launch.sh").toString());
     builder.environment().put("java_home", System.getProperty("java.home"));
     builder.environment().put("class_path", System.getProperty("java.class.path"));
     builder.environment().put("VEDETTE_CGROUP", "shared");

@@ -2,7 +2,6 @@ package io.vedette.tests.process;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
@@ -56,7 +55,7 @@ record Installation(List<String> launcher, Path userHome) {
    * @param directory a new directory for the file system
    */
   static Installation ofImage(Path tarball, Path directory) throws IOException {
-    assumeTrue(
+    RealTools.skipUnless(
         IS_ROOT && RealTools.run(List.of("unshare", "--mount", "true")).status() == 0,
         "the image needs a mount namespace");
     bash("mkdir -p '%1$s/opt' && tar -xzf '%2$s' -C '%1$s/opt'", directory, tarball);
@@ -133,7 +132,7 @@ record Installation(List<String> launcher, Path userHome) {
     return command;
   }
 
-  /** Runs a shell command that must succeed. The timeout allows for building the packages. */
+  /** Runs a shell command that must succeed. The timeout allows for building a base image. */
   static String bash(String format, Object... values) {
     List<String> command = List.of("bash", "-c", String.format(Locale.ROOT, format, values));
     ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT.multipliedBy(5));

@@ -14,6 +14,8 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,9 +23,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InstallationAccessIT {
   private static final String NEW_PASSWORD = "second-password";
 
+  @Test
+  void onePasswordProtectsEveryPortAfterInit() throws Exception {
+    assertOnePasswordProtectsEveryPort("init");
+  }
+
+  @Tag("release")
   @ParameterizedTest
-  @ValueSource(strings = {"init", "debian", "compose", "kubernetes", "helm"})
-  void onePasswordProtectsEveryPort(String kind) throws Exception {
+  @ValueSource(strings = {"debian", "compose", "kubernetes", "helm"})
+  void onePasswordProtectsEveryPortOfAPackage(String kind) throws Exception {
+    assertOnePasswordProtectsEveryPort(kind);
+  }
+
+  private static void assertOnePasswordProtectsEveryPort(String kind) throws Exception {
     try (DocumentedInstallation installation = new DocumentedInstallation(kind)) {
       installation.start();
       awaitAccepted(installation, DocumentedInstallation.PASSWORD);

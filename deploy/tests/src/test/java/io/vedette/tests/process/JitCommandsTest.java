@@ -2,8 +2,8 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.process.Launcher;
 import io.vedette.store.command.CommandHandler;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
@@ -17,7 +17,7 @@ class JitCommandsTest {
   private static final String PREFIX = "dontinline ";
 
   static List<String> patterns() throws IOException {
-    return Files.readAllLines(Launcher.checkout().resolve("deploy/package/jit-commands")).stream()
+    return Files.readAllLines(Checkout.resolve("deploy/package/jit-commands")).stream()
         .filter(line -> line.startsWith(PREFIX))
         .map(line -> line.substring(PREFIX.length()))
         .toList();

@@ -276,7 +276,7 @@ class LocalClusterIT {
   private static RealTools.Output vedetteIn(Path dir, String... arguments) {
     List<String> command = new ArrayList<>();
     command.addAll(List.of("env", "VEDETTE_BUILD=never"));
-    command.add(Launcher.checkout().resolve("deploy/vedette").toString());
+    command.add(Launcher.ofCheckout().script());
     command.addAll(List.of(arguments));
     command.addAll(List.of("--dir", dir.toString()));
     return RealTools.run(command);

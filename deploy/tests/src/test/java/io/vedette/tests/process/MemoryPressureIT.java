@@ -15,8 +15,9 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,18 +26,16 @@ import org.junit.jupiter.params.provider.CsvSource;
  * processes must survive, keep serving, and stay within the memory that the manual tells operators
  * to plan for.
  *
- * <p>Each case runs every phase once. {@code -Dmemory.seconds=N} repeats the phases in random order
- * until the case has run for that long.
+ * <p>Each case runs every phase once, and then repeats the phases in random order until it has run
+ * for {@code -Dmemory.seconds=N}.
  */
 @Timeout(value = 24, unit = TimeUnit.HOURS)
-@EnabledIfSystemProperty(
-    named = "memory.seconds",
-    matches = "\\d+",
-    disabledReason = "needs a machine of its own; run it with -Dmemory.seconds=N")
+@Tag("release")
+@Isolated("its clients time out when other tests share the CPUs and the disk")
 class MemoryPressureIT {
   private static final int KB = 1024;
   private static final int MB = 1024 * KB;
-  private static final Duration DURATION = Duration.ofSeconds(Long.getLong("memory.seconds", 0));
+  private static final Duration DURATION = Duration.ofSeconds(Long.getLong("memory.seconds", 450));
 
   /** The time after which a phase with small values ends, even if it has not replaced all data. */
   private static final Duration PHASE_LIMIT = Duration.ofSeconds(DURATION.isZero() ? 1 : 15);

@@ -11,8 +11,10 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.runtime.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +43,7 @@ class MixedReleasesIT {
     assertThat(up.status()).as(up.text()).isZero();
     cluster = TestDeployment.of(dir);
     try {
+      awaitRelease(EarlierRelease.REPORTED_VERSION);
       write("earlier release alone");
       replace(sentinel(0));
       replace(otherNode(cluster.nodeOfMaster(0)));
@@ -60,13 +63,8 @@ class MixedReleasesIT {
       replace(sentinel(2));
       replace(cluster.nodeOfMaster(0));
       write("everything replaced");
-      try (RespClient client = cluster.connect()) {
-        assertThat(client.require("INFO", "server").text()).contains("redis_version:7.2.4");
-        client.require("CONFIG", "SET", "redis-version", "8.6.2");
-        await()
-            .atMost(WAIT_TIMEOUT)
-            .until(() -> client.require("INFO", "server").text().contains("redis_version:8.6.2"));
-      }
+      awaitRelease(Release.VERSION);
+      assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
     } finally {
       cluster.close();
     }
@@ -81,6 +79,19 @@ class MixedReleasesIT {
         List.of("--nodes", "2", "--replicas", "1", "--shards", Integer.toString(SHARDS)));
     command.addAll(List.of("--set", "appendonly=yes"));
     return command;
+  }
+
+  /** Waits until every process reports this release. */
+  private void awaitRelease(String version) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () -> {
+              ClusterView view = cluster.view();
+              assertThat(view.inventory().processes())
+                  .map(process -> view.member(process).release())
+                  .containsOnly(version);
+            });
   }
 
   private Running sentinel(int index) {

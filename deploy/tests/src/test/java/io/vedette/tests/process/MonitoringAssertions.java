@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.vedette.cluster.local.ClusterStateFile.Running;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * Assertions on a cluster's monitoring endpoints: health, readiness, metrics and dashboard data.
  */
 final class MonitoringAssertions {
-  private static final Path FILES = Launcher.checkout().resolve("deploy/monitoring");
+  private static final Path FILES = Checkout.resolve("deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(redis|vedette|jvm|process)_\\w+");
 
   private MonitoringAssertions() {}

@@ -45,8 +45,6 @@ class OutageIT {
   @AfterAll
   static void stop() {
     if (cluster != null) {
-      members(ProcessRole.NODE).forEach(node -> node.id().signal("KILL"));
-      members(ProcessRole.SENTINEL).forEach(sentinel -> sentinel.id().signal("KILL"));
       cluster.close();
     }
   }

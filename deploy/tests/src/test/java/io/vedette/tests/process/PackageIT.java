@@ -3,27 +3,25 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Installation.bash;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vedette.client.Address;
 import io.vedette.client.Await;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.TestPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Builds the packages as for a release, with their startup caches, and runs them from other
- * directories as an unprivileged user.
- */
+/** Runs the packages, with their startup caches, from other directories as an unprivileged user. */
 class PackageIT {
   private static final String CACHE_FILE = "/caches/\\w+\\.(jsa|aot)";
 
@@ -40,9 +38,9 @@ class PackageIT {
   private static Installation unpacked;
 
   @BeforeAll
-  static void buildAndUnpack() throws IOException {
+  static void unpack() throws IOException {
+    packages = RealTools.requirePackages();
     directory = Files.createTempDirectory("vedette-package");
-    packages = TestPackages.build();
     bash(
         "cd '%s' && chmod 755 . && mkdir 'read only' && tar -xzf '%s' -C 'read only'"
             + " && chmod -R a-w 'read only'",
@@ -53,7 +51,9 @@ class PackageIT {
 
   @AfterAll
   static void remove() {
-    bash("chmod -R u+w '%s' && rm -r '%s'", directory, directory);
+    if (directory != null) {
+      bash("chmod -R u+w '%s' && rm -r '%s'", directory, directory);
+    }
   }
 
   @Test
@@ -63,9 +63,11 @@ class PackageIT {
   }
 
   @Test
+  @Tag("release")
   void theDebianPackageRunsAServerAndACluster() throws Exception {
-    RealTools.require("dpkg-deb", "dpkg");
-    bash("cd '%s' && mkdir deb && dpkg-deb --extract '%s' deb/root", directory, packages.deb());
+    bash(
+        "cd '%s' && mkdir deb && dpkg-deb --extract '%s' deb/root",
+        directory, RealTools.requireDebianPackage());
     Installation deb =
         Installation.of(directory.resolve("deb/root/usr/bin/vedette"), directory.resolve("deb"));
     assertThat(runServer(deb)).containsPattern(CACHE_FILE);
@@ -73,6 +75,7 @@ class PackageIT {
   }
 
   @Test
+  @Tag("release")
   void theImageRunsAServerAndACluster() throws Exception {
     Installation image = Installation.ofImage(packages.tarball(), directory.resolve("container"));
     assertThat(runServer(image)).containsPattern(CACHE_FILE);
@@ -188,8 +191,9 @@ class PackageIT {
 
   /** The unit files use the Debian package's path to the program. */
   @Test
+  @Tag("release")
   void systemdUnderstandsTheServices() {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-analyze")), "no systemd here");
+    RealTools.require("systemd-analyze", "systemd");
     String verdict =
         bash(
             "cp -r '%s/share/systemd' '%s/units' && cd '%s/units' && chmod -R u+w ."

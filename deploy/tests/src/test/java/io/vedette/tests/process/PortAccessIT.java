@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.process.Launcher;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the access rules of each port of a password-protected cluster against the manual. */
 class PortAccessIT {
   private static final String PASSWORD = "secret";
-  private static final Path MANUAL = Launcher.checkout().resolve("docs/SECURITY.md");
+  private static final Path MANUAL = Checkout.resolve("docs/SECURITY.md");
   private static final String HEADING = "| command | at a copy | at a proxy | Sentinel API |";
   private static final String OTHERS = "all others";
 

@@ -2,7 +2,6 @@ package io.vedette.tests.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
@@ -13,8 +12,8 @@ import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code -Dvedette.powerloss.runs=5}.
  */
 class PowerLossIT {
-  private static final int RUNS = Integer.getInteger("vedette.powerloss.runs", 0);
+  private static final int RUNS = Integer.getInteger("vedette.powerloss.runs", 1);
   private static final int WRITES_PER_SECOND = 500;
   private static final int SECONDS = 6;
 
@@ -32,12 +31,9 @@ class PowerLossIT {
 
   @BeforeAll
   static void start() {
-    RealTools.require("mkfs.xfs", "xfsprogs");
     Path directory = TestDirectory.of("power-loss");
-    try (LoopDisk probe = LoopDisk.mount(directory.resolve("probe"))) {
+    try (LoopDisk probe = RealTools.requireLoopDisk(directory.resolve("probe"))) {
       assertThat(probe.root()).isDirectory();
-    } catch (ClusterException e) {
-      Assumptions.abort(e.getMessage());
     }
     cluster = PowerLossCluster.start(directory, Launcher.ofCheckout(), System.out::println);
   }
@@ -54,6 +50,7 @@ class PowerLossIT {
     assertGreen(MasterFault.TOTAL_POWER_LOSS, "majority-disk");
   }
 
+  @Tag("release")
   @ParameterizedTest
   @CsvSource({
     "POWER_LOSS, majority",
@@ -61,7 +58,6 @@ class PowerLossIT {
     "TOTAL_POWER_LOSS, majority-disk"
   })
   void repeatedPowerLossesLoseNoWrites(MasterFault fault, String policy) {
-    Assumptions.assumeTrue(RUNS > 0, "many times only with -Dvedette.powerloss.runs=N");
     for (int run = 0; run < RUNS; run++) {
       assertGreen(fault, policy);
     }

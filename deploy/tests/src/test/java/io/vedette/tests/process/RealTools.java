@@ -3,7 +3,10 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.drill.power.LoopDisk;
+import io.vedette.testkit.TestPackages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
-/** The machine's Redis tools; a test that needs a missing one is skipped, or fails with CI=true. */
+/** Finds the tools of tests. A test that lacks one is skipped, or fails with CI=true. */
 public final class RealTools {
   /** Debian's Python, whose {@code python3-redis} another Python on the PATH would not have. */
   public static final String PYTHON = "/usr/bin/python3";
@@ -42,10 +45,14 @@ public final class RealTools {
 
   /** Skips the running test, or fails it with CI=true, unless this holds. */
   public static void skipUnless(boolean present, String reason) {
-    if (!present && "true".equals(System.getenv("CI"))) {
-      Assertions.fail(reason);
+    if (!present) {
+      skip(reason);
     }
-    Assumptions.assumeTrue(present, reason);
+  }
+
+  /** Skips the running test, or fails it with CI=true. Never returns. */
+  public static <T> T skip(String reason) {
+    return "true".equals(System.getenv("CI")) ? Assertions.fail(reason) : Assumptions.abort(reason);
   }
 
   /** What a command printed, both streams together, and its exit status. */
@@ -63,26 +70,39 @@ public final class RealTools {
     return new Output(output.status(), output.text().strip());
   }
 
-  /** Returns a program that {@code deploy/vedette test --full} installs with micromamba. */
-  public static Path fromCondaForge(String name, String program) {
-    Assumptions.assumeTrue(
-        find(name, program).isPresent() || onPath("micromamba").isPresent(),
-        name + " is not installed, and micromamba is not on the PATH to install it");
-    return fromCache(name, program);
+  /** Mounts a disk whose power can be cut, which needs root and a loop device. */
+  static LoopDisk requireLoopDisk(Path directory) {
+    require("mkfs.xfs", "xfsprogs");
+    try {
+      return LoopDisk.mount(directory);
+    } catch (ClusterException e) {
+      return skip(e.getMessage());
+    }
   }
 
-  /** Returns a program that {@code deploy/vedette test --full} installs in the user's cache. */
+  /** Returns the packages of this run. The quick tier builds none. */
+  static TestPackages requirePackages() {
+    return TestPackages.find().orElseGet(() -> skip("needs the tarball; add --full"));
+  }
+
+  static Path requireDebianPackage() {
+    return TestPackages.find()
+        .flatMap(TestPackages::deb)
+        .orElseGet(() -> skip("needs the Debian package; add --release, and install dpkg"));
+  }
+
+  /** Returns a program that {@code deploy/vedette test} installs in the user's cache directory. */
   static Path fromCache(String name, String program) {
-    Optional<Path> found = find(name, program);
-    skipUnless(found.isPresent(), name + " is not installed; run 'deploy/vedette test --full'");
-    return found.orElseThrow();
+    Path installed = cacheDirectory(name).resolve("bin").resolve(program);
+    return onPath(program)
+        .or(() -> Optional.of(installed).filter(Files::isExecutable))
+        .orElseGet(() -> skip(name + " is not installed; add --release to install all tools"));
   }
 
-  private static Optional<Path> find(String name, String program) {
-    String cache =
-        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
-    Path installed = Path.of(cache, "vedette-" + name, "bin", program);
-    return onPath(program).or(() -> Optional.of(installed).filter(Files::isExecutable));
+  /** Returns a directory in the user's cache, which all clones share. */
+  static Path cacheDirectory(String name) {
+    String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    return Path.of(cache.isEmpty() ? System.getenv("HOME") + "/.cache" : cache, "vedette-" + name);
   }
 
   /** Also searches the directories of system programs, which a user's PATH can lack. */

@@ -32,7 +32,7 @@ class RestoreDrillIT {
                   "env",
                   "VEDETTE_BUILD=never",
                   "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary,
-                  Launcher.checkout().resolve("deploy/vedette").toString(),
+                  Launcher.ofCheckout().script(),
                   "drill",
                   "restore",
                   "--dir=" + dir,

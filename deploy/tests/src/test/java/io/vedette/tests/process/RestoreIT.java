@@ -17,6 +17,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Restores backups and RDB files into real clusters and servers. */
 class RestoreIT {
-  private static final Path RESOURCES =
-      Launcher.checkout().resolve("deploy/tests/src/test/resources");
+  private static final Path RESOURCES = Checkout.resolve("deploy/tests/src/test/resources");
   private static final Path EARLIER_BACKUP = RESOURCES.resolve("released/78e37f04/backup");
 
   /** An RDB file with small and large values of every type. */

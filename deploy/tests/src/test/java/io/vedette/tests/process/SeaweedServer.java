@@ -30,7 +30,7 @@ final class SeaweedServer implements AutoCloseable {
 
   /** Starts the server without waiting for it. Skips the test if SeaweedFS is not installed. */
   SeaweedServer() throws IOException {
-    Path weed = RealTools.fromCondaForge("seaweedfs", "weed");
+    Path weed = RealTools.fromCache("seaweedfs", "weed");
     Path dir = Files.createDirectories(TestDirectory.of("seaweedfs"));
     Files.writeString(dir.resolve("s3.json"), IDENTITIES);
     List<String> command = new ArrayList<>(List.of(weed.toString(), "server", "-s3"));

@@ -169,7 +169,7 @@ class StandbyIT {
   private String run(String... arguments) {
     List<String> command = new ArrayList<>(List.of("env", "VEDETTE_BUILD=never"));
     s3.environment().forEach((name, value) -> command.add(name + "=" + value));
-    command.add(Launcher.checkout().resolve("deploy/vedette").toString());
+    command.add(Launcher.ofCheckout().script());
     command.addAll(List.of(arguments));
     ExternalProgram.Output output = ExternalProgram.run(command, COMMAND_TIMEOUT);
     assertThat(output.status()).as(output.text()).isZero();

@@ -73,7 +73,7 @@ class StartupFailureIT {
     Path file = Files.writeString(directory.resolve("a.conf"), "bind 127.0.0.1\n" + directives);
     List<String> command = new ArrayList<>(List.of("env", "VEDETTE_BUILD=never"));
     command.add("VEDETTE_JVM_OPTS=" + jvmOption);
-    command.addAll(List.of(Launcher.checkout().resolve("deploy/vedette").toString(), role));
+    command.addAll(List.of(Launcher.ofCheckout().script(), role));
     if (!role.equals("server")) {
       command.add("--config");
     }

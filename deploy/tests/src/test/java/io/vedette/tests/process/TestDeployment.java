@@ -13,7 +13,9 @@ import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,8 +177,12 @@ public final class TestDeployment implements AutoCloseable {
     cluster.awaitReady(state, Timeout.whileProgressing(), System.out::println);
   }
 
+  /** Kills the processes, because saving their data would only cost time. */
   @Override
   public void close() {
+    ProcessId.signal(
+        "KILL",
+        ClusterProcesses.of(cluster.dir()).stream().map(ClusterProcesses.Found::id).toList());
     cluster.destroy();
   }
 }

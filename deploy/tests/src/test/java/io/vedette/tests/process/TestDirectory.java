@@ -1,7 +1,7 @@
 package io.vedette.tests.process;
 
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.process.Launcher;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ public final class TestDirectory {
   private TestDirectory() {}
 
   public static Path of(String name) {
-    Path directory = Launcher.checkout().resolve("deploy/target/process-tests").resolve(name);
+    Path directory = Checkout.resolve("deploy/target/process-tests").resolve(name);
     try {
       Directories.delete(directory);
       return Files.createDirectories(directory);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,7 @@ class ClusterSimTest {
   }
 
   @Test
+  @Tag("full")
   void theSameSeedGivesTheSameRun() {
     for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(Simulation.run(seed).fingerprint())

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the rules for voters, elections and empty sentinels exhaustively, with {@code spin} and
  * the model in {@code model/failover.pml}. A change of those rules needs the same change there.
  */
-final class FailoverModelTest {
+final @Tag("full") class FailoverModelTest {
   private static final String SAFETY_VIOLATION = "assertion violated keepsAcknowledgedWrites";
   private static final String PROGRESS_VIOLATION = "assertion violated electsWithMajority";
   private static final Duration TIMEOUT = Duration.ofMinutes(8);

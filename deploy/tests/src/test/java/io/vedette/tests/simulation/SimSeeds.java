@@ -69,7 +69,7 @@ public final class SimSeeds {
     StringBuilder text = new StringBuilder("Seed " + seed + ": " + scenario);
     faults.forEach(fault -> text.append("\n  ").append(fault));
     violations.forEach(violation -> text.append("\n  ").append(violation));
-    text.append("\n  Replay: mvn test -pl deploy/tests -am -Dtest=")
+    text.append("\n  Replay: deploy/vedette test ")
         .append(test)
         .append(" -Dvedette.seed=")
         .append(seed);

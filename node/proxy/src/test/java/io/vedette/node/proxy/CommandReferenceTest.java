@@ -6,6 +6,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.command.docs.CommandDocs;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Generates the command reference's table from the definitions and the proxy's routes. */
 class CommandReferenceTest {
-  private static final Path PAGE = Path.of("../../docs/reference/COMMANDS.md");
+  private static final Path PAGE = Checkout.resolve("docs/reference/COMMANDS.md");
   private static final String TABLE_HEAD = "| group | commands | proxy |\n|---|---|---|\n";
   private static final String IMPOSSIBLE = "is not possible through the proxy";
 

@@ -11,6 +11,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.Types;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Vedette's digests, verified by comparing the data key by key.
  */
 class NewerFilesTest {
-  private static final Path FILES = Path.of("src", "test", "resources", "newer");
+  private static final Path FILES = Checkout.resolve("node/src/test/resources/newer");
 
   private static Keyspace keyspace() {
     return new Keyspace(16, new Random(1), (database, key) -> {});

@@ -8,6 +8,7 @@ import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ class HealingSimTest {
   }
 
   @Test
+  @Tag("full")
   void theSameSeedGivesTheSameRun() {
     for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(fingerprint(seed)).as("fingerprint of seed %d", seed).isEqualTo(fingerprint(seed));

@@ -6,6 +6,7 @@ import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ class RecoverySimTest {
   }
 
   @Test
+  @Tag("full")
   void theSameSeedGivesTheSameRun() {
     for (long seed : SimSeeds.all(5).limit(5).toArray()) {
       assertThat(RecoverySimulation.runRandom(seed).fingerprint())

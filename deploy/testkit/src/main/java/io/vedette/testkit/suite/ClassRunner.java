@@ -1,0 +1,51 @@
+package io.vedette.testkit.suite;
+
+import io.vedette.testkit.worker.WorkerProtocol;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** The main class of the suite's worker JVMs, which run one test class at a time. */
+final class ClassRunner {
+  /**
+   * Selects the tests of a class that match both a tag expression and a pattern of method names.
+   */
+  record Request(String className, String tagExpression, Pattern methods) implements Serializable {}
+
+  /** The results of one class; empty if the request selects none of its tests. */
+  record Reply(List<TestResult> results) implements Serializable {}
+
+  private ClassRunner() {}
+
+  static void main() throws IOException {
+    Launcher launcher = LauncherFactory.create();
+    WorkerProtocol.serve(Request.class, request -> run(launcher, request));
+  }
+
+  static Reply run(Launcher launcher, Request request) {
+    PostDiscoveryFilter byName = test -> FilterResult.includedIf(matches(test, request.methods()));
+    ResultCollector collector = new ResultCollector();
+    launcher.execute(
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(DiscoverySelectors.selectClass(request.className()))
+            .filters(TagFilter.includeTags(request.tagExpression()), byName)
+            .build(),
+        collector);
+    return new Reply(collector.results());
+  }
+
+  private static boolean matches(TestDescriptor test, Pattern methods) {
+    return !(test.getSource().orElse(null) instanceof MethodSource method)
+        || methods.matcher(method.getMethodName()).matches();
+  }
+}

@@ -1,0 +1,24 @@
+package io.vedette.testkit.suite;
+
+import io.vedette.testkit.worker.TestClass;
+import java.util.regex.Pattern;
+
+/**
+ * Selects tests by name, as {@code Class} or {@code Class#method}. A {@code *} matches any text.
+ *
+ * @param text the pattern as the user has written it
+ */
+record TestPattern(String text) {
+  boolean matches(TestClass test) {
+    return test.simpleName().matches(toRegex(text.split("#", 2)[0]));
+  }
+
+  /** Returns a regular expression for the names of the selected methods. */
+  String methodRegex() {
+    return text.contains("#") ? toRegex(text.split("#", 2)[1]) : ".*";
+  }
+
+  private static String toRegex(String glob) {
+    return Pattern.quote(glob).replace("*", "\\E.*\\Q");
+  }
+}
