@@ -62,7 +62,11 @@ final class EmbeddedServerProgram {
   /** Returns the threads that belong neither to the JVM nor to this program. */
   private static List<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> !thread.getThreadGroup().getName().equals("system"))
+        // A thread that has just exited has no group.
+        .filter(
+            thread ->
+                thread.getThreadGroup() instanceof ThreadGroup group
+                    && !group.getName().equals("system"))
         .map(Thread::getName)
         .filter(name -> !name.matches("main|Common-Cleaner|awaitility.*"))
         .toList();

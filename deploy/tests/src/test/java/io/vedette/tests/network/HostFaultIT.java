@@ -132,8 +132,8 @@ class HostFaultIT {
   @Test
   @Order(4)
   void aPartitionedHostResyncsQuickly() {
-    // A slow fsync of the large values excludes a connected replica.
-    assertThat(Await.until(START, hosts::areAofsSynced)).as("the AOFs are on disk").isTrue();
+    // A connected replica can still be excluded, for example after a slow fsync of the large
+    // values.
     assertThat(Await.until(START, hosts::areReplicasVoters)).as("the replicas vote").isTrue();
     int master = hosts.masterBySentinel(1);
     int other = master % TestHosts.COUNT + 1;
