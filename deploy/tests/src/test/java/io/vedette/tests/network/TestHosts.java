@@ -333,22 +333,6 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** Returns whether no copy has an AOF write, fsync or rewrite left to do. */
-  boolean areAofsSynced() {
-    List<String> idle =
-        List.of("aof_pending_bio_fsync:0", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
-    try {
-      for (int host = 1; host <= COUNT; host++) {
-        if (!ask(copy(host), "INFO", "persistence").text().lines().toList().containsAll(idle)) {
-          return false;
-        }
-      }
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
   /** Returns whether every sentinel counts both replicas as voters, so that one can be promoted. */
   boolean areReplicasVoters() {
     try {
