@@ -73,7 +73,7 @@
       ${compiler.exports}
       -Djqwik.reporting.onlyfailures=true -Djqwik.database=
       -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false
-      -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml</test.jvm.flags>
+      "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml"</test.jvm.flags>
     <!-- With -am, -Dtest=X names a class that most modules do not have. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- The coverage profile sets this to JaCoCo's agent. -->

@@ -93,7 +93,8 @@ build_test_packages() {
 
 # Prints one class path with the libraries, classes and tests of all modules.
 test_class_path() {
-  local file lists=({.,*,*/*}/target/test.classpath)
+  local file lists=()
+  for file in {.,*,*/*}/pom.xml; do lists+=("${file%/*}/target/test.classpath"); done
   {
     # The libraries come first, because searching a jar for a class needs no system call.
     awk -v RS=: -v own="$home/" '(index($0, own) != 1 || !/\/target\//) && !seen[$0]++' "${lists[@]}"

@@ -30,7 +30,9 @@ class RingBypassTest {
 
   @Test
   void bypassesTheReceiveRingForLargeValuesButNotForSmallRequests() throws Exception {
-    assumeTrue(Transport.IO_URING.isAvailable() && ReceiveRing.isAvailable());
+    assumeTrue(
+        Transport.IO_URING.isAvailable() && ReceiveRing.isAvailable(),
+        "io_uring with buffer rings is not available on this machine");
     IoEventLoopGroup loops = Transport.IO_URING.newEventLoops(1, "test");
     try {
       Channel listener =

@@ -36,11 +36,12 @@ public final class ClusterProcesses {
   public static List<Found> of(Path dir) {
     Path config = real(dir.resolve("config"));
     Map<String, Found> found = new TreeMap<>();
+    byte[] buffer = new byte[MAX_COMMAND_LINE_BYTES];
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
         ProcessId.find(pid)
-            .flatMap(id -> look(process, id, config))
+            .flatMap(id -> look(process, id, config, buffer))
             .ifPresent(one -> found.put(one.name() + " " + pid, one));
       }
     } catch (IOException e) {
@@ -49,9 +50,9 @@ public final class ClusterProcesses {
     return List.copyOf(found.values());
   }
 
-  private static Optional<Found> look(Path process, ProcessId id, Path config) {
+  private static Optional<Found> look(Path process, ProcessId id, Path config, byte[] buffer) {
     try {
-      Optional<Started> started = read(commandLine(process, id));
+      Optional<Started> started = read(commandLine(process, id, buffer));
       return started.isPresent() && config.equals(real(directoryOf(process, started.get().file())))
           ? Optional.of(new Found(started.get().role(), started.get().name(), id))
           : Optional.empty();
@@ -65,16 +66,16 @@ public final class ClusterProcesses {
    * Waits while the process executes another program, because the kernel shows no command line
    * then. A new process does that several times before its JVM runs.
    */
-  private static List<String> commandLine(Path process, ProcessId id) throws IOException {
-    byte[] bytes = new byte[MAX_COMMAND_LINE_BYTES];
+  private static List<String> commandLine(Path process, ProcessId id, byte[] buffer)
+      throws IOException {
     for (int waitedMs = 0;
         waitedMs < MAX_EXEC_MS && id.isAlive() && !id.isKernelThread();
         waitedMs++) {
       try (InputStream in = Files.newInputStream(process.resolve("cmdline"))) {
         // A second read could continue in the command line of the next program.
-        int length = in.read(bytes);
+        int length = in.read(buffer);
         if (length > 0) {
-          return List.of(new String(bytes, 0, length, StandardCharsets.UTF_8).split("\0"));
+          return List.of(new String(buffer, 0, length, StandardCharsets.UTF_8).split("\0"));
         }
       }
       PollSleep.ms(1);

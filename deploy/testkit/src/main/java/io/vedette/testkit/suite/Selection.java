@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * The tests of one run: a tier, or the tests that the user has named. Named tests run whatever
- * their tags are, with all their seeds and without a time limit.
+ * their tags are, with all their seeds and without a time limit for the class.
  */
 record Selection(Tier tier, List<TestPattern> patterns) {
   private static final Duration UNLIMITED = Duration.ofDays(365);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Runs the test classes on the class path once, from one queue, longest first. The arguments are
  * the directory for the logs, the {@link Tier} and any {@link TestPattern}s. Exits with 1 if a test
- * fails, and with 2 if none is selected.
+ * fails, and with 2 if a pattern matches no test.
  */
 final class SuiteMain {
   private final Selection selection;
@@ -65,11 +65,14 @@ final class SuiteMain {
     }
     runAll(byIsolation.get(false), workers);
     runAll(byIsolation.get(true), List.of(_ -> true));
-    if (report.isEmpty()) {
-      throw new IllegalArgumentException("no test method matches the given names");
-    }
     Files.write(logs.resolve(ExpectedDurations.FILE), report.durations());
     print(report.summary());
+    for (TestPattern pattern :
+        selection.patterns().isEmpty() ? List.of(new TestPattern("*")) : selection.patterns()) {
+      if (!report.hasResultFor(pattern)) {
+        throw new IllegalArgumentException("no test matches '" + pattern.text() + "'");
+      }
+    }
     return report.hasFailures() ? 1 : 0;
   }
 

@@ -53,8 +53,9 @@ final class SuiteReport {
     return lines;
   }
 
-  synchronized boolean isEmpty() {
-    return classes.isEmpty();
+  synchronized boolean hasResultFor(TestPattern pattern) {
+    return classes.stream()
+        .anyMatch(type -> type.tests().stream().anyMatch(it -> pattern.matches(type.name(), it)));
   }
 
   synchronized boolean hasFailures() {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs one test class at a time, in one JVM for unit tests and in another for system tests. */
@@ -22,6 +23,7 @@ final class SuiteWorker implements AutoCloseable {
   private static final int FIRST_PORT = 11_000;
   private static final int PORTS_PER_WORKER = 3_000;
   private static final int EXIT_SECONDS = 30;
+  private static final int COMMAND_LINE_END_LENGTH = 200;
 
   private final Selection selection;
   private final WorkerJvm unitTests;
@@ -58,27 +60,35 @@ final class SuiteWorker implements AutoCloseable {
       switch (jvm.call(selection.requestFor(test), ClassRunner.Reply.class, timeout, output)) {
         case WorkerJvm.Replied(ClassRunner.Reply reply) -> results.addAll(reply.results());
         case WorkerJvm.TimedOut() ->
-            results.add(failure(test, "no result after " + timeout.toMinutes() + " min"));
+            results.add(
+                failure(test, "no result after " + timeout.toMinutes() + " min; see " + log));
         case WorkerJvm.Exited(int status) ->
-            results.add(failure(test, "the JVM exited with status " + status));
+            results.add(failure(test, "the JVM exited with status " + status + "; see " + log));
       }
     }
-    // A forgotten process would slow down all later classes.
-    for (ProcessHandle process : jvm.descendants()) {
-      if (!awaitExit(process)) {
-        List<String> arguments = List.of(process.info().arguments().orElse(new String[0]));
-        List<String> last = arguments.subList(Math.max(0, arguments.size() - 3), arguments.size());
-        String program = process.info().command().orElse("a process");
-        results.add(failure(test, "the class left " + program + " running, with " + last));
-        process.destroyForcibly();
-      }
-    }
+    killLeftovers(jvm).forEach(cause -> results.add(failure(test, cause)));
     return results;
   }
 
-  /** A test may have killed the process without waiting for it. */
-  private static boolean awaitExit(ProcessHandle process) {
-    return process.onExit().completeOnTimeout(null, EXIT_SECONDS, TimeUnit.SECONDS).join() != null;
+  /** Kills and describes the processes that a class has left, which would slow down later ones. */
+  private static List<String> killLeftovers(WorkerJvm jvm) {
+    List<ProcessHandle> started = jvm.startedProcesses();
+    // A test may have stopped a process without waiting for it.
+    CompletableFuture.allOf(
+            started.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, EXIT_SECONDS, TimeUnit.SECONDS)
+        .join();
+    List<String> descriptions = new ArrayList<>();
+    for (ProcessHandle process : started) {
+      // A zombie has no command line.
+      String line = WorkerJvm.readProcFile(process, "cmdline").replace('\0', ' ');
+      if (process.isAlive() && !line.isEmpty()) {
+        String end = line.substring(Math.max(0, line.length() - COMMAND_LINE_END_LENGTH));
+        descriptions.add("the class left a process running; its command line ends with: " + end);
+        process.destroyForcibly();
+      }
+    }
+    return descriptions;
   }
 
   private static TestResult failure(TestClass test, String cause) {

@@ -10,7 +10,21 @@ import java.util.regex.Pattern;
  */
 record TestPattern(String text) {
   boolean matches(TestClass test) {
-    return test.simpleName().matches(toRegex(text.split("#", 2)[0]));
+    return test.simpleName().matches(classRegex());
+  }
+
+  /**
+   * Returns whether the pattern selects a result of this class, or the class as a whole failed or
+   * was skipped.
+   */
+  boolean matches(String simpleClassName, TestResult result) {
+    return simpleClassName.matches(classRegex())
+        && (!result.name().contains("#")
+            || result.name().matches("[^#]*#(" + methodRegex() + ")( .*)?"));
+  }
+
+  private String classRegex() {
+    return toRegex(text.split("#", 2)[0]);
   }
 
   /** Returns a regular expression for the names of the selected methods. */

@@ -5,13 +5,19 @@ import java.io.Serializable;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Sends one request at a time to a JVM that runs {@link WorkerProtocol#serve}. The JVM has the
@@ -31,23 +37,31 @@ public final class WorkerJvm implements AutoCloseable {
   /** The worker has exited without a reply. */
   public record Exited<T>(int status) implements Outcome<T> {}
 
+  /** Marks the worker's processes, which lose their parent if they are daemons or it crashes. */
+  private static final String MARKER_VARIABLE = "VEDETTE_TEST_WORKER";
+
+  private static final Path JDK_PROGRAMS = Path.of(System.getProperty("java.home"), "bin");
+  private static final int THREAD_DUMP_SECONDS = 30;
+
+  private final String marker = UUID.randomUUID().toString();
   private final ProcessBuilder builder;
   private Process process;
 
   public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JDK_PROGRAMS.resolve("java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
     builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);
+    builder.environment().put(MARKER_VARIABLE, marker);
   }
 
   /**
    * Sends a request and waits for its reply.
    *
-   * @param output receives what the worker prints meanwhile
+   * @param output receives what the worker prints meanwhile, and its threads after a timeout
    */
   public <T> Outcome<T> call(
       Serializable request, Class<T> replyType, Duration timeout, Writer output)
@@ -55,42 +69,36 @@ public final class WorkerJvm implements AutoCloseable {
     if (process == null) {
       process = builder.start();
     }
-    ProcessHandle worker = process.toHandle();
-    CompletableFuture<Void> expiry = new CompletableFuture<>();
-    expiry
-        .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .thenRun(() -> kill(worker));
-    String reply = send(request) ? readReply(output) : null;
-    if (!expiry.cancel(false)) {
-      close();
-      return new TimedOut<>();
-    }
-    if (reply == null) {
-      int status = process.onExit().join().exitValue();
+    Process worker = process;
+    FutureTask<String> exchange = new FutureTask<>(() -> exchange(worker, request, output));
+    Thread.ofPlatform().daemon().start(exchange);
+    try {
+      String reply = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      if (reply != null) {
+        return new Replied<>(WorkerProtocol.decode(reply, replyType));
+      }
+      int status = worker.waitFor();
       close();
       return new Exited<>(status);
+    } catch (TimeoutException _) {
+      output.append(threadDump()).flush();
+      close();
+      return new TimedOut<>();
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IOException(e);
     }
-    return new Replied<>(WorkerProtocol.decode(reply, replyType));
   }
 
-  /** Returns the processes that the worker has started and that are still running. */
-  public List<ProcessHandle> descendants() {
-    return process == null ? List.of() : process.descendants().toList();
-  }
-
-  /** Returns false if the worker has exited. */
-  private boolean send(Serializable request) throws IOException {
-    String line = WorkerProtocol.encode(request);
+  /** Returns the line with the reply; null if the worker has exited. */
+  private static String exchange(Process worker, Serializable request, Writer output)
+      throws IOException {
+    String encoded = WorkerProtocol.encode(request);
     try {
-      process.outputWriter(StandardCharsets.UTF_8).append(line).flush();
-      return true;
+      worker.outputWriter(StandardCharsets.UTF_8).append(encoded).flush();
     } catch (IOException _) {
-      return false;
+      // The worker has exited. Its last output may show why.
     }
-  }
-
-  private String readReply(Writer output) throws IOException {
-    for (String line; (line = process.inputReader(StandardCharsets.UTF_8).readLine()) != null; ) {
+    for (String line; (line = worker.inputReader(StandardCharsets.UTF_8).readLine()) != null; ) {
       if (WorkerProtocol.isMessage(line)) {
         return line;
       }
@@ -99,17 +107,51 @@ public final class WorkerJvm implements AutoCloseable {
     return null;
   }
 
-  /** Also kills the servers that the worker has started. */
-  private static void kill(ProcessHandle worker) {
-    List<ProcessHandle> descendants = worker.descendants().toList();
-    worker.destroyForcibly();
-    descendants.forEach(ProcessHandle::destroyForcibly);
+  private String threadDump() throws IOException {
+    Process jcmd =
+        new ProcessBuilder(
+                JDK_PROGRAMS.resolve("jcmd").toString(),
+                Long.toString(process.pid()),
+                "Thread.print")
+            .redirectErrorStream(true)
+            .start();
+    CompletableFuture.delayedExecutor(THREAD_DUMP_SECONDS, TimeUnit.SECONDS)
+        .execute(jcmd.toHandle()::destroyForcibly);
+    return jcmd.inputReader(StandardCharsets.UTF_8).readAllAsString();
   }
 
+  /** Returns the running processes that the worker has started, directly or indirectly. */
+  public List<ProcessHandle> startedProcesses() {
+    if (process == null) {
+      return List.of();
+    }
+    return Stream.concat(process.descendants(), ProcessHandle.allProcesses().filter(this::isMarked))
+        .filter(it -> it.pid() != process.pid())
+        .distinct()
+        .toList();
+  }
+
+  private boolean isMarked(ProcessHandle other) {
+    return readProcFile(other, "environ").contains(marker);
+  }
+
+  /** Returns a file in {@code /proc/PID}; empty if the process has exited or is another user's. */
+  public static String readProcFile(ProcessHandle process, String name) {
+    try {
+      return Files.readString(
+          Path.of("/proc", Long.toString(process.pid()), name), StandardCharsets.ISO_8859_1);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
+  /** Kills the worker and the processes that it has started. */
   @Override
   public void close() {
     if (process != null) {
-      kill(process.toHandle());
+      List<ProcessHandle> started = startedProcesses();
+      process.toHandle().destroyForcibly();
+      started.forEach(ProcessHandle::destroyForcibly);
       process = null;
     }
   }

@@ -42,6 +42,8 @@ public final class WorkerProtocol {
               runtime.exit(1);
             });
     PrintStream replies = System.out;
+    // With a single stream, no other thread can print into the middle of a reply.
+    System.setErr(replies);
     BufferedReader requests =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     System.setIn(InputStream.nullInputStream());

@@ -27,6 +27,13 @@ class SuiteReportTest {
   }
 
   @Test
+  void aPatternWithAMistypedMethodHasNoResult() {
+    add("A", 1, Status.PASSED, "");
+    assertThat(report.hasResultFor(new TestPattern("A#te*"))).isTrue();
+    assertThat(report.hasResultFor(new TestPattern("A#tes"))).isFalse();
+  }
+
+  @Test
   void theSummaryNamesFailedAndSkippedTests() {
     add("A", 1, Status.SKIPPED, "no tool");
     assertThat(add("B", 1, Status.FAILED, "lost a write")).endsWith("  B#test", "    lost a write");

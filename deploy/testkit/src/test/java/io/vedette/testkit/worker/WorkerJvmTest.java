@@ -1,6 +1,7 @@
 package io.vedette.testkit.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -25,6 +26,7 @@ class WorkerJvmTest {
       System.out.print("unfinished line of " + request);
       switch (request) {
         case "hang" -> new Semaphore(0).acquireUninterruptibly();
+        case "crash" -> Runtime.getRuntime().halt(9);
         case "throw" -> {
           Thread.ofPlatform().start(new Semaphore(0)::acquireUninterruptibly);
           throw new IllegalStateException("broken handler");
@@ -53,6 +55,11 @@ class WorkerJvmTest {
     return ((WorkerJvm.Replied<Long>) call(request, TIMEOUT)).reply();
   }
 
+  /** An orphan can stay a zombie, which has no command line. */
+  private static void awaitExit(ProcessHandle process) {
+    await().atMost(TIMEOUT).until(() -> WorkerJvm.readProcFile(process, "cmdline").isEmpty());
+  }
+
   @Test
   void aWorkerIsReusedUntilItFails() throws IOException {
     long first = reply("pid");
@@ -66,6 +73,15 @@ class WorkerJvmTest {
   void aHungWorkerIsKilledWithItsProcesses() throws IOException {
     ProcessHandle server = ProcessHandle.of(reply("start")).orElseThrow();
     assertThat(call("hang", Duration.ofMillis(100))).isEqualTo(new WorkerJvm.TimedOut<>());
-    assertThat(server.onExit()).succeedsWithin(TIMEOUT);
+    assertThat(output.toString()).contains("Full thread dump");
+    awaitExit(server);
+  }
+
+  @Test
+  void theProcessesOfACrashedWorkerAreKilled() throws IOException {
+    ProcessHandle server = ProcessHandle.of(reply("start")).orElseThrow();
+    assertThat(jvm.startedProcesses()).containsExactly(server);
+    assertThat(call("crash", TIMEOUT)).isEqualTo(new WorkerJvm.Exited<>(9));
+    awaitExit(server);
   }
 }

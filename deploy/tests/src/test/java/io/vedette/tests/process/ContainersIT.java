@@ -85,7 +85,7 @@ class ContainersIT {
     return trial.status() == 0 ? null : trial.text();
   }
 
-  private static TestPackages buildImages() {
+  private static TestPackages buildImages() throws IOException {
     TestPackages built = RealTools.requirePackages();
     host.run("podman import %s %s", quote(DebianBase.build()), DebianBase.IMAGE);
     host.run(

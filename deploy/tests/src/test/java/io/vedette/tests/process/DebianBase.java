@@ -2,6 +2,8 @@ package io.vedette.tests.process;
 
 import static io.vedette.tests.process.Installation.bash;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -10,8 +12,6 @@ import java.nio.file.Path;
  */
 final class DebianBase {
   static final String IMAGE = "localhost/base";
-
-  private static final Path ARCHIVE = RealTools.cacheDirectory("debian-base").resolve("base.tar");
 
   /** Works in memory, because dpkg syncs every file. Each machine generates its own machine ID. */
   private static final String BOOTSTRAP =
@@ -31,11 +31,14 @@ final class DebianBase {
   private DebianBase() {}
 
   /** Returns a tar archive of the root file system. All clones reuse it. */
-  static Path build() {
+  static Path build() throws IOException {
+    int inputs = (BOOTSTRAP + Files.readString(Path.of("/etc/os-release"))).hashCode();
+    Path archive =
+        RealTools.cacheDirectory("debian-base").resolve(Integer.toHexString(inputs) + ".tar");
     bash(
         "mkdir -p %1$s.root && exec flock %1$s.lock"
             + " unshare --mount --pid --kill-child bash -c %2$s %1$s",
-        ContainerHost.quote(ARCHIVE), ContainerHost.quote(BOOTSTRAP));
-    return ARCHIVE;
+        ContainerHost.quote(archive), ContainerHost.quote(BOOTSTRAP));
+    return archive;
   }
 }

@@ -81,7 +81,7 @@ class ResourceLimitsIT {
 
   @Test
   void aServerFallsBackToEpollIfIoUringSetupFails() throws IOException {
-    assumeTrue(Transport.IO_URING.isAvailable());
+    assumeTrue(Transport.IO_URING.isAvailable(), "io_uring is not available on this machine");
     Launcher launcher = Launcher.ofCheckout().behind("python3", "-c", REFUSE_LARGE_RINGS);
     try (TestServer server = TestServer.startIn(launcher, TestDirectory.of("refused-rings"));
         RespClient client = server.connect()) {

@@ -39,7 +39,7 @@ class S3BackupIT extends BackupStorageContract {
 
   @BeforeAll
   static void start() throws IOException {
-    server = new SeaweedServer();
+    server = new SeaweedServer("backup-s3");
     server.awaitReady();
   }
 

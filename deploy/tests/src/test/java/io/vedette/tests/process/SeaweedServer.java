@@ -29,9 +29,9 @@ final class SeaweedServer implements AutoCloseable {
   private final int s3Port;
 
   /** Starts the server without waiting for it. Skips the test if SeaweedFS is not installed. */
-  SeaweedServer() throws IOException {
+  SeaweedServer(String name) throws IOException {
     Path weed = RealTools.fromCache("seaweedfs", "weed");
-    Path dir = Files.createDirectories(TestDirectory.of("seaweedfs"));
+    Path dir = TestDirectory.of(name);
     Files.writeString(dir.resolve("s3.json"), IDENTITIES);
     List<String> command = new ArrayList<>(List.of(weed.toString(), "server", "-s3"));
     command.addAll(

@@ -9,6 +9,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,15 @@ class ServerIT {
         .contains("Server initialized")
         .containsPattern("\\d+:M \\d\\d \\w{3} \\d{4} [\\d:.]+ \\* Ready to accept connections")
         .contains(Long.toString(server.process().pid()));
+  }
+
+  /** In the full tier, all other tests run the tarball's launcher. */
+  @Test
+  void theLauncherOfTheCheckoutStartsAServer() throws IOException {
+    try (TestServer other =
+        TestServer.startIn(Launcher.of(Checkout.root()), TestDirectory.of("server-checkout"))) {
+      assertThat(Servers.call(other.address(), "SET", "key", "value").is("OK")).isTrue();
+    }
   }
 
   @Test

@@ -54,7 +54,7 @@ class StandbyIT {
 
   @Test
   void aStandbyFollowsSwitchesOverAndReplacesARunningPrimary() throws IOException {
-    s3 = new SeaweedServer();
+    s3 = new SeaweedServer("standby-s3");
 
     east = up(eastDir, "--shards=2");
     s3.awaitReady();
