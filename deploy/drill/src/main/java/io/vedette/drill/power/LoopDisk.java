@@ -73,6 +73,14 @@ public final class LoopDisk implements AutoCloseable {
     if (!Await.until(WAIT_TIMEOUT, () -> run("umount", root.toString()).status() == 0)) {
       throw new ClusterException(root + " is still in use");
     }
+    // Deleting the mount point removes its copies in other mount namespaces. They would keep the
+    // stopped file system, and the next mount would reuse it.
+    try {
+      Files.delete(root);
+      Files.createDirectory(root);
+    } catch (IOException e) {
+      throw new ClusterException("cannot recreate " + root + ": " + e.getMessage(), e);
+    }
     tool("mount", "-o", "loop", image.toString(), root.toString());
   }
 

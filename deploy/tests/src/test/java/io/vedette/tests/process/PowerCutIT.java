@@ -1,8 +1,13 @@
 package io.vedette.tests.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.drill.power.LoopDisk;
 import io.vedette.testkit.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +19,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 class PowerCutIT {
   private static final int RUNS = Integer.getInteger("vedette.powercut.runs", 5);
+
+  /** A container or a network namespace that starts meanwhile gets a copy of every mount. */
+  @Test
+  void powerReturnsWhileAnotherMountNamespaceHasTheDisk() throws IOException {
+    try (LoopDisk disk = RealTools.requireLoopDisk(TestDirectory.of("powercut-namespace"))) {
+      Process other =
+          new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo ready; exec cat").start();
+      try {
+        assertThat(other.inputReader().readLine()).isEqualTo("ready");
+        disk.cutPower();
+        disk.restorePower();
+        assertThat(Files.writeString(disk.root().resolve("file"), "text")).hasContent("text");
+      } finally {
+        other.destroyForcibly();
+      }
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "everysec", "disk"})
