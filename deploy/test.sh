@@ -45,8 +45,8 @@ run_tests() {
     build_test_packages $tier
     properties+=("-Dtest.packages=$test_packages")
   fi
-  rm -rf "$test_logs"
   run_testkit "${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" $tier "${patterns[@]}" || status=$?
+  [ $status -le 1 ] || return $status
   say "finished in $((SECONDS / 60)) min $((SECONDS % 60)) s; each class's output is in ${test_logs#"$home"/}"
   return $status
 }

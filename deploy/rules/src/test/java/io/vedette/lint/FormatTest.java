@@ -26,7 +26,7 @@ class FormatTest {
   @Test
   @Tag("full")
   void allSourcesAreFormatted() {
-    assertFormatted(SourceTree.all());
+    assertFormatted(SourceTree.all(), "all*");
   }
 
   /** Formatting all sources would take a sixth of the quick tier's time. */
@@ -39,13 +39,16 @@ class FormatTest {
             .start();
     String changes = git.inputReader().readAllAsString();
     assertThat(git.waitFor()).as(changes).isZero();
-    assertFormatted(SourceTree.all().stream().filter(it -> changes.contains(it.path())).toList());
+    assertFormatted(
+        SourceTree.all().stream().filter(it -> changes.contains(it.path())).toList(), "un*");
   }
 
-  private static void assertFormatted(List<Source> sources) {
+  private static void assertFormatted(List<Source> sources, String methods) {
     List<String> unformatted =
         sources.parallelStream().filter(FormatTest::isRefused).map(Source::path).toList();
-    assertThat(unformatted).as("run with -Dformat.write=true to rewrite").isEmpty();
+    assertThat(unformatted)
+        .as("to reformat them: deploy/vedette test 'FormatTest#%s' -Dformat.write=true", methods)
+        .isEmpty();
   }
 
   private static boolean isRefused(Source source) {

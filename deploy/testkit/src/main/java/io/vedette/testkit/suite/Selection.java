@@ -18,7 +18,10 @@ record Selection(Tier tier, List<TestPattern> patterns) {
   List<TestClass> filter(List<TestClass> all) {
     for (TestPattern pattern : patterns) {
       if (all.stream().noneMatch(pattern::matches)) {
-        throw new IllegalArgumentException("no test class matches '" + pattern.text() + "'");
+        throw new IllegalArgumentException(
+            "no test class matches '"
+                + pattern.text()
+                + "'; name a class without its package, one per argument");
       }
     }
     return all.stream()

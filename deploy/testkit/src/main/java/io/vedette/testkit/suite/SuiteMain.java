@@ -39,7 +39,7 @@ final class SuiteMain {
 
   static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
-    Path logs = Files.createDirectories(Path.of(arguments[0]));
+    Path logs = Path.of(arguments[0]);
     Selection selection =
         new Selection(
             Tier.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
@@ -55,6 +55,7 @@ final class SuiteMain {
   }
 
   private int run() throws IOException, InterruptedException, ExecutionException {
+    deleteOldLogs();
     Map<Boolean, List<TestClass>> byIsolation =
         classes.stream().collect(Collectors.partitioningBy(TestClass::isIsolated));
     int cores = Math.min(Runtime.getRuntime().availableProcessors(), SuiteWorker.MAX_WORKERS - 1);
@@ -74,6 +75,14 @@ final class SuiteMain {
       }
     }
     return report.hasFailures() ? 1 : 0;
+  }
+
+  private void deleteOldLogs() throws IOException {
+    try (Stream<Path> files = Files.list(Files.createDirectories(logs))) {
+      for (Path file : files.toList()) {
+        Files.delete(file);
+      }
+    }
   }
 
   /** Starts one worker for each filter, which selects the classes that the worker may run. */

@@ -67,7 +67,8 @@ final class SuiteReport {
     List<String> lines = new ArrayList<>(List.of("", "Slowest classes:"));
     slowestFirst()
         .limit(SLOWEST_CLASSES)
-        .forEach(it -> lines.add(format("%6d s  %s", it.elapsed().toSeconds(), it.name())));
+        .forEach(
+            it -> lines.add(format("%6.1f s  %s", it.elapsed().toMillis() / 1000.0, it.name())));
     lines.add("");
     List<TestResult> skipped = with(Status.SKIPPED, tests());
     List<TestResult> failed = with(Status.FAILED, tests());

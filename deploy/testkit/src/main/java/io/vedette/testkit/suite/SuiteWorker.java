@@ -63,7 +63,10 @@ final class SuiteWorker implements AutoCloseable {
             results.add(
                 failure(test, "no result after " + timeout.toMinutes() + " min; see " + log));
         case WorkerJvm.Exited(int status) ->
-            results.add(failure(test, "the JVM exited with status " + status + "; see " + log));
+            results.add(
+                failure(
+                    test,
+                    "the JVM exited with status " + status + " during the last test in " + log));
       }
     }
     killLeftovers(jvm).forEach(cause -> results.add(failure(test, cause)));

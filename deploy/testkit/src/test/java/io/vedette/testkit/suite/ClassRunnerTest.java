@@ -118,6 +118,6 @@ class ClassRunnerTest {
   @Test
   void aMistypedClassIsRejected() {
     assertThatThrownBy(() -> select(Tier.QUICK, "*IT", "Typo").filter(List.of(sample("TaggedIT"))))
-        .hasMessage("no test class matches 'Typo'");
+        .hasMessageStartingWith("no test class matches 'Typo'");
   }
 }

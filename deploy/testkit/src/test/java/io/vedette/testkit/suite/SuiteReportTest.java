@@ -21,8 +21,8 @@ class SuiteReportTest {
       add("Class" + seconds, seconds, Status.PASSED, "");
     }
     assertThat(report.summary())
-        .containsSequence("Slowest classes:", "    12 s  Class12")
-        .endsWith("     3 s  Class3", "", "12 passed, 0 failed, 0 skipped");
+        .containsSequence("Slowest classes:", "  12.0 s  Class12")
+        .endsWith("   3.0 s  Class3", "", "12 passed, 0 failed, 0 skipped");
     assertThat(report.hasFailures()).isFalse();
   }
 
