@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.runtime.state.ProtocolState;
+
 /**
  * Tracks the running AOF rewrite and the results of earlier ones. A rewrite has two steps, which
  * complete in either order: writing the base from a snapshot, and switching to a new incremental
@@ -11,11 +13,32 @@ final class AofRewrite {
   private static final long MAX_LIMIT_NS = 60 * FIRST_LIMIT_NS;
   private static final long NONE = -1;
 
+  private enum Phase implements ProtocolState<Phase> {
+    IDLE,
+    STARTED,
+    BASE_WRITTEN,
+    SWITCHED,
+    COMPLETE;
+
+    @Override
+    public boolean canTransitionTo(Phase next) {
+      return switch (next) {
+        case IDLE, STARTED -> true;
+        case BASE_WRITTEN, SWITCHED -> this == STARTED;
+        case COMPLETE -> this == BASE_WRITTEN || this == SWITCHED;
+      };
+    }
+  }
+
+  /** INFO does not count the first file after startup as a rewrite. */
+  private enum Kind {
+    FIRST_FILE,
+    REWRITE
+  }
+
+  private Phase phase = Phase.IDLE;
+  private Kind kind;
   private long number;
-  private boolean running;
-  private boolean counts;
-  private boolean baseWritten;
-  private boolean switched;
   private long baseBytes;
   private long startedNs;
   private boolean scheduled;
@@ -25,7 +48,6 @@ final class AofRewrite {
   private int failuresInRow;
   private long limitNs = FIRST_LIMIT_NS;
   private long notBeforeNs;
-  private boolean limited;
 
   /** Records a request for a rewrite that cannot begin yet. */
   void schedule() {
@@ -37,7 +59,7 @@ final class AofRewrite {
   }
 
   boolean isRunning() {
-    return running;
+    return phase != Phase.IDLE;
   }
 
   /**
@@ -46,12 +68,10 @@ final class AofRewrite {
    * @param shown whether INFO counts it; false for the first file after startup
    */
   void begin(long nowNs, boolean shown) {
-    counts = shown;
+    kind = shown ? Kind.REWRITE : Kind.FIRST_FILE;
     number++;
-    running = true;
+    transitionTo(Phase.STARTED);
     scheduled = false;
-    baseWritten = false;
-    switched = false;
     startedNs = nowNs;
   }
 
@@ -61,18 +81,31 @@ final class AofRewrite {
   }
 
   void baseWritten(long bytes) {
-    baseWritten = true;
+    finishStep(Phase.BASE_WRITTEN);
     baseBytes = bytes;
   }
 
   /** Records that the given rewrite has switched to its new incremental file. */
   void switched(long ofNumber) {
-    switched |= ofNumber == number;
+    if (ofNumber == number) {
+      finishStep(Phase.SWITCHED);
+    }
+  }
+
+  /** Ignores a step that ends after its rewrite was cancelled. */
+  private void finishStep(Phase step) {
+    if (isRunning() && phase != step && !isComplete()) {
+      transitionTo(phase == Phase.STARTED ? step : Phase.COMPLETE);
+    }
+  }
+
+  private void transitionTo(Phase next) {
+    phase = phase.transitionTo(next);
   }
 
   /** Whether both steps are done, so that the new manifest can be installed. */
   boolean isComplete() {
-    return running && baseWritten && switched;
+    return phase == Phase.COMPLETE;
   }
 
   long baseBytes() {
@@ -80,30 +113,28 @@ final class AofRewrite {
   }
 
   void succeeded(long nowNs) {
-    running = false;
-    if (counts) {
+    transitionTo(Phase.IDLE);
+    if (kind == Kind.REWRITE) {
       completed++;
       lastSeconds = (nowNs - startedNs) / 1_000_000_000;
       lastFailed = false;
     }
     failuresInRow = 0;
-    limited = false;
     limitNs = FIRST_LIMIT_NS;
   }
 
   void failed(long nowNs) {
-    running = false;
+    transitionTo(Phase.IDLE);
     lastSeconds = (nowNs - startedNs) / 1_000_000_000;
     lastFailed = true;
     if (++failuresInRow >= FAILURES_BEFORE_LIMIT) {
-      limited = true;
       notBeforeNs = nowNs + limitNs;
       limitNs = Math.min(2 * limitNs, MAX_LIMIT_NS);
     }
   }
 
   void cancel() {
-    running = false;
+    transitionTo(Phase.IDLE);
   }
 
   void unschedule() {
@@ -112,15 +143,16 @@ final class AofRewrite {
 
   /** Whether INFO reports a rewrite in progress. */
   boolean isShown() {
-    return running && counts;
+    return isRunning() && kind == Kind.REWRITE;
   }
 
   /** Whether the file has grown enough for an automatic rewrite. */
   boolean isDue(AofSettings settings, AofChain chain, long nowNs) {
-    if (running || scheduled || settings.rewritePercentage == 0) {
+    if (isRunning() || scheduled || settings.rewritePercentage == 0) {
       return false;
     }
-    if (limited && nowNs - notBeforeNs < 0 || chain.size() <= settings.rewriteMinBytes) {
+    if (failuresInRow >= FAILURES_BEFORE_LIMIT && nowNs - notBeforeNs < 0
+        || chain.size() <= settings.rewriteMinBytes) {
       return false;
     }
     long before = Math.max(1, chain.sizeAfterRewrite());

@@ -8,7 +8,9 @@ import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.client.OutputBufferLimit;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tracks one replica on its master: the details that it announced, its synchronization state and
@@ -55,29 +57,46 @@ public final class ReplicaProgress {
     }
   }
 
+  /** What the peer has announced that it can read or do. */
+  private enum Capability {
+    END_MARK,
+    PSYNC2,
+    ACK_EACH_BATCH,
+    VALKEY_9_RDB
+  }
+
+  /** What the peer wants from the master. */
+  private enum Request {
+    SNAPSHOT_AND_STREAM,
+    SNAPSHOT_ONLY,
+    STREAM_ONLY
+  }
+
+  /** SYNC gets its snapshot without a reply line, and acknowledges at most once. */
+  private enum SyncCommand {
+    PSYNC,
+    SYNC
+  }
+
   /** The value of an offset that has not been reported. */
   public static final long UNKNOWN = -1;
 
   private final long sessionId;
   private final String remoteHost;
   private final OutputBufferLimit.Watch watch = new OutputBufferLimit.Watch();
+  private final Set<Capability> capabilities = EnumSet.noneOf(Capability.class);
   private State state = State.ANNOUNCED;
+  private Request request = Request.SNAPSHOT_AND_STREAM;
+  private SyncCommand command = SyncCommand.PSYNC;
   private String announcedHost;
   private int listeningPort;
-  private boolean understandsMark;
-  private boolean understandsPsync2;
-  private boolean acksEachBatch;
-  private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
-  private boolean wantsSnapshotOnly;
-  private boolean isArchiver;
   private long cutTimeMs;
   private Replconf.RdbFilter filter;
   private long knownEpoch;
   private String runId = "";
   private String node = "";
   private String historyPath = "";
-  private boolean usesLegacySync;
   private long appliedOffset;
   private long fsyncedOffset = UNKNOWN;
   private long lastAckMs;
@@ -102,13 +121,19 @@ public final class ReplicaProgress {
       case Replconf.ListeningPort p -> listeningPort = p.port();
       case Replconf.IpAddress a -> announcedHost = a.address();
       case Replconf.Capability c -> {
-        understandsMark |= c.name().equals("eof");
-        understandsPsync2 |= c.name().equals("psync2");
-        acksEachBatch |= c.name().equals(Replconf.ACK_EACH_CAPABILITY);
-        isArchiver |= c.name().equals(Replconf.ARCHIVER);
+        switch (c.name()) {
+          case "eof" -> capabilities.add(Capability.END_MARK);
+          case "psync2" -> capabilities.add(Capability.PSYNC2);
+          case Replconf.ACK_EACH_CAPABILITY -> capabilities.add(Capability.ACK_EACH_BATCH);
+          case Replconf.ARCHIVER -> request = Request.STREAM_ONLY;
+          default -> {}
+        }
       }
-      case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
-      case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
+      case Replconf.ValkeyVersion v when v.major() >= 9 ->
+          capabilities.add(Capability.VALKEY_9_RDB);
+      case Replconf.ValkeyVersion _ -> capabilities.remove(Capability.VALKEY_9_RDB);
+      case Replconf.RdbOnly r ->
+          request = r.enabled() ? Request.SNAPSHOT_ONLY : Request.SNAPSHOT_AND_STREAM;
       case Replconf.RdbFilter f -> filter = f;
       case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
       case Replconf.CopyId c -> runId = c.runId();
@@ -126,7 +151,7 @@ public final class ReplicaProgress {
    * that announce no port.
    */
   RdbDialect dialect() {
-    return readsValkey9 && runId.isEmpty() && listeningPort != 0
+    return capabilities.contains(Capability.VALKEY_9_RDB) && runId.isEmpty() && listeningPort != 0
         ? RdbDialect.VALKEY
         : RdbDialect.REDIS;
   }
@@ -189,7 +214,7 @@ public final class ReplicaProgress {
 
   /** Whether no snapshot data has been sent yet, as when the peer needs the length first. */
   boolean awaitsPayload() {
-    return state == State.WAITING || state == State.RECEIVING && !understandsMark;
+    return state == State.WAITING || state == State.RECEIVING && !understandsMark();
   }
 
   /** Whether the replica's lag exceeds its output buffer limit. */
@@ -202,7 +227,7 @@ public final class ReplicaProgress {
    * --replica}, acknowledges at most once.
    */
   public boolean isTimedOut(long timeoutMs, long nowMs) {
-    boolean acknowledges = acknowledged && !usesLegacySync;
+    boolean acknowledges = acknowledged && command == SyncCommand.PSYNC;
     return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
   }
 
@@ -236,11 +261,11 @@ public final class ReplicaProgress {
 
   /** Whether the peer accepts a snapshot of unknown length that ends with an end mark. */
   public boolean understandsMark() {
-    return understandsMark;
+    return capabilities.contains(Capability.END_MARK);
   }
 
   public boolean understandsPsync2() {
-    return understandsPsync2;
+    return capabilities.contains(Capability.PSYNC2);
   }
 
   /** Returns the slots that an importing shard wants; empty for all keys. */
@@ -250,12 +275,12 @@ public final class ReplicaProgress {
 
   /** Whether the peer wants only the stream, and never a snapshot. */
   boolean isArchiver() {
-    return isArchiver;
+    return request == Request.STREAM_ONLY;
   }
 
   /** Whether the peer is an archiver or wants only a snapshot. */
   boolean isBackup() {
-    return isArchiver || wantsSnapshotOnly;
+    return request != Request.SNAPSHOT_AND_STREAM;
   }
 
   /** Whether the peer keeps a copy of the shard, unlike a backup or an importing shard. */
@@ -275,12 +300,12 @@ public final class ReplicaProgress {
 
   /** Whether the replica supports acknowledging each batch for a while after one request. */
   boolean acksEachBatch() {
-    return acksEachBatch;
+    return capabilities.contains(Capability.ACK_EACH_BATCH);
   }
 
   /** Whether the peer wants a snapshot without the stream. */
   public boolean wantsSnapshotOnly() {
-    return wantsSnapshotOnly;
+    return request == Request.SNAPSHOT_ONLY;
   }
 
   /** Returns the filter for the peer's snapshot; null for a full snapshot. */
@@ -298,10 +323,7 @@ public final class ReplicaProgress {
     return runId;
   }
 
-  /**
-   * Returns the name of the peer's node; empty outside a cluster, or if the peer runs an earlier
-   * release.
-   */
+  /** Returns the name of the peer's node; empty outside a cluster. */
   public String node() {
     return node;
   }
@@ -313,12 +335,12 @@ public final class ReplicaProgress {
 
   /** Records that the peer sent SYNC, which gets the snapshot without a reply line. */
   void withoutReplyLine() {
-    usesLegacySync = true;
+    command = SyncCommand.SYNC;
   }
 
   /** Whether the peer sent SYNC instead of PSYNC. */
   boolean usesLegacySync() {
-    return usesLegacySync;
+    return command == SyncCommand.SYNC;
   }
 
   /** Returns the replication offset that the peer has applied. */
@@ -348,7 +370,7 @@ public final class ReplicaProgress {
     return lastAckMs;
   }
 
-  /** Returns the peer's last persistence report; empty for Redis and for older releases. */
+  /** Returns the peer's last persistence report; empty for Redis. */
   Optional<PersistenceReport> persistence() {
     return Optional.ofNullable(persistence);
   }
