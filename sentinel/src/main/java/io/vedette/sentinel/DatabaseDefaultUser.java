@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>a change at run time, which overrides the configuration in every process;
  *   <li>a proxy, or else a node, whose configuration restricts the user;
- *   <li>the sentinel's {@code auth-pass}, because earlier releases do not report the user.
+ *   <li>the sentinel's {@code auth-pass}.
  * </ol>
  *
  * <p>Otherwise the database is open. A new sentinel cannot know that until it has reached a node or
@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 final class DatabaseDefaultUser {
   private static final User UNKNOWN = parse("off nopass");
 
+  private static final int RETRY_MS = 200;
   private static final String SENTINEL_REPLY = "sentinel";
 
   private final User ofAuthPass;
@@ -47,7 +48,6 @@ final class DatabaseDefaultUser {
 
   private final List<Consumer<User>> listeners = new ArrayList<>();
   private Optional<User> changed = Optional.empty();
-  private boolean hasPeerWithoutReport;
 
   /**
    * @param authPass one char per byte; empty if it is not set
@@ -70,8 +70,8 @@ final class DatabaseDefaultUser {
    */
   void follow(ControlTransport control, List<Endpoint> sentinels, Consumer<Endpoint> onConnection) {
     control.users().subscribe(this::onUsersChanged);
-    // Sentinels answer this query too. Otherwise a sentinel that does not know this one would
-    // mistake it for a node of an earlier release.
+    // Sentinels answer this query too. Otherwise a sentinel that does not know this one would keep
+    // asking.
     control
         .queries()
         .answer(
@@ -80,12 +80,12 @@ final class DatabaseDefaultUser {
         peer -> {
           onConnection.accept(peer);
           if (!sentinels.contains(peer)) {
-            ask(control, peer, false);
+            ask(control, peer);
           }
         });
   }
 
-  private void ask(ControlTransport control, Endpoint peer, boolean isRetry) {
+  private void ask(ControlTransport control, Endpoint peer) {
     control
         .queries()
         .ask(peer, ConfiguredDefaultUser.SUBJECT, "")
@@ -95,15 +95,10 @@ final class DatabaseDefaultUser {
                 if (!reply.equals(SENTINEL_REPLY)) {
                   onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
                 }
-              } else if (!(failure instanceof TimeoutException)) {
-                onPeerWithoutReport();
               } else if (control.openPeers().contains(peer)) {
-                // The first reply is lost if the peer has not connected to this process yet.
-                // Further timeouts suggest an early release, which ignores queries.
-                if (isRetry) {
-                  onPeerWithoutReport();
-                }
-                ask(control, peer, true);
+                // The reply is lost if the peer has not connected to this process yet.
+                CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
+                    .execute(() -> ask(control, peer));
               }
             });
   }
@@ -165,19 +160,13 @@ final class DatabaseDefaultUser {
     notifyListeners();
   }
 
-  /** Records that a node or proxy runs a release that does not report the user. */
-  synchronized void onPeerWithoutReport() {
-    hasPeerWithoutReport = true;
-    notifyListeners();
-  }
-
   private void notifyListeners() {
     User user = current();
     listeners.forEach(listener -> listener.accept(user));
   }
 
   private User current() {
-    boolean isKnown = !reports.isEmpty() || hasPeerWithoutReport || isRestricted(ofAuthPass);
+    boolean isKnown = !reports.isEmpty() || isRestricted(ofAuthPass);
     return changed.or(this::newestRestrictedReport).orElse(isKnown ? ofAuthPass : UNKNOWN);
   }
 

@@ -7,19 +7,19 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.pattern.StatusReply;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.sentinel.api.FailoverResult;
+import io.vedette.sentinel.api.SentinelControl.RemovalPlan;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
@@ -71,17 +71,19 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   record GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) implements Input {}
 
   /** Asks which nodes would be leaving if this one were removed, or why it cannot be removed. */
-  record PlanRemoval(String node, ActorRef<StatusReply<LeavingNodes>> replyTo) implements Input {}
+  record PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) implements Input {}
 
   private record DiskChanged(JournalDiskEvent event) implements Input {}
 
   record RequestFailover(String shard, ActorRef<FailoverResult> replyTo) implements Input {}
 
   /** Requests resharding. The reply is the reason for a rejection; empty if accepted. */
-  record Reshard(int shards, ActorRef<Optional<String>> replyTo) implements Input {}
+  record Reshard(int shards, ActorRef<Optional<Refusal>> replyTo) implements Input {}
 
-  /** Requests a step of recovery. The reply is the reason for a rejection; empty if accepted. */
-  record Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) implements Input {}
+  /**
+   * Passes on an operator's request. The reply is the reason for a rejection; empty if accepted.
+   */
+  record Submit(OperatorRequest request, ActorRef<Optional<Refusal>> replyTo) implements Input {}
 
   record ChangeSite(SiteChange change) implements Input {}
 
@@ -225,18 +227,20 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
           replyTo.tell(
               ViewSnapshot.of(
                   core.views(nowMs), master.map(List::of).orElseGet(this::masterNames)));
-      case PlanRemoval(String node, ActorRef<StatusReply<LeavingNodes>> replyTo) ->
-          replyTo.tell(planRemoval(node, nowMs));
+      case PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) ->
+          replyTo.tell(
+              new RemovalPlan(
+                  core.views(nowMs).removalRefusal(node), core.views(nowMs).leavingWith(node)));
       case RequestFailover(String shard, ActorRef<FailoverResult> replyTo) -> {
         replyTo.tell(core.requestFailover(shard, nowMs));
         perform(core.tick(nowMs));
       }
-      case Reshard(int shards, ActorRef<Optional<String>> replyTo) -> {
+      case Reshard(int shards, ActorRef<Optional<Refusal>> replyTo) -> {
         replyTo.tell(core.requestReshard(shards, nowMs));
         perform(core.tick(nowMs));
       }
-      case Recover(RecoveryRequest request, ActorRef<Optional<String>> replyTo) -> {
-        replyTo.tell(core.requestRecovery(request, nowMs));
+      case Submit(OperatorRequest request, ActorRef<Optional<Refusal>> replyTo) -> {
+        replyTo.tell(core.submit(request, nowMs));
         perform(core.tick(nowMs));
       }
       case ChangeSite(SiteChange change) -> {
@@ -258,14 +262,6 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     core.ledger().committed().shards().stream().map(Shard::name).forEach(names::add);
     names.add(config.database());
     return names;
-  }
-
-  private StatusReply<LeavingNodes> planRemoval(String node, long nowMs) {
-    try {
-      return StatusReply.success(core.views(nowMs).leavingWith(node));
-    } catch (IllegalArgumentException e) {
-      return StatusReply.error(e.getMessage());
-    }
   }
 
   /**

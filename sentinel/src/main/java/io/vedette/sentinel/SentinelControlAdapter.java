@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
-import akka.pattern.StatusReply;
 import io.netty.channel.EventLoop;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.BackupQueries;
@@ -13,7 +12,6 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.sentinel.api.CopyQuery;
@@ -21,7 +19,7 @@ import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.backup.BackupSupervisor;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
@@ -125,16 +123,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected) {
-    this.<StatusReply<LeavingNodes>>ask(
-        replyTo -> new SentinelActor.PlanRemoval(node, replyTo),
-        reply -> {
-          if (reply.isSuccess()) {
-            accepted.accept(reply.getValue());
-          } else {
-            rejected.accept(reply.getError().getMessage());
-          }
-        });
+  public void planRemoval(String node, Consumer<RemovalPlan> answer) {
+    ask(replyTo -> new SentinelActor.PlanRemoval(node, replyTo), answer);
   }
 
   @Override
@@ -143,13 +133,13 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void reshard(int shards, Consumer<Optional<String>> answer) {
+  public void reshard(int shards, Consumer<Optional<Refusal>> answer) {
     ask(replyTo -> new SentinelActor.Reshard(shards, replyTo), answer);
   }
 
   @Override
-  public void recover(RecoveryRequest request, Consumer<Optional<String>> answer) {
-    ask(replyTo -> new SentinelActor.Recover(request, replyTo), answer);
+  public void submit(OperatorRequest request, Consumer<Optional<Refusal>> answer) {
+    ask(replyTo -> new SentinelActor.Submit(request, replyTo), answer);
   }
 
   private <T> void ask(Function<ActorRef<T>, SentinelActor.Command> request, Consumer<T> answer) {

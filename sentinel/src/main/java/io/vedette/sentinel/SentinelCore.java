@@ -14,6 +14,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
@@ -32,8 +33,8 @@ import io.vedette.sentinel.election.Election;
 import io.vedette.sentinel.election.ElectionState;
 import io.vedette.sentinel.failover.Leader;
 import io.vedette.sentinel.failover.LeaderPlan;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.Reconciler;
-import io.vedette.sentinel.failover.RecoveryRequest;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
@@ -113,6 +114,9 @@ public final class SentinelCore {
 
   public List<Effect> onMessage(ToSentinel message, long nowMs) {
     updateTilt(nowMs);
+    if (!monitor.releases().admits(message, nowMs, out)) {
+      return effects(nowMs);
+    }
     switch (message) {
       case Announce m -> onAnnounce(m, nowMs);
       case HeartbeatReply m -> monitor.onHeartbeatReply(m, nowMs, out);
@@ -156,9 +160,6 @@ public final class SentinelCore {
   }
 
   private void onTopologyUpdate(TopologyUpdate update, long nowMs) {
-    if (ledger.accepted().sentinels().isDroppedBy(update.topology().sentinels())) {
-      return;
-    }
     if (recovery.onOffered(update, nowMs)) {
       learn(update.topology(), Optional.of(update.from()), nowMs);
     } else {
@@ -285,11 +286,10 @@ public final class SentinelCore {
    * Requests resharding. The effects are returned by the next {@link #tick}.
    *
    * @param shards the new number of shards, or {@link Resharding#SAME} to rebalance slots only
-   * @return the reason for a rejection, starting with an error prefix; empty if accepted
+   * @return empty if the request is accepted
    */
-  public Optional<String> requestReshard(int shards, long nowMs) {
-    Optional<String> refusal =
-        reconciler.resharding().rejectionReason(ledger.committed(), shards, nowMs);
+  public Optional<Refusal> requestReshard(int shards, long nowMs) {
+    Optional<Refusal> refusal = reconciler.resharding().refusal(ledger.committed(), shards, nowMs);
     if (refusal.isEmpty()) {
       reconciler.reshardRequests().request(shards, nowMs);
     }
@@ -297,13 +297,13 @@ public final class SentinelCore {
   }
 
   /**
-   * Requests a step of recovery. The effects are returned by the next {@link #tick}.
+   * Takes an operator's request. The effects are returned by the next {@link #tick}.
    *
-   * @return the reason for a rejection, starting with an error prefix; empty if accepted
+   * @return empty if the request is accepted
    */
-  public Optional<String> requestRecovery(RecoveryRequest request, long nowMs) {
+  public Optional<Refusal> submit(OperatorRequest request, long nowMs) {
     tickScheduler.alert(nowMs);
-    return reconciler.recoveryRequests().request(request, nowMs);
+    return reconciler.operatorRequests().request(request, nowMs);
   }
 
   /** Requests a change of the site. The effects are returned by the next {@link #tick}. */
@@ -442,12 +442,13 @@ public final class SentinelCore {
         .ifPresent(
             move -> {
               out.emit("+spread", MemberNames.replica(move.shard(), move.to()));
-              reconciler.requestHandover(move.shard().name(), Optional.of(move.to().node()), nowMs);
+              reconciler.requestHandover(move.shard().name(), Optional.of(move.to()), nowMs);
             });
     if (slotRebalancer.isDue(isBusy, nowMs)) {
-      Optional<String> refusal = requestReshard(Resharding.SAME, nowMs);
+      Optional<Refusal> refusal = requestReshard(Resharding.SAME, nowMs);
       out.emit(
-          refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("rebalancing started"));
+          refusal.isEmpty() ? "+balance" : "-balance",
+          "#" + refusal.map(Refusal::reply).orElse("rebalancing started"));
     }
   }
 

@@ -20,6 +20,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.control.wire.ShutdownGate;
 import io.vedette.http.WebRoutes;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.ApiIdentity;
@@ -224,7 +225,9 @@ final class SentinelGuardian {
             text -> {
               Endpoint member = Endpoint.parse(text);
               return SentinelRoutes.look(
-                  control, views -> check.rejectionReason(views, member, monotonicMs()).orElse(""));
+                  control,
+                  views ->
+                      check.refusal(views, member, monotonicMs()).map(Refusal::reason).orElse(""));
             });
   }
 

@@ -38,7 +38,7 @@ class DatabaseDefaultUserTest {
   void theUserIsDisabledUntilAProcessHasReplied() {
     DatabaseDefaultUser user = start("");
     assertThat(current.enabled()).isFalse();
-    user.onPeerWithoutReport();
+    user.onReport(A, node(""), BOTH);
     assertPassword("");
   }
 

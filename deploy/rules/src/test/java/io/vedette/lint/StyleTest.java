@@ -97,6 +97,14 @@ class StyleTest {
   }
 
   @Test
+  void errorsAreRecognizedByTheirCodeInsteadOfTheirText() {
+    Pattern comparison =
+        Pattern.compile(
+            "\\.(startsWith|contains|equals)\\(\"-?(ERR|NO[A-Z]+|OOM|TRYAGAIN|READONLY|UNKNOWN)[ \"]");
+    assertThat(linesWith(source -> !source.isTest(), comparison)).isEmpty();
+  }
+
+  @Test
   void errorsAreHandledNotPrinted() {
     assertThat(linesWith(source -> true, Pattern.compile("\\.printStackTrace\\("))).isEmpty();
   }

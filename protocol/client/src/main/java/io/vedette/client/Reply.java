@@ -1,5 +1,7 @@
 package io.vedette.client;
 
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,11 @@ public sealed interface Reply {
 
   /** An error; the message begins with its code, as in {@code READONLY You can't ...}. */
   record Failure(String message) implements Reply {
-    /** Returns the error prefix. */
+    public Refusal refusal() {
+      return Refusal.parse(message);
+    }
+
+    /** Returns the error prefix, also one that is not an {@link ErrorCode}. */
     public String code() {
       int space = message.indexOf(' ');
       return space < 0 ? message : message.substring(0, space);
@@ -30,6 +36,11 @@ public sealed interface Reply {
   /** Whether this is a string with exactly this value. */
   default boolean is(String expected) {
     return this instanceof Text text && text.value().equals(expected);
+  }
+
+  /** Whether this is an error with this prefix. */
+  default boolean is(ErrorCode code) {
+    return this instanceof Failure failure && failure.refusal().is(code);
   }
 
   /** The value of a string or integer, the message of an error, otherwise an empty string. */

@@ -51,9 +51,7 @@ public record ReadSettings(
         database.word(),
         Long.toString(maxStalenessMs),
         Boolean.toString(confirmsReads),
-        // Proxies of earlier releases do not know in-sync, so send majority, which allows the same
-        // replica reads.
-        (confirmPolicy == ConfirmPolicy.IN_SYNC ? ConfirmPolicy.MAJORITY : confirmPolicy).word(),
+        confirmPolicy.word(),
         String.join(" ", USERS_TYPE.format(users)));
   }
 

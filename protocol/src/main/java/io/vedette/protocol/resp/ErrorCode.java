@@ -17,6 +17,7 @@ public enum ErrorCode {
   NOMASTERLINK("NOMASTERLINK", Retry.NONE),
   INPROG("INPROG", Retry.NONE),
   NOGOODSLAVE("NOGOODSLAVE", Retry.NONE),
+  BALANCED("BALANCED", Retry.NONE),
   /**
    * No copy of this cluster accepts the write. It precedes the shorter prefix, which it contains.
    */
@@ -29,7 +30,6 @@ public enum ErrorCode {
   STALE_PROXY(ProxyCommands.STALE_PROXY, Retry.BY_PROXY),
   REPLICA_BEHIND(ProxyCommands.BEHIND, Retry.BY_PROXY),
   TRYAGAIN(ProxyCommands.AGAIN, Retry.BY_PROXY),
-  REDIRECT(ProxyCommands.REDIRECT, Retry.BY_PROXY),
   MOVED("MOVED", Retry.BY_CLUSTER_CLIENT),
   CROSSSLOT("CROSSSLOT", Retry.BY_CLUSTER_CLIENT),
   CLUSTERDOWN("CLUSTERDOWN", Retry.BY_CLUSTER_CLIENT);

@@ -106,13 +106,11 @@ package io.vedette.protocol.resp;
  * <p><b>Exactly-once writes.</b> The push frame {@code >2 $12 exactly-once :<0|1>} reports the
  * {@code exactly-once} setting: before the reply to {@code VEDETTE CONFIRM} if it is on, and when
  * it changes. Before the first write on a socket, the proxy sends {@code VEDETTE RESUME <sequence
- * id> <generation> <previous generation> [NOWAIT]}. The master fences the earlier sockets of that
- * sequence and replies, after confirmation like a write, with an array of bulk strings: the first
- * generation of which its record is complete, the highest evicted number, and pairs of number and
- * reply. While a transaction of the sequence lacks its participants' replies, a master of release
- * 0.5 answers {@code -TRYAGAIN}; with {@code NOWAIT} it reports an empty reply for that
- * transaction. After {@code VEDETTE RESUME}, the push frame {@code >1 $11 unconfirmed} precedes
- * each error that replaces an unconfirmed reply.
+ * id> <generation> <previous generation>}. The master fences the earlier sockets of that sequence
+ * and replies, after confirmation like a write, with an array of bulk strings: the first generation
+ * of which its record is complete, the highest evicted number, and pairs of number and reply. It
+ * ignores further arguments. After {@code VEDETTE RESUME}, the push frame {@code >1 $11
+ * unconfirmed} precedes each error that replaces an unconfirmed reply.
  *
  * <p>{@code VEDETTE NUMBER <acknowledged> <first> <mask>} (reply {@code +OK}) precedes a batch. The
  * mask has one digit per command; those with {@code 1} get consecutive numbers from {@code first}.
@@ -279,9 +277,6 @@ public final class ProxyCommands {
    * follow, unless the command needs the whole shard.
    */
   public static final String LOCKED = "VEDETTELOCKED";
-
-  /** Error prefix of a transaction that the shard named after it should coordinate instead. */
-  public static final String REDIRECT = "REDIRECT";
 
   /** Error prefix of a request that must be retried from the start. */
   public static final String AGAIN = "TRYAGAIN";

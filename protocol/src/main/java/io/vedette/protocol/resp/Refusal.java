@@ -16,9 +16,22 @@ public sealed interface Refusal {
 
   /** The command may have taken effect, so only the application may repeat it. */
   record Unconfirmed(String reason) implements Refusal {
+    private static final String PREFIX = "UNKNOWN ";
+
+    /** Starts the reason after which a proxy asks the same or the next master for the outcome. */
+    public static final String EXECUTED = "The command was executed, but ";
+
+    /** Starts the reason that a proxy passes on to its client. */
+    public static final String EXECUTED_FINAL = "This command was executed, but ";
+
+    /** Returns whether the master executed the command, and only its confirmation is missing. */
+    public boolean wasExecuted() {
+      return reason.startsWith(EXECUTED) || reason.startsWith(EXECUTED_FINAL);
+    }
+
     @Override
     public String reply() {
-      return "UNKNOWN " + reason;
+      return PREFIX + reason;
     }
   }
 
@@ -29,8 +42,21 @@ public sealed interface Refusal {
     return new NotExecuted(code, reason);
   }
 
+  /** Returns a refusal that is final. */
+  static Refusal error(String reason) {
+    return of(ErrorCode.ERR, reason);
+  }
+
+  /** Returns a refusal whose cause can pass by itself, or is not known yet. */
+  static Refusal tryAgain(String reason) {
+    return of(ErrorCode.TRYAGAIN, reason);
+  }
+
   /** Parses an error reply of another process, without its leading minus sign. */
   static Refusal parse(String reply) {
+    if (reply.startsWith(Unconfirmed.PREFIX)) {
+      return new Unconfirmed(reply.substring(Unconfirmed.PREFIX.length()));
+    }
     return ErrorCode.startOf(reply)
         .map(code -> of(code, reply.substring(code.prefix().length()).stripLeading()))
         .filter(refusal -> refusal.reply().equals(reply))
@@ -39,6 +65,11 @@ public sealed interface Refusal {
 
   /** Returns the text of the error reply, including its prefix. */
   String reply();
+
+  /** Returns the text of the error reply without its prefix. */
+  default String reason() {
+    return reply().substring(reply().indexOf(' ') + 1);
+  }
 
   default boolean is(ErrorCode wanted) {
     return this instanceof NotExecuted(ErrorCode code, _) && code == wanted;

@@ -11,8 +11,6 @@ import java.util.List;
  * @param watchedKeys keys that must not have changed since WATCH
  * @param watchToken names the connections that watch those keys
  * @param watchConnections the number of those connections, one for each shard
- * @param mayRedirect whether a coordinator of release 0.5 may name another shard that holds more of
- *     the data
  * @param mayAnswerEarly whether the result may precede the commit on the participants
  */
 public record TransactionRequest(
@@ -22,14 +20,14 @@ public record TransactionRequest(
     List<String> watchedKeys,
     String watchToken,
     int watchConnections,
-    boolean mayRedirect,
     boolean mayAnswerEarly) {
 
   public byte[] encode() {
     RespArrayBuilder words =
         new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
-    return words.add(mayRedirect).add(mayAnswerEarly).toBytes();
+    // A master at feature level 1 reads one more flag, which it does not use.
+    return words.add(false).add(mayAnswerEarly).toBytes();
   }
 
   /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
@@ -42,7 +40,11 @@ public record TransactionRequest(
         words.list(),
         words.text(),
         words.integer(),
-        words.flag(),
-        words.hasNextElement() && words.flag());
+        secondFlag(words));
+  }
+
+  private static boolean secondFlag(RespArrayBuilder.Reader words) {
+    words.flag();
+    return words.flag();
   }
 }

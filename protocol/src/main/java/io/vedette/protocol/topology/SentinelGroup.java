@@ -12,10 +12,10 @@ import java.util.TreeMap;
  * topology, so a majority of the sentinels decides each change of it.
  *
  * @param members in the order in which they joined
- * @param changes how often the voters have changed. After the first change, processes of a release
- *     without sentinel groups must not participate
+ * @param changes how often the voters have changed
  * @param changedAfter the last topology that had other voters
- * @param settings the database-wide values of the sentinels' configuration files, by directive
+ * @param settings the database-wide values of the sentinels' configuration files, by directive, and
+ *     the feature level. A sentinel keeps the settings that it does not know
  */
 public record SentinelGroup(
     List<Member> members,
@@ -24,6 +24,9 @@ public record SentinelGroup(
     Map<String, Integer> settings) {
   /** The setting that holds the default {@link RedisVersion#number} of the database. */
   public static final String REDIS_VERSION = "redis-version";
+
+  private static final String FEATURE_LEVEL = "feature-level";
+  private static final String UPGRADE_HELD = "upgrade-held";
 
   /** The group in a topology of an earlier release, in which the configuration files apply. */
   public static final SentinelGroup NONE =
@@ -50,14 +53,6 @@ public record SentinelGroup(
     return members.isEmpty();
   }
 
-  /**
-   * Returns whether the other topology has lost this group although its voters have changed. That
-   * happens when it comes from a release that does not know sentinel groups.
-   */
-  public boolean isDroppedBy(SentinelGroup other) {
-    return changes > 0 && other.isNone();
-  }
-
   /** Returns the control addresses of the members. */
   public List<Endpoint> voters() {
     return members.stream().map(Member::control).toList();
@@ -82,5 +77,29 @@ public record SentinelGroup(
   /** Returns the Redis version that the database was created with; empty before release 0.6. */
   public Optional<RedisVersion> createdRedisVersion() {
     return Optional.ofNullable(settings.get(REDIS_VERSION)).map(RedisVersion::new);
+  }
+
+  public FeatureLevel featureLevel() {
+    return new FeatureLevel(
+        settings.getOrDefault(FEATURE_LEVEL, FeatureLevel.RELEASE_0_6.number()));
+  }
+
+  public SentinelGroup withFeatureLevel(FeatureLevel level) {
+    return withSetting(FEATURE_LEVEL, level.number());
+  }
+
+  /** Returns whether the operator prevents a raise of the feature level. */
+  public boolean isUpgradeHeld() {
+    return settings.getOrDefault(UPGRADE_HELD, 0) != 0;
+  }
+
+  public SentinelGroup withUpgradeHeld(boolean isHeld) {
+    return isHeld == isUpgradeHeld() ? this : withSetting(UPGRADE_HELD, isHeld ? 1 : 0);
+  }
+
+  public SentinelGroup withSetting(String name, int value) {
+    Map<String, Integer> changed = new TreeMap<>(settings);
+    changed.put(name, value);
+    return new SentinelGroup(members, changes, changedAfter, changed);
   }
 }

@@ -89,6 +89,10 @@ public record Topology(
     return handovers > 0;
   }
 
+  public FeatureLevel featureLevel() {
+    return sentinels.featureLevel();
+  }
+
   public boolean isNone() {
     return shards.isEmpty();
   }

@@ -10,6 +10,7 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -86,7 +87,7 @@ public final class BackupWriter {
    *
    * @param settings the database-wide settings
    * @param timeout how long to retry, as during a failover; a transfer in progress may take longer
-   * @throws CutClient.UnsupportedException if a master runs an earlier release
+   * @throws CutClient.UnsupportedException if the user may not take a cut
    */
   public BackupManifest writeCut(
       SourceCluster cluster, Map<String, String> settings, Duration timeout)
@@ -237,7 +238,7 @@ public final class BackupWriter {
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
       Reply users = client.call("ACL", "LIST");
       if (users instanceof Reply.Failure error) {
-        if (!error.code().equals("NOPERM")) {
+        if (!error.is(ErrorCode.NOPERM)) {
           throw new IOException(master + ": " + error.message());
         }
         progress.accept("warning: the backup contains no users: " + error.message());

@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.sentinel.backup.BackupConfig;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +34,12 @@ public interface SentinelControl {
   void snapshot(Optional<String> master, Consumer<SentinelViews> answer);
 
   /**
-   * Checks whether a node can be removed.
-   *
-   * @param accepted receives the leaving nodes, including this one
-   * @param rejected receives the error reply
+   * @param refusal why the node cannot be removed; empty if it can
+   * @param leaving the leaving nodes, including this one
    */
-  void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected);
+  record RemovalPlan(Optional<Refusal> refusal, LeavingNodes leaving) {}
+
+  void planRemoval(String node, Consumer<RemovalPlan> answer);
 
   /** Starts a planned failover of a shard. */
   void failover(String shard, Consumer<FailoverResult> answer);
@@ -50,14 +50,14 @@ public interface SentinelControl {
    * @param shards the new shard count, or {@link io.vedette.sentinel.placement.Resharding#SAME}
    * @param answer receives the error reply; empty if the request is accepted
    */
-  void reshard(int shards, Consumer<Optional<String>> answer);
+  void reshard(int shards, Consumer<Optional<Refusal>> answer);
 
   /**
-   * Requests a step of recovery.
+   * Passes on an operator's request.
    *
    * @param answer receives the error reply; empty if the request is accepted
    */
-  void recover(RecoveryRequest request, Consumer<Optional<String>> answer);
+  void submit(OperatorRequest request, Consumer<Optional<Refusal>> answer);
 
   /** Rebalances shard copies onto new nodes immediately. */
   void spreadCopies();

@@ -57,6 +57,8 @@ final class SentinelHelp {
         "STAY <node>",
         "    Cancel LEAVE, so that the node keeps its shard copies.",
         "TOPOLOGY",
-        "    Show the current topology and the known processes.");
+        "    Show the current topology and the known processes.",
+        "UPGRADE HOLD | FINISH | DEFAULTS",
+        "    Prevent or allow a raise of the feature level, or add new defaults. Use 'vedette upgrade'.");
   }
 }

@@ -7,7 +7,8 @@ import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
@@ -51,6 +52,7 @@ final class SentinelSubcommands {
                 sub("stay", this::stay),
                 sub("standby", this::standby),
                 sub("spread", this::spread),
+                sub("upgrade", this::upgrade),
                 sub("is-master-down-by-addr", this::replyIsMasterDown),
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
@@ -193,17 +195,17 @@ final class SentinelSubcommands {
 
   private void recover(SentinelSession session, String[] args, ReplyBuffer out) {
     List<String> names = List.of(args).subList(3, args.length);
-    RecoveryRequest request =
+    OperatorRequest request =
         switch (args[2].toLowerCase(Locale.ROOT)) {
           case "promote" ->
               names.size() < 2
                   ? null
-                  : new RecoveryRequest.Promote(
+                  : new OperatorRequest.Promote(
                       names.get(0), names.get(1), Set.copyOf(names.subList(2, names.size())));
-          case "forget" -> names.isEmpty() ? null : new RecoveryRequest.Forget(Set.copyOf(names));
-          case "topology" -> names.isEmpty() ? new RecoveryRequest.AdoptTopology() : null;
-          case "sentinels" -> names.isEmpty() ? new RecoveryRequest.ForceSentinels() : null;
-          case "acknowledge" -> names.isEmpty() ? new RecoveryRequest.Acknowledge() : null;
+          case "forget" -> names.isEmpty() ? null : new OperatorRequest.Forget(Set.copyOf(names));
+          case "topology" -> names.isEmpty() ? new OperatorRequest.AdoptTopology() : null;
+          case "sentinels" -> names.isEmpty() ? new OperatorRequest.ForceSentinels() : null;
+          case "acknowledge" -> names.isEmpty() ? new OperatorRequest.Acknowledge() : null;
           default -> null;
         };
     if (request == null) {
@@ -212,7 +214,17 @@ final class SentinelSubcommands {
               + " FORGET <node> [<node> ...], TOPOLOGY, SENTINELS or ACKNOWLEDGE");
       return;
     }
-    context.control().recover(request, deferReply(session));
+    context.control().submit(request, deferReply(session));
+  }
+
+  private void upgrade(SentinelSession session, String[] args, ReplyBuffer out) {
+    for (UpgradeStep step : UpgradeStep.values()) {
+      if (step.name().equalsIgnoreCase(args[2])) {
+        context.control().submit(new OperatorRequest.Upgrade(step), deferReply(session));
+        return;
+      }
+    }
+    out.error("ERR SENTINEL UPGRADE takes HOLD, FINISH or DEFAULTS");
   }
 
   private void standby(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -227,21 +239,22 @@ final class SentinelSubcommands {
   }
 
   /** Returns the callback that replies with an error, or with OK if there is none. */
-  private static Consumer<Optional<String>> deferReply(SentinelSession session) {
+  private static Consumer<Optional<Refusal>> deferReply(SentinelSession session) {
     session.defer();
-    return refusal -> session.wire.answer(reply(refusal.map(reason -> "-" + reason).orElse("+OK")));
+    return refusal ->
+        session.wire.answer(reply(refusal.map(reason -> "-" + reason.reply()).orElse("+OK")));
   }
 
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
     String name = args[2];
-    Consumer<Optional<String>> reply = deferReply(session);
+    Consumer<Optional<Refusal>> reply = deferReply(session);
     context
         .control()
         .query(
             views -> isSentinel(name, views),
             isSentinel -> {
               if (isSentinel) {
-                context.control().recover(new RecoveryRequest.RemoveSentinel(name), reply);
+                context.control().submit(new OperatorRequest.RemoveSentinel(name), reply);
               } else {
                 removeNode(name, reply);
               }
@@ -266,16 +279,17 @@ final class SentinelSubcommands {
         && views.topology().shardsOn(name).isEmpty();
   }
 
-  private void removeNode(String node, Consumer<Optional<String>> reply) {
+  private void removeNode(String node, Consumer<Optional<Refusal>> reply) {
     context
         .control()
         .planRemoval(
             node,
-            leaving -> {
-              context.control().broadcastSetting(LeavingNodes.SETTING, leaving.toString());
-              reply.accept(Optional.empty());
-            },
-            reason -> reply.accept(Optional.of(reason)));
+            plan -> {
+              if (plan.refusal().isEmpty()) {
+                context.control().broadcastSetting(LeavingNodes.SETTING, plan.leaving().toString());
+              }
+              reply.accept(plan.refusal());
+            });
   }
 
   private void spread(SentinelSession session, String[] args, ReplyBuffer out) {

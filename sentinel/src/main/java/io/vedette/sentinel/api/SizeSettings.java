@@ -8,6 +8,7 @@ import static io.vedette.protocol.topology.DatabaseSize.SHARDS;
 
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.PeerQueries;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.view.SentinelViews;
@@ -97,7 +98,7 @@ public final class SizeSettings {
         if (number < 1) {
           answer.accept(outOfRange(name, 1, Topology.MAX_SHARDS));
         } else {
-          control.reshard(number, refusal -> answer.accept(refusal.orElse(OK)));
+          control.reshard(number, refusal -> answer.accept(refusal.map(Refusal::reply).orElse(OK)));
         }
       }
       case NODES ->

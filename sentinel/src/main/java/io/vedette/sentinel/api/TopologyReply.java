@@ -6,9 +6,11 @@ import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
@@ -27,18 +29,18 @@ import java.util.Optional;
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
  * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code
- * recovery} and {@code sentinels}. {@code disk} is {@code ok} or the reason why this sentinel
- * cannot vote. Maps are flat arrays in RESP2.
+ * recovery}, {@code sentinels} and {@code upgrade}. {@code disk} is {@code ok} or the reason why
+ * this sentinel cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port control
  *       voter}.
- *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
- *       membership-ms zone warnings certificate-days}. {@code alive} means that this sentinel
- *       receives its messages, and {@code silent-ms} is how long it has not answered this sentinel.
- *       {@code membership} is its {@linkplain io.vedette.control.MemberState membership state}, and
- *       {@code membership-ms} tells how long it has had that state.
+ *   <li>A process has {@code role name pid ip port control alive silent-ms release feature-level
+ *       membership membership-ms zone warnings certificate-days}. {@code alive} means that this
+ *       sentinel receives its messages, and {@code silent-ms} is how long it has not answered this
+ *       sentinel. {@code membership} is its {@linkplain io.vedette.control.MemberState membership
+ *       state}, and {@code membership-ms} tells how long it has had that state.
  *   <li>A current or former member has {@code roles name control release membership membership-ms
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
@@ -49,6 +51,8 @@ import java.util.Optional;
  *       epoch and offset are -1 if unknown.
  *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
  *       GroupReport}. A voter has {@code name control}.
+ *   <li>{@code upgrade} has {@code feature-level supported-level held waiting-for
+ *       missing-defaults}.
  * </ul>
  */
 final class TopologyReply {
@@ -70,7 +74,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(11);
+    out.map(12);
     field("epoch", topology.version().epoch());
     field("revision", topology.version().revision());
     out.bulk("shards");
@@ -95,6 +99,20 @@ final class TopologyReply {
     recovery(views.recovery());
     out.bulk("sentinels");
     group(views.group());
+    out.bulk("upgrade");
+    upgrade(topology.sentinels(), views.group());
+  }
+
+  private void upgrade(SentinelGroup group, GroupReport report) {
+    out.map(5);
+    field("feature-level", group.featureLevel().number());
+    field("supported-level", FeatureLevel.SUPPORTED.number());
+    field("held", group.isUpgradeHeld() ? 1 : 0);
+    list("waiting-for", report.upgradeObstacles());
+    Map<String, Integer> defaults = AgreedSetting.missingDefaults(group);
+    out.bulk("missing-defaults");
+    out.map(defaults.size());
+    defaults.forEach((directive, value) -> field(directive, value));
   }
 
   private void group(GroupReport report) {
@@ -185,7 +203,7 @@ final class TopologyReply {
   private void process(ProcessView process) {
     Notices notices =
         process.control().equals(self) ? Notices.ofProcess(List.of()) : process.notices();
-    out.map(14);
+    out.map(15);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());
     field("pid", process.pid());
@@ -195,6 +213,7 @@ final class TopologyReply {
     field("alive", process.alive() ? 1 : 0);
     field("silent-ms", silentPeers.getOrDefault(process.control(), 0L));
     field("release", process.release());
+    field("feature-level", notices.release().featureLevel().number());
     membership(process.member());
     field("zone", process.zone());
     list("warnings", notices.warnings());

@@ -12,6 +12,7 @@ import io.vedette.client.RespClient;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SettingsReplication;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -123,7 +124,7 @@ final class BackupSource implements BackupJob.Database {
     Address master = masters().values().iterator().next();
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access()).withBytes()) {
       Reply users = client.call("ACL", "LIST");
-      if (users instanceof Reply.Failure error && !error.code().equals("NOPERM")) {
+      if (users instanceof Reply.Failure error && !error.is(ErrorCode.NOPERM)) {
         throw new IOException(master + ": " + error.message());
       }
       return users.items().stream()

@@ -27,7 +27,8 @@ public enum AgreedSetting {
   /** The value of a directive that a configuration leaves to the database. */
   public static final int UNSET = -1;
 
-  private static final int NEW_MAJORITY_ELECTION_AFTER_MS = 30_000;
+  private static final Map<String, Integer> NEW_DEFAULTS =
+      Map.of(MAJORITY_ELECTION_AFTER_MS.directive, 30_000);
 
   private final String directive;
   private final ToIntFunction<SentinelConfig> configured;
@@ -46,11 +47,22 @@ public enum AgreedSetting {
     return group.settings().getOrDefault(directive, Math.max(0, configured.applyAsInt(config)));
   }
 
-  /** Adds the defaults that only a new database gets, so that an upgrade changes no behavior. */
-  public static SentinelGroup withNewDefaults(SentinelGroup group) {
-    Map<String, Integer> settings = new TreeMap<>(group.settings());
-    settings.putIfAbsent(MAJORITY_ELECTION_AFTER_MS.directive, NEW_MAJORITY_ELECTION_AFTER_MS);
-    settings.putIfAbsent(SentinelGroup.REDIS_VERSION, RedisVersion.CURRENT.number());
+  /** Adds the settings that only a new database gets, so that an upgrade changes no behavior. */
+  public static SentinelGroup ofNewDatabase(SentinelGroup group) {
+    return withDefaults(group)
+        .withSetting(SentinelGroup.REDIS_VERSION, RedisVersion.CURRENT.number());
+  }
+
+  /** Returns the defaults of a new database for which the group has no value, by directive. */
+  public static Map<String, Integer> missingDefaults(SentinelGroup group) {
+    Map<String, Integer> missing = new TreeMap<>(NEW_DEFAULTS);
+    missing.keySet().removeAll(group.settings().keySet());
+    return missing;
+  }
+
+  public static SentinelGroup withDefaults(SentinelGroup group) {
+    Map<String, Integer> settings = missingDefaults(group);
+    settings.putAll(group.settings());
     return new SentinelGroup(group.members(), group.changes(), group.changedAfter(), settings);
   }
 

@@ -1,21 +1,25 @@
 package io.vedette.sentinel.consensus;
 
 import io.vedette.control.message.MalformedMessageException;
+import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.TopologyCodec;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SiteState;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
-/** Serializes ledger events and snapshots as a version byte, a type byte and the fields. */
+/**
+ * Serializes ledger events and snapshots as the feature level that a reader must support, a type
+ * byte and the fields. Only a committed topology requires its level: a raise that was only accepted
+ * can still be dropped, and must not prevent a rollback.
+ */
 public final class LedgerCodec {
-  private static final int VERSION = 1;
   private static final int VOTE_CAST = 1;
   private static final int TOPOLOGY_ACCEPTED = 2;
   private static final int TOPOLOGY_COMMITTED = 3;
@@ -26,43 +30,43 @@ public final class LedgerCodec {
   public static byte[] encode(LedgerEvent event) {
     return switch (event) {
       case VoteCast(var epoch, var candidate) -> {
-        WireWriter out = start(VOTE_CAST);
+        WireWriter out = start(FeatureLevel.RELEASE_0_6, VOTE_CAST);
         out.writeLong(epoch);
         TopologyCodec.write(out, candidate);
         yield out.toByteArray();
       }
       case TopologyAccepted(var topology) -> {
-        WireWriter out = start(TOPOLOGY_ACCEPTED);
+        WireWriter out = start(FeatureLevel.RELEASE_0_6, TOPOLOGY_ACCEPTED);
         TopologyCodec.write(out, topology);
-        writeAdditions(out, topology);
+        TopologyCodec.writeAdditions(out, topology);
         yield out.toByteArray();
       }
       case TopologyCommitted(var topology) -> {
-        WireWriter out = start(TOPOLOGY_COMMITTED);
+        WireWriter out = start(topology.featureLevel(), TOPOLOGY_COMMITTED);
         TopologyCodec.write(out, topology);
-        writeAdditions(out, topology);
+        TopologyCodec.writeAdditions(out, topology);
         yield out.toByteArray();
       }
     };
   }
 
   public static byte[] encode(LedgerState state) {
-    WireWriter out = start(STATE);
+    WireWriter out = start(state.committed().featureLevel(), STATE);
     out.writeLong(state.votedEpoch());
     out.writeBoolean(state.votedFor().isPresent());
     state.votedFor().ifPresent(candidate -> TopologyCodec.write(out, candidate));
     TopologyCodec.write(out, state.accepted());
     TopologyCodec.write(out, state.committed());
-    writeAdditions(out, state.accepted(), state.committed());
+    writeAdditions(out, List.of(state.accepted(), state.committed()));
     return out.toByteArray();
   }
 
   /**
-   * @throws MalformedMessageException if the event is malformed or its version is unsupported
+   * @throws MalformedMessageException if the event is malformed or needs a higher feature level
    */
   public static LedgerEvent decodeEvent(byte[] bytes) {
     WireReader in = new WireReader(bytes);
-    checkVersion(in);
+    MessageCodec.readRequiredLevel(in, "journal");
     int type = in.readByte();
     try {
       LedgerEvent event =
@@ -80,11 +84,11 @@ public final class LedgerCodec {
   }
 
   /**
-   * @throws MalformedMessageException if the state is malformed or its version is unsupported
+   * @throws MalformedMessageException if the state is malformed or needs a higher feature level
    */
   public static LedgerState decodeState(byte[] bytes) {
     WireReader in = new WireReader(bytes);
-    checkVersion(in);
+    MessageCodec.readRequiredLevel(in, "journal");
     int type = in.readByte();
     if (type != STATE) {
       throw new MalformedMessageException("ledger state of unknown type " + type);
@@ -118,44 +122,25 @@ public final class LedgerCodec {
   }
 
   /**
-   * Writes the fields that later releases added. Trailing defaults are omitted, because earlier
-   * releases reject a record with extra bytes.
+   * Writes each group of fields for both topologies, so that an old snapshot is a prefix of this
+   * format.
    */
-  private static void writeAdditions(WireWriter out, Topology... topologies) {
-    boolean hasVoters = Arrays.stream(topologies).anyMatch(TopologyCodec::hasVoters);
-    if (hasVoters || Arrays.stream(topologies).anyMatch(Topology::hasZones)) {
-      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeZones(out, topology));
-    }
-    if (hasVoters) {
-      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeVoters(out, topology));
-      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSentinels(out, topology));
-      Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeHandovers(out, topology));
-      // Only a cluster that has had another role writes journals that need this release.
-      if (Arrays.stream(topologies).anyMatch(it -> !it.site().equals(SiteState.INITIAL))) {
-        Arrays.stream(topologies).forEach(topology -> TopologyCodec.writeSite(out, topology));
-      }
-    }
+  private static void writeAdditions(WireWriter out, List<Topology> topologies) {
+    topologies.forEach(topology -> TopologyCodec.writeZones(out, topology));
+    topologies.forEach(topology -> TopologyCodec.writeVoters(out, topology));
+    topologies.forEach(topology -> TopologyCodec.writeSentinels(out, topology));
+    topologies.forEach(topology -> TopologyCodec.writeHandovers(out, topology));
+    topologies.forEach(topology -> TopologyCodec.writeSite(out, topology));
   }
 
   private static Topology readTopology(WireReader in) {
     return TopologyCodec.readAdditions(in, TopologyCodec.readTopology(in));
   }
 
-  private static WireWriter start(int type) {
+  private static WireWriter start(FeatureLevel required, int type) {
     WireWriter out = new WireWriter();
-    out.writeByte(VERSION);
+    out.writeByte(required.number());
     out.writeByte(type);
     return out;
-  }
-
-  private static void checkVersion(WireReader in) {
-    int version = in.readByte();
-    if (version != VERSION) {
-      throw new MalformedMessageException(
-          "unsupported ledger record version "
-              + version
-              + "; this sentinel uses version "
-              + VERSION);
-    }
   }
 }

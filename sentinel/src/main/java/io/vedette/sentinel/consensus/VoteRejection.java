@@ -10,7 +10,6 @@ public enum VoteRejection {
   NODE_HAS_NEWER_TOPOLOGY("a node has a newer topology, or that of another database"),
   NO_TOPOLOGY("this sentinel started empty, and cannot tell yet which topology is the newest"),
   LEASE_PROMISED("the master to be replaced still holds a lease from this sentinel"),
-  OLD_RELEASE("the voting sentinels have changed, and the sender's release does not know that"),
   STRANGER("the sender is not a sentinel of this database");
 
   private final String text;

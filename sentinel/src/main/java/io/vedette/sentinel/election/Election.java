@@ -355,10 +355,6 @@ public final class Election {
     if (!monitor.sentinels().isKnown(request.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
-    if (ledger.accepted().sentinels().changes() > 0
-        && monitor.sentinels().hasOldRelease(request.from())) {
-      return Optional.of(VoteRejection.OLD_RELEASE);
-    }
     // Skip this check for a candidate without a topology. Such a candidate is checked when it
     // proposes a topology.
     TopologyStamp candidate = new TopologyStamp(ledger.accepted().databaseId(), request.accepted());

@@ -70,8 +70,8 @@ public final class FailoverStateMachine {
   private final Shard shard;
   private final long epoch;
   private final Reason reason;
-  private final Optional<String> successor;
-  private Optional<RecoveryRequest.Promote> promotion = Optional.empty();
+  private final Optional<CopyLocation> successor;
+  private Optional<OperatorRequest.Promote> promotion = Optional.empty();
   private FailoverState state;
 
   /**
@@ -84,7 +84,7 @@ public final class FailoverStateMachine {
       Shard shard,
       long epoch,
       Reason reason,
-      Optional<String> successor,
+      Optional<CopyLocation> successor,
       long nowMs,
       Outbox out) {
     this.config = config;
@@ -119,7 +119,7 @@ public final class FailoverStateMachine {
    * Sets the operator's choice, which applies if the master is cut off, or no copy can be elected
    * safely.
    */
-  void setPromotion(Optional<RecoveryRequest.Promote> request) {
+  void setPromotion(Optional<OperatorRequest.Promote> request) {
     promotion = request;
   }
 
@@ -248,7 +248,7 @@ public final class FailoverStateMachine {
     List<FenceAck> caughtUp =
         replicaAnswers(fencing).stream()
             .filter(answer -> shard.voters().isStaying(answer.node()))
-            .filter(answer -> successor.isEmpty() || successor.get().equals(answer.node()))
+            .filter(answer -> successor.isEmpty() || successor.get().node().equals(answer.node()))
             .filter(answer -> hasAllOf(master.progress(), answer.progress()))
             .toList();
     ReplicaSelector.select(caughtUp)

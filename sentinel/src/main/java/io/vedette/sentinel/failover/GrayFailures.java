@@ -3,6 +3,7 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
@@ -50,7 +51,8 @@ final class GrayFailures {
   Optional<Reason> assess(Shard shard, long nowMs) {
     Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
     boolean isIsolated = master.filter(report -> isIsolated(shard, report, nowMs)).isPresent();
-    boolean hasFailedDisk = master.filter(report -> hasDisk(report, DiskHealth.FAILED)).isPresent();
+    boolean hasFailedDisk =
+        master.filter(report -> report.condition().disk() == DiskHealth.FAILED).isPresent();
     if (!isIsolated && !hasFailedDisk) {
       suspicions.remove(shard.name());
       return Optional.empty();
@@ -69,7 +71,7 @@ final class GrayFailures {
   }
 
   /** Returns the replica that is to take over from a master with a failed disk. */
-  Optional<String> successor(Shard shard) {
+  Optional<CopyLocation> successor(Shard shard) {
     if (!suspicions.containsKey(shard.name())) {
       return Optional.empty();
     }
@@ -77,9 +79,9 @@ final class GrayFailures {
         .replicas()
         .successors(shard)
         .filter(report -> report.progress().isSyncedWith(shard))
-        .filter(report -> report.linkUp() && hasDisk(report, DiskHealth.OK))
+        .filter(report -> report.linkUp() && report.condition().disk() == DiskHealth.OK)
         .max(Comparator.comparingLong(report -> report.progress().appliedOffset()))
-        .map(HealthReport::node);
+        .flatMap(report -> shard.copy(report.node()));
   }
 
   /**
@@ -87,8 +89,8 @@ final class GrayFailures {
    * false if the proxies reach the master and it may continue without replicas.
    */
   private boolean isIsolated(Shard shard, HealthReport master, long nowMs) {
-    CopyCondition condition = master.condition().filter(CopyCondition::isolated).orElse(null);
-    if (condition == null
+    CopyCondition condition = master.condition();
+    if (!condition.isolated()
         || condition.inSync().minCopies() == 1
             && monitor.replicas().isReachedByProxies(shard, nowMs)) {
       return false;
@@ -117,9 +119,5 @@ final class GrayFailures {
         && quorum.hasMajorityRecovered(
             FenceQuorum.Answer.allOf(
                 monitor.replicas().disconnectedSuccessors(shard, waitMs, nowMs)));
-  }
-
-  private static boolean hasDisk(HealthReport report, DiskHealth health) {
-    return report.condition().filter(condition -> condition.disk() == health).isPresent();
   }
 }

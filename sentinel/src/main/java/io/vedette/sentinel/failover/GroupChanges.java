@@ -1,6 +1,8 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SentinelGroup.Member;
@@ -10,7 +12,6 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,32 +65,26 @@ public final class GroupChanges {
   }
 
   /** Returns the error reply; empty if the request is accepted. */
-  Optional<String> requestRemoval(String nameOrAddress, long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
-    }
+  Optional<Refusal> requestRemoval(String nameOrAddress, long nowMs) {
     SentinelGroup group = current(nowMs);
     List<Member> found = group.find(nameOrAddress);
     if (found.size() != 1) {
       return Optional.of(
-          "ERR "
-              + nameOrAddress
-              + " is not exactly one of the voting sentinels "
-              + group.members());
+          Refusal.error(
+              nameOrAddress + " is not exactly one of the voting sentinels " + group.members()));
     }
     if (group.members().size() == 1) {
       return Optional.of(
-          "ERR " + nameOrAddress + " is the only voting sentinel: add another one first");
+          Refusal.error(nameOrAddress + " is the only voting sentinel: add another one first"));
     }
-    Optional<String> obstacle =
+    Optional<Refusal> obstacle =
         conflict(nowMs).or(() -> obstacle(without(group, found.getFirst()), nowMs));
     if (obstacle.isPresent()) {
+      String reason = "cannot remove " + nameOrAddress + ": " + obstacle.get().reason();
       return Optional.of(
-          (isStarting(nowMs) ? "TRYAGAIN" : "ERR")
-              + " cannot remove "
-              + nameOrAddress
-              + ": "
-              + obstacle.get());
+          isStarting(nowMs) || obstacle.get().is(ErrorCode.TRYAGAIN)
+              ? Refusal.tryAgain(reason)
+              : Refusal.error(reason));
     }
     leaving = Optional.of(found.getFirst());
     requestedMs = nowMs;
@@ -102,18 +97,20 @@ public final class GroupChanges {
    *
    * @return the error reply; empty if the request is accepted
    */
-  Optional<String> force(long nowMs) {
+  Optional<Refusal> force(long nowMs) {
     Electorate electorate = monitor.electorate();
     if (electorate.accepted().isNone()) {
       return Optional.of(
-          "ERR no topology names the voting sentinels yet: list the remaining ones in 'sentinels', and restart them");
+          Refusal.error(
+              "no topology names the voting sentinels yet: list the remaining ones in 'sentinels', and restart them"));
     }
     if (isStarting(nowMs)) {
-      return Optional.of("TRYAGAIN this sentinel has only just started");
+      return Optional.of(Refusal.tryAgain("this sentinel has only just started"));
     }
     if (monitor.sentinels().isMajorityRunning(electorate.accepted().voters(), nowMs)) {
       return Optional.of(
-          "ERR a majority of the voting sentinels is running: use SENTINEL LEAVE to remove the others");
+          Refusal.error(
+              "a majority of the voting sentinels is running: use SENTINEL LEAVE to remove the others"));
     }
     List<Member> running = new ArrayList<>(List.of(new Member(config.control(), config.name())));
     monitor.sentinels().running(nowMs).forEach(it -> running.add(new Member(it.from(), it.name())));
@@ -140,13 +137,11 @@ public final class GroupChanges {
 
   /** Returns the group that should follow the committed one; empty if none. */
   Optional<SentinelGroup> next(long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return Optional.empty();
-    }
     SentinelGroup committed = ledger.committed().sentinels();
     SentinelGroup group = current(nowMs);
     if (committed.isNone()) {
-      // A silent sentinel may run an earlier release, so record the first group only if all
+      // A silent sentinel may list other sentinels in its file, so record the first group only if
+      // all
       // sentinels are running or a change needs it.
       List<DownVotes> running = monitor.sentinels().running(nowMs);
       boolean isDue =
@@ -163,14 +158,14 @@ public final class GroupChanges {
     Stream<SentinelGroup> admissions =
         monitor.sentinels().running(nowMs).stream()
             .filter(peer -> !group.contains(peer.from()) && !isStarting(nowMs))
-            .filter(peer -> peer.standing().filter(DownVotes.Standing::requestsToJoin).isPresent())
+            .filter(peer -> peer.standing().requestsToJoin())
             .flatMap(peer -> admit(group, peer, nowMs).stream());
     return Stream.concat(leaving.stream().map(member -> without(group, member)), admissions)
         .filter(next -> obstacle(next, nowMs).isEmpty())
         .findFirst();
   }
 
-  private Optional<String> conflict(long nowMs) {
+  private Optional<Refusal> conflict(long nowMs) {
     return ledger.committed().sentinels().isNone()
         ? monitor.sentinels().configurationConflict(nowMs)
         : Optional.empty();
@@ -200,16 +195,19 @@ public final class GroupChanges {
   }
 
   /** Returns why the voters cannot change to these now; empty if they can. */
-  private Optional<String> obstacle(SentinelGroup next, long nowMs) {
+  private Optional<Refusal> obstacle(SentinelGroup next, long nowMs) {
     if (!monitor.sentinels().isMajorityRunning(monitor.electorate().voters(), nowMs)) {
-      return Optional.of("no majority of the voting sentinels is running");
+      return Optional.of(Refusal.error("no majority of the voting sentinels is running"));
     }
     if (!monitor.sentinels().isMajorityRunning(next.voters(), nowMs)) {
-      return Optional.of("no majority of the remaining sentinels is running");
+      return Optional.of(Refusal.error("no majority of the remaining sentinels is running"));
     }
     return monitor.shardsBehindGroup().stream()
         .findFirst()
-        .map(shard -> "the master of " + shard.name() + " has not confirmed the previous change");
+        .map(
+            shard ->
+                Refusal.tryAgain(
+                    "the master of " + shard.name() + " has not confirmed the previous change"));
   }
 
   /** Returns the committed voters, with the names and settings that they report now. */
@@ -224,7 +222,7 @@ public final class GroupChanges {
     }
     for (DownVotes peer : monitor.sentinels().running(nowMs)) {
       if (names.replace(peer.from(), peer.name()) != null) {
-        peer.standing().ifPresent(standing -> files.add(standing.settings()));
+        files.add(peer.standing().settings());
       }
     }
     Map<String, Integer> settings = new TreeMap<>(AgreedSetting.allOf(config));

@@ -5,6 +5,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
@@ -181,7 +182,7 @@ public final class Leader {
         mayChangeSite(plan) ? reconciler.siteChanges().next(base, epoch, nowMs) : Optional.empty();
     if (changed.isPresent()) {
       return propose(
-          identify(changed.get(), nowMs), ReshardRequests.gone(base, changed.get()), nowMs, out);
+          identify(changed.get()), ReshardRequests.gone(base, changed.get()), nowMs, out);
     }
     for (Shard shard : plan.failovers()) {
       start(shard, Reason.FAILOVER, Optional.empty(), nowMs, out);
@@ -194,7 +195,7 @@ public final class Leader {
     }
     for (FailoverStateMachine machine : machines.values()) {
       if (machine.isActive()) {
-        machine.setPromotion(reconciler.recoveryRequests().promotion(machine.shard().name()));
+        machine.setPromotion(reconciler.operatorRequests().promotion(machine.shard().name()));
         machine.tick(nowMs, out);
         forgetFailedHandover(machine);
       }
@@ -222,7 +223,7 @@ public final class Leader {
   }
 
   private void start(
-      Shard shard, Reason reason, Optional<String> successor, long nowMs, Outbox out) {
+      Shard shard, Reason reason, Optional<CopyLocation> successor, long nowMs, Outbox out) {
     if (isStartable(shard)) {
       machines.put(
           shard.name(),
@@ -285,20 +286,16 @@ public final class Leader {
     }
     return next.equals(base) && plan.sentinels().isEmpty()
         ? Optional.empty()
-        : propose(identify(next, nowMs), released, nowMs, out);
+        : propose(identify(next), released, nowMs, out);
   }
 
   /**
    * Records the identity of the database, and of the processes that hold the data of each shard
-   * with a new epoch. Sentinels of an earlier release could not read a journal with these fields.
+   * with a new epoch.
    */
-  private Topology identify(Topology next, long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return next;
-    }
+  private Topology identify(Topology next) {
     List<Shard> shards = next.shards().stream().map(this::recordProcesses).toList();
-    // Derive the ID from the configuration, so that any leader computes the same one if an earlier
-    // release drops it.
+    // Old files have no ID. Derive it from the configuration, so that any leader computes the same.
     long id = config.sentinels().stream().map(Endpoint::toString).sorted().toList().hashCode();
     return next.withShards(shards)
         .withDatabaseId(next.databaseId() == Topology.NO_ID ? id | 1 : next.databaseId());
@@ -404,11 +401,11 @@ public final class Leader {
                 new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas())
             .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL);
     // The incarnation is a random number, so it can serve as the database ID.
-    return monitor.isUpgradeInProgress(nowMs)
-        ? created
-        : created
-            .withDatabaseId(config.incarnation() | 1)
-            .withSentinels(AgreedSetting.withNewDefaults(reconciler.groupChanges().current(nowMs)));
+    return created
+        .withDatabaseId(config.incarnation() | 1)
+        .withSentinels(
+            AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
+                .withFeatureLevel(monitor.releases().initialLevel()));
   }
 
   private Optional<Topology> propose(

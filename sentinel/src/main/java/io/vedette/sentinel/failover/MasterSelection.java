@@ -51,7 +51,7 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
    * Selects the copy that an operator has named, if exactly the copies that the operator has given
    * up are missing.
    */
-  Optional<Selected> force(RecoveryRequest.Promote request) {
+  Optional<Selected> force(OperatorRequest.Promote request) {
     Set<String> lost = request.lostNodes();
     boolean isAsSeen =
         quorum

@@ -45,7 +45,7 @@ public final class Reconciler {
    *
    * @param successor the node that is to take over; empty for any
    */
-  private record Request(long untilMs, Optional<String> successor) {}
+  private record Request(long untilMs, Optional<CopyLocation> successor) {}
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
@@ -59,8 +59,9 @@ public final class Reconciler {
 
   private final GrayFailures grayFailures;
   private final TopologyRecovery topologyRecovery;
-  private final RecoveryRequests recoveryRequests;
+  private final OperatorRequests operatorRequests;
   private final GroupChanges groupChanges;
+  private final UpgradeChanges upgradeChanges;
 
   private Optional<CopyPlacement.HandOver> placementHandover = Optional.empty();
 
@@ -81,7 +82,9 @@ public final class Reconciler {
     this.grayFailures = new GrayFailures(config, monitor);
     this.topologyRecovery = new TopologyRecovery(config, ledger, monitor);
     this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
-    this.recoveryRequests = new RecoveryRequests(ledger, monitor, topologyRecovery, groupChanges);
+    this.upgradeChanges = new UpgradeChanges(ledger, monitor);
+    this.operatorRequests =
+        new OperatorRequests(ledger, monitor, topologyRecovery, groupChanges, upgradeChanges);
   }
 
   public TopologyRecovery topologyRecovery() {
@@ -92,8 +95,8 @@ public final class Reconciler {
     return groupChanges;
   }
 
-  public RecoveryRequests recoveryRequests() {
-    return recoveryRequests;
+  public OperatorRequests operatorRequests() {
+    return operatorRequests;
   }
 
   public SiteChanges siteChanges() {
@@ -112,8 +115,9 @@ public final class Reconciler {
   public boolean hasPendingRequest() {
     return !handovers.isEmpty()
         || reshardRequests.isRequested()
-        || recoveryRequests.hasPromotions()
+        || operatorRequests.hasPromotions()
         || groupChanges.isRequested()
+        || upgradeChanges.isRequested()
         || siteChanges.isRequested();
   }
 
@@ -126,19 +130,19 @@ public final class Reconciler {
    *
    * @param successor the node that is to take over; empty for any
    */
-  public void requestHandover(String shard, Optional<String> successor, long nowMs) {
+  public void requestHandover(String shard, Optional<CopyLocation> successor, long nowMs) {
     handovers.put(shard, new Request(nowMs + config.failoverTimeoutMs(), successor));
   }
 
   /** Returns the node that is to take over in a handover; empty if any may. */
-  Optional<String> successor(Shard shard) {
+  Optional<CopyLocation> successor(Shard shard) {
     if (handovers.containsKey(shard.name())) {
       return handovers.get(shard.name()).successor();
     }
     return grayFailures.successor(shard).or(() -> placementSuccessor(shard));
   }
 
-  private Optional<String> placementSuccessor(Shard shard) {
+  private Optional<CopyLocation> placementSuccessor(Shard shard) {
     return placementHandover
         .filter(handover -> handover.shard().equals(shard.name()))
         .map(CopyPlacement.HandOver::successor);
@@ -157,8 +161,9 @@ public final class Reconciler {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs) || topologyRecovery.isUnfinished();
     handovers.values().removeIf(request -> nowMs >= request.untilMs());
-    recoveryRequests.expire(committed, nowMs);
+    operatorRequests.expire(committed, nowMs);
     groupChanges.expire(nowMs);
+    upgradeChanges.expire(nowMs);
     siteChanges.expire(committed, nowMs);
     if (topologyRecovery.isBehind()) {
       boolean isRecovered = topologyRecovery.recovered(nowMs).isPresent();
@@ -180,7 +185,7 @@ public final class Reconciler {
       if (monitor.downQuorum().isDown(shard)) {
         failovers.add(shard);
         fencedSinceMs.remove(shard.name());
-      } else if (gray == Reason.ISOLATION || recoveryRequests.promotion(shard.name()).isPresent()) {
+      } else if (gray == Reason.ISOLATION || operatorRequests.promotion(shard.name()).isPresent()) {
         isolated.add(shard);
       } else if (gray == Reason.HANDOVER
           || handovers.containsKey(shard.name())
@@ -218,22 +223,22 @@ public final class Reconciler {
     }
     monitor.replicas().evaluate(committed, nowMs);
     CopyPlacement.Plan plan =
-        copyPlacement.next(committed, recoveryRequests.forgottenNodes(), nowMs);
+        copyPlacement.next(committed, operatorRequests.forgottenNodes(), nowMs);
     placementHandover = plan.handover();
     updates = new ArrayList<>();
     for (int k = 0; k < committed.shards().size(); k++) {
       Shard before = committed.shards().get(k);
       Shard after = readdress(plan.shards().getOrDefault(before.name(), before), k, nowMs);
-      after = recordRetention(recordProcesses(after, nowMs), nowMs);
+      after = recordRetention(recordProcesses(after));
       // The archive restores what an election on a standby has lost.
       boolean isRestored = committed.site().role().isFollowing() && !before.dataLoss().isEmpty();
       after =
-          isRestored || recoveryRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
+          isRestored || operatorRequests.isAcknowledged(before) ? after.withDataLoss("") : after;
       if (after != before) {
         updates.add(new LeaderPlan.Update(before, after));
       }
     }
-    nextGroup = groupChanges.next(nowMs);
+    nextGroup = groupChanges.next(nowMs).or(() -> upgradeChanges.next(nowMs));
     placedIn = committed;
     placedAtMs = nowMs;
   }
@@ -243,7 +248,7 @@ public final class Reconciler {
    * shutdown of an earlier incarnation are then no longer trusted, even if they are restored from a
    * backup.
    */
-  private Shard recordProcesses(Shard shard, long nowMs) {
+  private Shard recordProcesses(Shard shard) {
     if (shard.voters().isChanging() || monitor.servingMaster(shard).isEmpty()) {
       return shard;
     }
@@ -255,16 +260,14 @@ public final class Reconciler {
         voters = voters.with(node, synced.get().incarnation());
       }
     }
-    return voters == shard.voters() || monitor.isUpgradeInProgress(nowMs)
-        ? shard
-        : shard.withVoters(voters);
+    return voters == shard.voters() ? shard : shard.withVoters(voters);
   }
 
   /**
    * Updates the shard's retention level from its copies' reports. Any copy can raise it, but
    * lowering it takes all of them.
    */
-  private Shard recordRetention(Shard shard, long nowMs) {
+  private Shard recordRetention(Shard shard) {
     Retention retention = Retention.CACHE;
     for (CopyLocation copy : shard.copies()) {
       Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
@@ -274,9 +277,7 @@ public final class Reconciler {
         retention = retention.max(shard.retention());
       }
     }
-    return retention == shard.retention() || monitor.isUpgradeInProgress(nowMs)
-        ? shard
-        : shard.withRetention(retention);
+    return retention == shard.retention() ? shard : shard.withRetention(retention);
   }
 
   /**

@@ -110,9 +110,6 @@ public final class TopologyAcceptor {
     if (!monitor.sentinels().isKnown(proposal.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
-    if (ledger.accepted().sentinels().isDroppedBy(proposal.topology().sentinels())) {
-      return Optional.of(VoteRejection.OLD_RELEASE);
-    }
     TopologyStamp stamp = proposal.topology().stamp();
     if (ledger.accepted().isNone() && monitor.members().hasTopologyForeignTo(stamp)) {
       return Optional.of(VoteRejection.NODE_HAS_NEWER_TOPOLOGY);

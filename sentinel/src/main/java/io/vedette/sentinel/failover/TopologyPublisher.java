@@ -74,6 +74,9 @@ public final class TopologyPublisher {
     }
     emitMoves(before, after, out);
     if (!before.sentinels().isNone()) {
+      if (!after.featureLevel().equals(before.featureLevel())) {
+        out.emit("+feature-level", after.featureLevel().toString());
+      }
       emitMissing("+sentinel-voter", after.sentinels(), before.sentinels(), out);
       emitMissing("-sentinel-voter", before.sentinels(), after.sentinels(), out);
     }

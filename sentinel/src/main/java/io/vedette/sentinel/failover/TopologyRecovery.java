@@ -7,7 +7,6 @@ import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
@@ -76,13 +75,9 @@ public final class TopologyRecovery {
   /** Requests a node's topology if it is newer, by sending the node this sentinel's own. */
   public void onAnnounce(Announce node, long nowMs, Outbox out) {
     boolean isNewer =
-        node.stored()
-            .filter(
-                stored ->
-                    ledger.accepted().isNone()
-                        ? stored.version().isNewerThan(offered.version())
-                        : stored.supersedes(ledger.accepted().stamp()))
-            .isPresent();
+        ledger.accepted().isNone()
+            ? node.stored().version().isNewerThan(offered.version())
+            : node.stored().supersedes(ledger.accepted().stamp());
     if (isNewer && nowMs >= nextRequestMs) {
       nextRequestMs = nowMs + REQUEST_MS;
       out.toNode(node.from(), new TopologyUpdate(config.control(), ledger.committed()));
@@ -190,7 +185,8 @@ public final class TopologyRecovery {
       return members.hasNewerTopologyThan(ledger.accepted().stamp());
     }
     return !offered.isNone()
-        || members.nodes().stream().anyMatch(node -> newest(node.announce()).epoch() > 0);
+        || members.nodes().stream()
+            .anyMatch(node -> node.announce().stored().version().epoch() > 0);
   }
 
   /**
@@ -224,19 +220,13 @@ public final class TopologyRecovery {
         .filter(
             topology ->
                 members.nodes().stream()
-                    .noneMatch(node -> newest(node.announce()).isNewerThan(topology.version())));
+                    .noneMatch(
+                        node ->
+                            node.announce().stored().version().isNewerThan(topology.version())));
   }
 
   /** Returns the epoch after which a recovered topology may be proposed. */
   long lastSkippedEpoch() {
     return offered.version().epoch() + SKIPPED_EPOCHS;
-  }
-
-  /**
-   * Returns the version of a node's newest topology. A node of an earlier release stores no
-   * topology, and knows one only while it runs.
-   */
-  private static TopologyVersion newest(Announce node) {
-    return node.stored().map(TopologyStamp::version).orElse(node.known());
   }
 }

@@ -199,7 +199,7 @@ public final class CopyFailureDetector {
             && report.get().progress().appliedOffset() != newReport.progress().appliedOffset();
     seenAlive = true;
     if (newReport.role() == CopyRole.MASTER) {
-      conditionAsMaster = newReport.condition();
+      conditionAsMaster = Optional.of(newReport.condition());
     }
     report = Optional.of(newReport);
     readySinceMs = wasReady ? readySinceMs : nowMs;
@@ -307,7 +307,7 @@ public final class CopyFailureDetector {
 
   /** Returns the condition in the last report, even if the copy has stopped since. */
   public Optional<CopyCondition> reportedCondition() {
-    return report.flatMap(HealthReport::condition);
+    return report.map(HealthReport::condition);
   }
 
   /** Returns the last report, unless the copy is down. */

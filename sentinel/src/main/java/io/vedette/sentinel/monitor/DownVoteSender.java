@@ -2,8 +2,8 @@ package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.runtime.Release;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -24,11 +24,13 @@ final class DownVoteSender {
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
+  private final MemberReleases releases;
   private List<DownVote> sent = List.of();
   private boolean isEmpty;
   private long dueMs = Long.MIN_VALUE;
 
-  DownVoteSender(SentinelConfig config, VoteLedger ledger) {
+  DownVoteSender(SentinelConfig config, VoteLedger ledger, MemberReleases releases) {
+    this.releases = releases;
     this.config = config;
     this.ledger = ledger;
   }
@@ -76,15 +78,14 @@ final class DownVoteSender {
             ledger.state().votedEpoch(),
             down,
             config.zone(),
-            true,
-            Optional.of(
-                new DownVotes.Standing(
-                    ledger.committed().databaseId(),
-                    requestsToJoin,
-                    AgreedSetting.allOf(config),
-                    config.sentinels(),
-                    ledger.accepted().version(),
-                    Release.VERSION)));
+            new DownVotes.Standing(
+                ledger.committed().databaseId(),
+                requestsToJoin,
+                AgreedSetting.allOf(config),
+                config.sentinels(),
+                ledger.accepted().version(),
+                ProcessRelease.OWN,
+                releases.readyLevel(nowMs)));
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

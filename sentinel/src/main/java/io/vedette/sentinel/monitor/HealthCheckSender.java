@@ -87,9 +87,7 @@ final class HealthCheckSender {
         if (!isIdle && !isScheduledNow && !isMaster && copy.report().isEmpty()) {
           // A copy gets no heartbeats before its first report, and only a master needs a lease.
           copy.skipCheck(nowMs);
-        } else if (isScheduledNow
-            || copy.revision() == HealthReport.NO_REVISION
-            || copy.isWeightDue()) {
+        } else if (isScheduledNow || copy.report().isEmpty() || copy.isWeightDue()) {
           send(shard, copy, nowMs, out);
         } else if (!isIdle
             || includesAllNodes
@@ -148,9 +146,7 @@ final class HealthCheckSender {
     SentinelGroup group = ledger.committed().sentinels();
     HealthReport report = copy.report().get();
     boolean isVoter = group.isNone() || group.contains(config.control());
-    boolean isOldRelease = report.condition().isEmpty();
-    if ((!isVoter && (isOldRelease || !group.isKnownAt(report.known())))
-        || (isOldRelease && group.changes() > 0)) {
+    if (!isVoter && !group.isKnownAt(report.known())) {
       return false;
     }
     Optional<Shard> accepted = ledger.accepted().shard(shard.name());

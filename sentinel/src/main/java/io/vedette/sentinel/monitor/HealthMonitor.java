@@ -51,6 +51,7 @@ public final class HealthMonitor {
   private final Members members = new Members();
   private final Electorate electorate;
   private final SentinelPeers peers;
+  private final MemberReleases releases;
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
   private final ReplicaFailureDetector replicas = new ReplicaFailureDetector(this);
@@ -77,9 +78,10 @@ public final class HealthMonitor {
     this.advertisedProxy = new AdvertisedProxy(config.database());
     this.electorate = new Electorate(config, ledger);
     this.peers = new SentinelPeers(config, ledger, electorate);
+    this.releases = new MemberReleases(config, ledger, members, peers, nowMs);
     this.notGrantingMs = nowMs;
     this.detector = new DownQuorum(electorate);
-    this.downVoteSender = new DownVoteSender(config, ledger);
+    this.downVoteSender = new DownVoteSender(config, ledger, releases);
     this.checks = new HealthCheckSender(config, ledger, leaseGrants, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
     this.desiredState = new DesiredState(config, ledger);
@@ -114,6 +116,10 @@ public final class HealthMonitor {
 
   public SentinelPeers sentinels() {
     return peers;
+  }
+
+  public MemberReleases releases() {
+    return releases;
   }
 
   public Electorate electorate() {
@@ -162,17 +168,6 @@ public final class HealthMonitor {
     return liveReport(shard, shard.master())
         .filter(report -> shard.isMaster(report.node(), report.incarnation()))
         .filter(report -> report.epoch() == shard.epoch() && report.leaseHeld());
-  }
-
-  /**
-   * Returns whether a sentinel or a running node has a release that does not support shard voters.
-   * A silent sentinel counts, because it may return and lead an election.
-   */
-  public boolean isUpgradeInProgress(long nowMs) {
-    return peers().stream()
-            .anyMatch(peer -> peer.last().filter(last -> !last.knowsVoters()).isPresent())
-        || members.nodes().stream()
-            .anyMatch(node -> node.isFresh(nowMs) && node.announce().stored().isEmpty());
   }
 
   /** Returns whether this sentinel has verified that the appointed master process is dead. */

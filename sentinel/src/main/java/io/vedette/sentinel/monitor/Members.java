@@ -159,12 +159,12 @@ public final class Members {
   }
 
   private Stream<TopologyStamp> storedTopologies() {
-    return nodes.values().stream().flatMap(node -> node.announce().stored().stream());
+    return nodes.values().stream().map(node -> node.announce().stored());
   }
 
   /** Returns whether the node's directory belongs to another database, so that it cannot serve. */
   public boolean isForeign(Announce node) {
-    return node.stored().filter(topology.stamp()::isForeignTo).isPresent();
+    return topology.stamp().isForeignTo(node.stored());
   }
 
   /** Returns the running nodes that can host copies, ordered by name. */

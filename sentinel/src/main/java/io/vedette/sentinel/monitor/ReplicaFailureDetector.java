@@ -106,13 +106,12 @@ public final class ReplicaFailureDetector {
 
   /** Returns what the latest reports say about a replica; no failure without a serving master. */
   public Failure failure(Shard shard, String node, long nowMs) {
-    CopyCondition master =
-        monitor.servingMaster(shard).flatMap(HealthReport::condition).orElse(null);
+    CopyCondition master = monitor.servingMaster(shard).map(HealthReport::condition).orElse(null);
     CopyFailureDetector copy = monitor.copy(shard.name(), node).orElse(null);
     if (master == null || copy == null) {
       return Failure.NONE;
     }
-    Optional<CopyCondition> own = copy.liveReport().flatMap(HealthReport::condition);
+    Optional<CopyCondition> own = copy.liveReport().map(HealthReport::condition);
     if (own.filter(it -> it.disk() == DiskHealth.FAILED).isPresent()) {
       return Failure.DISK;
     }
@@ -150,7 +149,7 @@ public final class ReplicaFailureDetector {
   private boolean isBusy(Shard shard, String node) {
     return monitor
         .liveReport(shard, node)
-        .flatMap(HealthReport::condition)
+        .map(HealthReport::condition)
         .filter(it -> it.activity() == CopyActivity.BUSY)
         .isPresent();
   }
@@ -189,10 +188,7 @@ public final class ReplicaFailureDetector {
   }
 
   private static boolean isIdle(HealthReport report) {
-    return report
-        .condition()
-        .filter(it -> !it.loading() && it.activity() == CopyActivity.IDLE)
-        .isPresent();
+    return !report.condition().loading() && report.condition().activity() == CopyActivity.IDLE;
   }
 
   /** Returns the names of the running proxies that get no answer from the shard's master. */
@@ -222,7 +218,7 @@ public final class ReplicaFailureDetector {
     InSyncReport report =
         monitor
             .liveReport(shard, shard.master())
-            .flatMap(HealthReport::condition)
+            .map(HealthReport::condition)
             .map(CopyCondition::inSync)
             .orElse(InSyncReport.NONE);
     return report.minCopies() > 0

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.TopologyStamp;
@@ -64,28 +65,21 @@ public final class SentinelPeers {
    * Describes why the configured sentinels cannot become the first group; empty if they can. If
    * configuration files list different sentinels, each list could get its own majority.
    */
-  public Optional<String> configurationConflict(long nowMs) {
+  public Optional<Refusal> configurationConflict(long nowMs) {
     Set<Endpoint> own = Set.copyOf(config.sentinels());
     for (DownVotes peer : running(nowMs)) {
-      List<Endpoint> theirs =
-          peer.standing().map(DownVotes.Standing::configured).orElse(config.sentinels());
-      if (own.contains(peer.from()) && !own.equals(Set.copyOf(theirs))) {
+
+      if (own.contains(peer.from()) && !own.equals(Set.copyOf(peer.standing().configured()))) {
         return Optional.of(
-            "the voting sentinels cannot be recorded, because 'sentinels' differs between "
-                + config.name()
-                + " and "
-                + peer.name()
-                + "; list the same sentinels in both files, and restart the one that you change");
+            Refusal.error(
+                "the voting sentinels cannot be recorded, because 'sentinels' differs between "
+                    + config.name()
+                    + " and "
+                    + peer.name()
+                    + "; list the same sentinels in both files, and restart the one that you change"));
       }
     }
     return Optional.empty();
-  }
-
-  public boolean hasOldRelease(Endpoint sentinel) {
-    return Optional.ofNullable(observed.get(sentinel))
-        .flatMap(PeerObservation::last)
-        .filter(last -> last.standing().isEmpty())
-        .isPresent();
   }
 
   /**
@@ -129,10 +123,7 @@ public final class SentinelPeers {
     TopologyStamp own = ledger.committed().stamp();
     boolean isSameDatabase =
         electorate.voters().contains(message.from())
-            || message
-                .standing()
-                .filter(it -> !own.isForeignTo(new TopologyStamp(it.databaseId(), own.version())))
-                .isPresent();
+            || !own.isForeignTo(new TopologyStamp(message.standing().databaseId(), own.version()));
     return isSameDatabase && message.database().equals(config.database())
         ? Optional.of(observed.computeIfAbsent(message.from(), PeerObservation::new))
         : Optional.empty();

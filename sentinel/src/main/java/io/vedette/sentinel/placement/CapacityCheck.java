@@ -2,6 +2,7 @@ package io.vedette.sentinel.placement;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -51,19 +52,19 @@ final class CapacityCheck {
    * Checks the memory needed for planned migrations.
    *
    * @param planned the topology that contains them
-   * @return a description of the shortage; empty if memory is sufficient or unknown
+   * @return empty if memory is sufficient or unknown
    */
-  static Optional<String> lack(Topology planned, SlotWeights weights, HealthMonitor monitor) {
+  static Optional<Refusal> refusal(Topology planned, SlotWeights weights, HealthMonitor monitor) {
     CapacityCheck capacity = new CapacityCheck(planned, weights, monitor);
     return capacity.maxBytes == CopyWeight.EVICTS
         ? Optional.empty()
         : monitor.members().nodes().stream()
             .map(Member::announce)
-            .flatMap(node -> capacity.lack(node).stream())
+            .flatMap(node -> capacity.refusal(node).stream())
             .findFirst();
   }
 
-  private Optional<String> lack(Announce node) {
+  private Optional<Refusal> refusal(Announce node) {
     long all = 0;
     long allArriving = 0;
     int copies = 0;
@@ -75,14 +76,9 @@ final class CapacityCheck {
       }
     }
     if (node.capacityBytes() > 0 && allArriving > 0 && all + allArriving > node.capacityBytes()) {
-      return Optional.of(
-          String.format(
-              Locale.ROOT,
-              "%s has capacity for %s, stores %s, and would receive %s",
-              node.name(),
-              text(node.capacityBytes()),
-              text(all),
-              text(allArriving)));
+      return shortage(
+          "%s has capacity for %s, stores %s, and would receive %s",
+          node.name(), text(node.capacityBytes()), text(all), text(allArriving));
     }
     for (Shard shard : topology.shards()) {
       long holds = bytes.get(shard.name());
@@ -91,18 +87,16 @@ final class CapacityCheck {
           && gets > 0
           && shard.copy(node.name()).isPresent()
           && holds + gets > maxBytes / copies) {
-        return Optional.of(
-            String.format(
-                Locale.ROOT,
-                "%s on %s is limited to %s (maxmemory %s shared by %d copies), stores %s,"
-                    + " and would receive %s",
-                shard.name(),
-                node.name(),
-                text(maxBytes / copies),
-                text(maxBytes),
-                copies,
-                text(holds),
-                text(gets)));
+        return shortage(
+            "%s on %s is limited to %s (maxmemory %s shared by %d copies), stores %s,"
+                + " and would receive %s",
+            shard.name(),
+            node.name(),
+            text(maxBytes / copies),
+            text(maxBytes),
+            copies,
+            text(holds),
+            text(gets));
       }
     }
     return Optional.empty();
@@ -112,5 +106,12 @@ final class CapacityCheck {
     return bytes >= 10L << 30
         ? String.format(Locale.ROOT, "%.1f GB", bytes / (double) (1L << 30))
         : String.format(Locale.ROOT, "%.1f MB", bytes / (double) (1L << 20));
+  }
+
+  private static Optional<Refusal> shortage(String format, Object... values) {
+    return Optional.of(
+        Refusal.error(
+            "not enough memory for the slots to be migrated: "
+                + String.format(Locale.ROOT, format, values)));
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.sentinel.placement;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -26,10 +27,6 @@ import java.util.stream.Stream;
  * up, {@link VoterChanges} makes it a voter in place of the old copy.
  */
 public final class CopyPlacement {
-  /** The error reply to a request that needs copies to be added or removed. */
-  public static final String UPGRADE_IN_PROGRESS =
-      "ERR shard copies cannot be added or removed while a node or sentinel runs an earlier"
-          + " release: finish the upgrade first";
 
   /**
    * @param shards the shards that change, by name
@@ -37,7 +34,7 @@ public final class CopyPlacement {
   public record Plan(Map<String, Shard> shards, Optional<HandOver> handover) {}
 
   /** A master that must move before its copy can be removed. */
-  public record HandOver(String shard, String successor) {}
+  public record HandOver(String shard, CopyLocation successor) {}
 
   /** How long after a rebalance request new nodes may receive copies without the usual delay. */
   private static final int REBALANCE_WINDOW_MS = 60_000;
@@ -68,16 +65,11 @@ public final class CopyPlacement {
    * @param forgotten nodes whose copies are removed even if nothing replaces them
    */
   public Plan next(Topology topology, Set<String> forgotten, long nowMs) {
-    return monitor.isUpgradeInProgress(nowMs)
-        ? new Plan(Map.of(), Optional.empty())
-        : new Evaluation(topology, nowMs).next(forgotten);
+    return new Evaluation(topology, nowMs).next(forgotten);
   }
 
   /** Returns why a node's copies cannot be moved away; empty if they can. */
-  public Optional<String> rejectionReason(Topology topology, String name, long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return Optional.of(UPGRADE_IN_PROGRESS);
-    }
+  public Optional<Refusal> refusal(Topology topology, String name, long nowMs) {
     Evaluation current = new Evaluation(topology, nowMs);
     for (Shard shard : topology.shardsOn(name)) {
       long others =
@@ -85,12 +77,13 @@ public final class CopyPlacement {
       if (others < current.copies.wanted()
           && current.home(shard, node -> !node.name().equals(name)).isEmpty()) {
         return Optional.of(
-            "ERR removing "
-                + name
-                + " would leave too few nodes for "
-                + monitor.desiredState().replicas()
-                + " replicas per shard: add a node first, or run CONFIG SET replicas "
-                + (others - 1));
+            Refusal.error(
+                "removing "
+                    + name
+                    + " would leave too few nodes for "
+                    + monitor.desiredState().replicas()
+                    + " replicas per shard: add a node first, or run CONFIG SET replicas "
+                    + (others - 1)));
       }
     }
     return Optional.empty();
@@ -227,7 +220,7 @@ public final class CopyPlacement {
     }
 
     /** Chooses the eligible node with the fewest masters. */
-    private Optional<String> successor(Shard shard) {
+    private Optional<CopyLocation> successor(Shard shard) {
       ToLongFunction<String> masters =
           node -> topology.shards().stream().filter(s -> s.master().equals(node)).count();
       return copies.staying(shard).stream()
@@ -235,7 +228,8 @@ public final class CopyPlacement {
           .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
           .filter(it -> it.linkUp() && it.priority() != 0 && it.progress().isSyncedWith(shard))
           .map(HealthReport::node)
-          .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()));
+          .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()))
+          .flatMap(shard::copy);
     }
 
     /**

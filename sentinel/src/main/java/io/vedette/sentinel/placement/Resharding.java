@@ -3,6 +3,8 @@ package io.vedette.sentinel.placement;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -47,24 +49,25 @@ public final class Resharding {
    *
    * @param shards the new shard count, or {@link #SAME}
    */
-  public Optional<String> rejectionReason(Topology topology, int shards, long nowMs) {
+  public Optional<Refusal> refusal(Topology topology, int shards, long nowMs) {
     if (topology.isNone()) {
-      return Optional.of("ERR the database has no shards yet");
+      return Optional.of(Refusal.error("the database has no shards yet"));
     }
     if (topology.site().role() != SiteRole.PRIMARY) {
       return Optional.of(
-          "ERR only the primary site can be resharded; a standby takes its shards from the archive");
+          Refusal.error(
+              "only the primary site can be resharded; a standby takes its shards from the archive"));
     }
     if (shards != SAME && (shards < 1 || shards > Topology.MAX_SHARDS)) {
-      return Optional.of("ERR the number of shards must be between 1 and " + Topology.MAX_SHARDS);
+      return Optional.of(
+          Refusal.error("the number of shards must be between 1 and " + Topology.MAX_SHARDS));
     }
     if (!topology.moves().isEmpty()) {
       return Optional.of(
-          "INPROG slot migration is already in progress: wait for it to finish, or run"
-              + " SENTINEL RESHARD CANCEL");
-    }
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
+          Refusal.of(
+              ErrorCode.INPROG,
+              "slot migration is already in progress: wait for it to finish, or run"
+                  + " SENTINEL RESHARD CANCEL"));
     }
     List<String> silent = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
@@ -73,25 +76,26 @@ public final class Resharding {
       }
     }
     return silent.isEmpty()
-        ? failedAttempts(topology, shards, nowMs)
+        ? planRefusal(topology, shards, nowMs)
         : Optional.of(
-            "ERR slot migration requires all sentinels; these have not reported yet: "
-                + String.join(", ", silent));
+            Refusal.error(
+                "slot migration requires all sentinels; these have not reported yet: "
+                    + String.join(", ", silent)));
   }
 
-  private Optional<String> failedAttempts(Topology topology, int shards, long nowMs) {
+  private Optional<Refusal> planRefusal(Topology topology, int shards, long nowMs) {
     Optional<SlotWeights> weights = weights(topology);
     if (shards == SAME && weights.isEmpty()) {
       return Optional.of(
-          "ERR not all masters have reported their slot statistics yet: try again later");
+          Refusal.error(
+              "not all masters have reported their slot statistics yet: try again later"));
     }
     Topology next = begin(topology, shards, 0, nowMs);
     if (shards == SAME && next.moves().isEmpty()) {
-      return Optional.of("BALANCED " + ShardImbalance.of(topology, monitor).text());
+      return Optional.of(
+          Refusal.of(ErrorCode.BALANCED, ShardImbalance.of(topology, monitor).text()));
     }
-    return weights
-        .flatMap(known -> CapacityCheck.lack(next, known, monitor))
-        .map(lack -> "ERR not enough memory for the slots to be migrated: " + lack);
+    return weights.flatMap(known -> CapacityCheck.refusal(next, known, monitor));
   }
 
   private Optional<SlotWeights> weights(Topology topology) {

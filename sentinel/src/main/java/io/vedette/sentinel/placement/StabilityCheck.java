@@ -83,6 +83,6 @@ final class StabilityCheck {
         .flatMap(CopyFailureDetector::liveReport)
         .filter(told -> told.epoch() == shard.epoch())
         // Rebalancing must not move a master back to a copy whose disk is unhealthy.
-        .filter(told -> told.condition().filter(it -> it.disk() != DiskHealth.OK).isEmpty());
+        .filter(told -> told.condition().disk() == DiskHealth.OK);
   }
 }

@@ -47,8 +47,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
               node -> voters.outOfSync().contains(node) && isAcknowledging(shard, master, node))) {
         return shard.withVoters(voters.changingTo(Set.of()));
       }
-      if (master.known().equals(known)
-          && master.condition().filter(CopyCondition::nextVotersReady).isPresent()) {
+      if (master.known().equals(known) && master.condition().nextVotersReady()) {
         return shard.withVotersChanged();
       }
       // Cancel a change that cannot finish, because writes need a majority of both sets while it
@@ -57,7 +56,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           ? shard
           : shard.withVoters(voters.changingTo(Set.of()));
     }
-    InSyncReport inSync = inSync(master);
+    InSyncReport inSync = master.condition().inSync();
     Set<String> available = available(shard);
     if (inSync.minCopies() > 0
         && available.size() >= inSync.minCopies()
@@ -80,10 +79,6 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     return next.equals(voters.nodes()) || !hasMajority(shard, master, next)
         ? shard
         : shard.withVoters(voters.changingTo(next));
-  }
-
-  private static InSyncReport inSync(HealthReport master) {
-    return master.condition().map(CopyCondition::inSync).orElse(InSyncReport.NONE);
   }
 
   /**
@@ -121,8 +116,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   }
 
   private boolean isAcknowledging(Shard shard, HealthReport master, String node) {
-    return master.condition().filter(it -> it.receivesAcksFrom(node)).isPresent()
-        && isUsable(shard, node);
+    return master.condition().receivesAcksFrom(node) && isUsable(shard, node);
   }
 
   private boolean isRedundant(Shard shard, String learner, Set<String> target) {
@@ -194,7 +188,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         && copies
             .monitor()
             .liveReport(shard, node)
-            .flatMap(HealthReport::condition)
+            .map(HealthReport::condition)
             .map(CopyCondition::disk)
             .filter(disk -> disk != DiskHealth.FAILED)
             .isPresent();

@@ -116,11 +116,9 @@ final class RedisSentinelActor {
         sentinelCore.onResolved(host, address, nowMs);
         waiting.ifPresent(command -> reply(command, nowMs));
       }
-      case Subcommand command ->
-          sentinelCore
-              .hostNeededBy(command.args())
-              .ifPresentOrElse(
-                  host -> outside.lookUp(host, Optional.of(command)), () -> reply(command, nowMs));
+      case Subcommand command when sentinelCore.needsLookup(command.args()) ->
+          outside.lookUp(command.args().get(RedisSentinelCore.MONITOR_HOST), Optional.of(command));
+      case Subcommand command -> reply(command, nowMs);
       case UsersChanged _ -> saveUsers(outside.takeUnsavedUsers());
       case GetMasterNames query -> query.replyTo().tell(List.copyOf(sentinelCore.names()));
       case GetStats query -> query.replyTo().tell(stats(nowMs));

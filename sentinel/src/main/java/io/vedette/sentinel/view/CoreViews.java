@@ -5,12 +5,12 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.runtime.Release;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -27,6 +27,7 @@ import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.monitor.Tilt;
+import io.vedette.sentinel.view.StateMaps.FailoverPhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -137,21 +138,23 @@ public final class CoreViews implements SentinelViews {
         knownPeers());
   }
 
-  private Optional<String> failoverState(String shard) {
+  private Optional<FailoverPhase> failoverState(String shard) {
     Optional<FailoverState> state =
         leader.flatMap(l -> l.machine(shard)).map(FailoverStateMachine::state);
     if (state.isPresent()) {
       switch (state.get()) {
         case FailoverState.Fencing _ -> {
-          return Optional.of("select_slave");
+          return Optional.of(FailoverPhase.SELECT_SLAVE);
         }
         case FailoverState.Selected _ -> {
-          return Optional.of("wait_promotion");
+          return Optional.of(FailoverPhase.WAIT_PROMOTION);
         }
         case FailoverState.Promoted _, FailoverState.Aborted _ -> {}
       }
     }
-    return resyncTracker.isInProgress(shard) ? Optional.of("reconf_slaves") : Optional.empty();
+    return resyncTracker.isInProgress(shard)
+        ? Optional.of(FailoverPhase.RECONF_SLAVES)
+        : Optional.empty();
   }
 
   private int knownPeers() {
@@ -308,26 +311,24 @@ public final class CoreViews implements SentinelViews {
     return monitor.desiredState().leaving();
   }
 
-  /**
-   * Returns the leaving nodes with this one added.
-   *
-   * @throws IllegalArgumentException with the error reply, if the node cannot be removed
-   */
+  /** Returns why a node cannot be removed; empty if it can. */
+  public Optional<Refusal> removalRefusal(String node) {
+    return monitor.members().node(node).isEmpty() && topology().shardsOn(node).isEmpty()
+        ? Optional.of(Refusal.error("no such node: " + node))
+        : reconciler.copyPlacement().refusal(topology(), node, nowMs);
+  }
+
+  /** Returns the leaving nodes with this one added. */
   public LeavingNodes leavingWith(String node) {
-    Optional<Member> known = monitor.members().node(node);
-    Optional<Announce> freshAnnounce =
-        known.filter(member -> member.isFresh(nowMs)).map(Member::announce);
-    if (known.isEmpty() && topology().shardsOn(node).isEmpty()) {
-      throw new IllegalArgumentException("ERR no such node: " + node);
-    }
-    reconciler
-        .copyPlacement()
-        .rejectionReason(topology(), node, nowMs)
-        .ifPresent(
-            reason -> {
-              throw new IllegalArgumentException(reason);
-            });
-    return leaving().with(node, freshAnnounce.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+    return leaving()
+        .with(
+            node,
+            monitor
+                .members()
+                .node(node)
+                .filter(member -> member.isFresh(nowMs))
+                .map(member -> member.announce().incarnation())
+                .orElse(LeavingNodes.ANY));
   }
 
   @Override
@@ -407,7 +408,7 @@ public final class CoreViews implements SentinelViews {
         "",
         monitor.members().membership(config.control()),
         config.zone(),
-        Notices.NONE.withRelease(Release.VERSION));
+        Notices.NONE);
   }
 
   private ProcessView describe(DownVotes peer, boolean isAlive) {
@@ -421,7 +422,7 @@ public final class CoreViews implements SentinelViews {
         "",
         monitor.members().membership(peer.from()),
         peer.zone(),
-        Notices.NONE.withRelease(peer.standing().map(DownVotes.Standing::release).orElse("")));
+        Notices.NONE.withRelease(peer.standing().release()));
   }
 
   private ProcessView describe(Member member) {

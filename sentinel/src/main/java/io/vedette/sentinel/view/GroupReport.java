@@ -1,6 +1,8 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SentinelGroup.Member;
 import io.vedette.sentinel.config.AgreedSetting;
@@ -22,11 +24,17 @@ import java.util.TreeSet;
  *
  * @param voters the voting sentinels; their names are empty until a topology records them
  * @param hasMajority whether a majority of the voters is running
- * @param problems sentinels that run without a vote, and voters that have never been heard
+ * @param problems processes that are too old, sentinels that run without a vote, and voters that
+ *     have never been heard
+ * @param upgradeObstacles what prevents a raise of the feature level, apart from a hold
  * @param warnings configuration files that disagree with the agreed settings
  */
 public record GroupReport(
-    List<Member> voters, boolean hasMajority, List<String> problems, List<String> warnings) {
+    List<Member> voters,
+    boolean hasMajority,
+    List<String> problems,
+    List<String> warnings,
+    List<String> upgradeObstacles) {
   /**
    * @param isStarting whether a running voter may not have been heard yet
    */
@@ -42,16 +50,15 @@ public record GroupReport(
           configured,
           hasMajority,
           List.of(),
-          monitor.sentinels().configurationConflict(nowMs).stream().toList());
+          monitor.sentinels().configurationConflict(nowMs).stream().map(Refusal::reason).toList(),
+          monitor.releases().obstacles(nowMs));
     }
     Map<Member, Map<String, Integer>> files = new LinkedHashMap<>();
     files.put(new Member(config.control(), config.name()), AgreedSetting.allOf(config));
     for (DownVotes peer : monitor.sentinels().running(nowMs)) {
-      files.put(
-          new Member(peer.from(), peer.name()),
-          peer.standing().map(DownVotes.Standing::settings).orElse(Map.of()));
+      files.put(new Member(peer.from(), peer.name()), peer.standing().settings());
     }
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(monitor.releases().refusedProcesses(nowMs));
     if (!hasMajority && !isStarting) {
       problems.add(
           "no majority of the voting sentinels "
@@ -78,7 +85,13 @@ public record GroupReport(
       }
     }
     return new GroupReport(
-        group.members(), hasMajority, problems, disagreements(files, monitor.desiredState()));
+        group.members(),
+        hasMajority,
+        problems,
+        disagreements(files, monitor.desiredState()),
+        group.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)
+            ? List.of()
+            : monitor.releases().obstacles(nowMs));
   }
 
   private static List<String> disagreements(

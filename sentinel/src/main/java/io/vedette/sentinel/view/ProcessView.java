@@ -27,13 +27,7 @@ public record ProcessView(
     Optional<KnownMember> member,
     String zone,
     Notices notices) {
-  /**
-   * Returns the release that it runs; empty if that is not known. Earlier releases report it only
-   * through the membership, which a process joins up to a minute after its start.
-   */
   public String release() {
-    return notices.release().isEmpty()
-        ? member.map(KnownMember::release).orElse("")
-        : notices.release();
+    return notices.release().version();
   }
 }

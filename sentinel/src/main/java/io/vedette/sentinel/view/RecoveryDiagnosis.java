@@ -165,7 +165,7 @@ final class RecoveryDiagnosis {
   private static boolean isInFullResync(CopyFailureDetector copy) {
     return copy.liveReport()
         .filter(report -> !report.linkUp())
-        .flatMap(HealthReport::condition)
+        .map(HealthReport::condition)
         .filter(condition -> condition.activity() == CopyActivity.REPLICATING)
         .isPresent();
   }
@@ -220,7 +220,7 @@ final class RecoveryDiagnosis {
     int voters = shard.voters().nodes().size();
     monitor
         .servingMaster(shard)
-        .flatMap(HealthReport::condition)
+        .map(HealthReport::condition)
         .filter(
             master ->
                 master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)

@@ -21,6 +21,13 @@ import java.util.SequencedMap;
  * check takes the place of both PING and INFO.
  */
 final class StateMaps {
+  /** The values of Redis Sentinel's field {@code failover-state}. */
+  enum FailoverPhase {
+    SELECT_SLAVE,
+    WAIT_PROMOTION,
+    RECONF_SLAVES
+  }
+
   private static final String NO_RUN_ID = "";
 
   private final SentinelConfig config;
@@ -40,7 +47,7 @@ final class StateMaps {
       Shard shard,
       Optional<CopyFailureDetector> seen,
       long objectivelyDownSinceMs,
-      Optional<String> failoverState,
+      Optional<FailoverPhase> failoverState,
       int otherSentinels) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     StringBuilder flags = new StringBuilder();
@@ -49,7 +56,8 @@ final class StateMaps {
     seen.filter(copy -> isDisconnected(copy)).ifPresent(copy -> flags.append(",disconnected"));
     failoverState.ifPresent(state -> flags.append(",failover_in_progress"));
     identity(map, shard.name(), shard.masterCopy().endpoint(), runId(seen), flags.toString());
-    failoverState.ifPresent(state -> map.put("failover-state", state));
+    failoverState.ifPresent(
+        state -> map.put("failover-state", state.name().toLowerCase(Locale.ROOT)));
     pings(map, seen);
     if (objectivelyDownSinceMs >= 0) {
       map.put("o-down-time", Long.toString(nowMs - objectivelyDownSinceMs));

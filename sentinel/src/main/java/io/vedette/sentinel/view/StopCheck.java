@@ -2,6 +2,7 @@ package io.vedette.sentinel.view;
 
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -57,11 +58,11 @@ public final class StopCheck {
   }
 
   /** Returns why the member must not stop now; empty if it may. */
-  public Optional<String> rejectionReason(SentinelViews views, Endpoint member, long nowMs) {
-    return rejectionReason(groups(views, member), member, nowMs);
+  public Optional<Refusal> refusal(SentinelViews views, Endpoint member, long nowMs) {
+    return refusal(groups(views, member), member, nowMs);
   }
 
-  Optional<String> rejectionReason(List<Group> groups, Endpoint member, long nowMs) {
+  Optional<Refusal> refusal(List<Group> groups, Endpoint member, long nowMs) {
     requests.values().removeIf(old -> nowMs - old.lastMs > STOPPED_MS);
     List<Group> own =
         groups.stream()
@@ -78,7 +79,7 @@ public final class StopCheck {
     requests.put(member, new Requests(firstMs, nowMs));
     return own.stream()
         .filter(group -> needsEveryHealthyMember(group) && !isStopping(group, firstMs))
-        .map(StopCheck::describe)
+        .map(group -> Refusal.tryAgain(describe(group)))
         .findFirst();
   }
 
@@ -161,8 +162,6 @@ public final class StopCheck {
 
   private static boolean isWorking(CopyView copy) {
     HealthReport report = copy.report().orElseThrow();
-    return !copy.down()
-        && report.linkUp()
-        && report.condition().stream().noneMatch(it -> it.disk() == DiskHealth.FAILED);
+    return !copy.down() && report.linkUp() && report.condition().disk() != DiskHealth.FAILED;
   }
 }

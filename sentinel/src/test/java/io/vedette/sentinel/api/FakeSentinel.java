@@ -17,7 +17,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.backup.BackupConfig;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.CopyView;
@@ -67,18 +67,19 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public void reshard(int shards, Consumer<Optional<String>> answer) {
-    thread.execute(() -> answer.accept(Optional.of("ERR no " + shards + " shards here")));
+  public void reshard(int shards, Consumer<Optional<Refusal>> answer) {
+    thread.execute(
+        () -> answer.accept(Optional.of(Refusal.error("no " + shards + " shards here"))));
   }
 
   @Override
-  public void recover(RecoveryRequest request, Consumer<Optional<String>> answer) {
-    answer.accept(Optional.of("ERR refused " + request));
+  public void submit(OperatorRequest request, Consumer<Optional<Refusal>> answer) {
+    answer.accept(Optional.of(Refusal.error("refused " + request)));
   }
 
   @Override
   public GroupReport group() {
-    return new GroupReport(List.of(), true, List.of(), List.of());
+    return new GroupReport(List.of(), true, List.of(), List.of(), List.of());
   }
 
   @Override
@@ -107,12 +108,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public void planRemoval(String node, Consumer<LeavingNodes> accepted, Consumer<String> rejected) {
-    if (node.equals("node-1")) {
-      accepted.accept(leaving().with(node, 17));
-    } else {
-      rejected.accept("ERR no such node: " + node);
-    }
+  public void planRemoval(String node, Consumer<RemovalPlan> answer) {
+    answer.accept(
+        new RemovalPlan(
+            Optional.of(Refusal.error("no such node: " + node)).filter(_ -> !node.equals("node-1")),
+            leaving().with(node, 17)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.runtime.Release;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,7 +164,7 @@ class SentinelApiTest {
         .startsWith("[\"epoch\", :3, \"revision\", :1, \"shards\", [[\"name\", \"shard-0\"")
         .contains("\"slots\", \"0-16383\", \"epoch\", :3, \"master\", [\"node\", \"node-1\"")
         .contains("\"processes\", [[\"role\", \"node\", \"name\", \"node-1\", \"pid\", :42")
-        .contains("\"alive\", :1, \"silent-ms\", :4000, \"release\", \"1.2\"")
+        .contains("\"alive\", :1, \"silent-ms\", :4000, \"release\", \"" + Release.VERSION)
         .containsPattern(
             "\"membership\", \"unreachable\", \"membership-ms\", :[0-9]+, \"zone\", \"a\"]")
         .contains("\"shards-at-risk\", [\"shard-0\"], \"quorum-at-risk\", :0")

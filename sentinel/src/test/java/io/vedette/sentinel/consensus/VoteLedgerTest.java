@@ -153,6 +153,6 @@ class VoteLedgerTest {
         .isEqualTo(LedgerState.EMPTY);
     byte[] foreign = LedgerCodec.encode(state);
     foreign[0] = 9;
-    assertThatThrownBy(() -> LedgerCodec.decodeState(foreign)).hasMessageContaining("version 9");
+    assertThatThrownBy(() -> LedgerCodec.decodeState(foreign)).hasMessageContaining("level 9");
   }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +36,14 @@ class PeerObservationTest {
           0,
           List.of(new DownVote("shard-0", "node-1", 1, false)),
           "",
-          true,
-          Optional.empty());
+          new DownVotes.Standing(
+              0,
+              false,
+              Map.of(),
+              List.of(),
+              TopologyVersion.NONE,
+              ProcessRelease.OWN,
+              FeatureLevel.SUPPORTED));
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

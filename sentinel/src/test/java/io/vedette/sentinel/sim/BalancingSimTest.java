@@ -2,6 +2,7 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.Topology;
@@ -28,7 +29,7 @@ class BalancingSimTest {
 
   private static Optional<String> reshard(Cluster cluster, int shards) {
     SimSentinel sentinel = cluster.sentinels.values().iterator().next();
-    return sentinel.core.requestReshard(shards, sentinel.clockMs());
+    return sentinel.core.requestReshard(shards, sentinel.clockMs()).map(Refusal::reply);
   }
 
   private static void awaitRest(Cluster cluster) {

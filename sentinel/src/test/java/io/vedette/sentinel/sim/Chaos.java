@@ -2,7 +2,7 @@ package io.vedette.sentinel.sim;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -199,8 +199,7 @@ final class Chaos {
         for (SimSentinel sentinel : cluster.sentinels.values()) {
           if (sentinel.isUp() && !sentinel.isPaused()) {
             String address = any(cluster.sentinels.keySet()).toString();
-            sentinel.core.requestRecovery(
-                new RecoveryRequest.RemoveSentinel(address), sentinel.clockMs());
+            sentinel.core.submit(new OperatorRequest.RemoveSentinel(address), sentinel.clockMs());
           }
         }
       }

@@ -162,9 +162,6 @@ class ChaosSimTest {
 
   private static long run(Scenario scenario, long seed) {
     Cluster cluster = scenario.cluster(seed);
-    for (SimNode node : cluster.nodes.values()) {
-      node.mixesReleases = seed % 3 == 2;
-    }
     try {
       cluster.startAll();
       assertThat(cluster.awaitHealthy(10_000)).as("first placement").isNotNegative();

@@ -2,14 +2,13 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.control.message.Propose;
-import io.vedette.control.message.TopologyUpdate;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.TopologyVersion;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.consensus.LedgerState;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.GroupReport;
 import io.vedette.testkit.Seeds;
 import java.util.HashSet;
@@ -60,12 +59,12 @@ class GroupChangeSimTest {
     return added;
   }
 
-  private Optional<String> request(int port, RecoveryRequest request) {
-    return sentinel(port).core.requestRecovery(request, sentinel(port).clockMs());
+  private Optional<String> request(int port, OperatorRequest request) {
+    return sentinel(port).core.submit(request, sentinel(port).clockMs()).map(Refusal::reply);
   }
 
   private Optional<String> remove(int askedPort, String name) {
-    return request(askedPort, new RecoveryRequest.RemoveSentinel(name));
+    return request(askedPort, new OperatorRequest.RemoveSentinel(name));
   }
 
   private GroupReport report(int port) {
@@ -106,17 +105,6 @@ class GroupChangeSimTest {
     }
     assertThat(voters()).hasSize(count).allMatch(name -> name.startsWith("new-"));
     assertFailoverWorks();
-  }
-
-  @Test
-  void aMasterThatIgnoresTheGroupGetsNoLeaseAfterAChange() {
-    start(1, 3);
-    add("sentinel-4", 2);
-    runWithoutWritePause(4_000);
-    SimNode master = cluster.masterNode("shard-0");
-    master.ignoresGroup = true;
-    cluster.world.runFor(3_000);
-    assertThat(master.copies.get("shard-0").mayWrite()).isFalse();
   }
 
   @Test
@@ -173,7 +161,7 @@ class GroupChangeSimTest {
     sentinel(3).crash();
     cluster.world.runFor(2_000);
     assertThat(remove(1, "sentinel-2").orElseThrow()).contains("no majority of the remaining");
-    assertThat(request(1, new RecoveryRequest.ForceSentinels()).orElseThrow())
+    assertThat(request(1, new OperatorRequest.ForceSentinels()).orElseThrow())
         .contains("use SENTINEL LEAVE");
     assertThat(remove(1, "sentinel-3")).isEmpty();
     runWithoutWritePause(1_000);
@@ -203,7 +191,7 @@ class GroupChangeSimTest {
     add("sentinel-4", 2);
     cluster.world.runFor(6_000);
     assertThat(report(3).problems()).anyMatch(it -> it.contains("recover --forget-sentinels"));
-    assertThat(request(3, new RecoveryRequest.ForceSentinels())).isEmpty();
+    assertThat(request(3, new OperatorRequest.ForceSentinels())).isEmpty();
     cluster.world.runFor(1_000);
     assertThat(voters()).containsExactly("sentinel-3", "sentinel-4");
     runWithoutWritePause(1_000);
@@ -295,33 +283,26 @@ class GroupChangeSimTest {
   }
 
   @Test
-  void aReleaseWithoutGroupsCannotUndoAChange() {
-    start(1, 3);
-    add("sentinel-4", 2);
-    cluster.world.runFor(4_000);
-    Topology changed = cluster.topology();
-    Topology stripped =
-        changed
-            .withSentinels(SentinelGroup.NONE)
-            .at(new TopologyVersion(changed.version().epoch() + 1, 1));
-    sentinel(1).receive(new Propose(sentinel(3).control, stripped, List.of()));
-    sentinel(1).receive(new TopologyUpdate(sentinel(3).control, stripped));
-    assertThat(sentinel(1).core.ledger().accepted()).isEqualTo(changed);
-  }
-
-  @Test
   void anUpgradeRecordsTheGroupOnlyWhenTheFilesAgree() {
     cluster = new Cluster(1, 3, 3, 2, 2);
     cluster.quorum = 1;
-    cluster.node("node-1").awaitsUpgrade = true;
     cluster.startAll();
     cluster.world.runFor(5_000);
+    // Restart all processes on files that have no group.
+    cluster.world.processes.values().forEach(Process::crash);
+    Topology old = cluster.topology().withSentinels(SentinelGroup.NONE);
+    cluster.nodes.values().forEach(node -> node.stored = old);
+    cluster
+        .sentinels
+        .values()
+        .forEach(
+            it ->
+                it.replaceLedger(
+                    new LedgerState(it.durable().votedEpoch(), it.durable().votedFor(), old, old)));
+    cluster.invariants.forgetTopologies();
     SimSentinel odd = sentinel(1);
-    odd.crash();
     odd.config = cluster.configure("sentinel-1", odd.control, cluster.contacts.subList(0, 2), 2);
-    odd.start();
-    cluster.world.runFor(2_000);
-    cluster.node("node-1").awaitsUpgrade = false;
+    cluster.startAll();
     cluster.world.runFor(15_000);
     assertThat(voters()).isEmpty();
     assertThat(report(2).warnings()).singleElement().asString().contains("'sentinels' differs");

@@ -14,13 +14,10 @@ class HeartbeatSimTest {
   private static final String SHARD = "shard-0";
 
   /** Runs a test on idle clusters, at a different phase of the check interval for each seed. */
-  private static void forIdleClusters(
-      int shards, boolean mixesReleases, BiConsumer<Cluster, SimNode> test) {
+  private static void forIdleClusters(int shards, BiConsumer<Cluster, SimNode> test) {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = new Cluster(seed, 3, 3, shards, 2);
-      for (SimNode node : cluster.nodes.values()) {
-        node.mixesReleases = mixesReleases;
-      }
+
       try {
         cluster.startAll();
         assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
@@ -51,7 +48,6 @@ class HeartbeatSimTest {
   private static void assertReplacedWithin(int limitMs, Consumer<SimNode> fault) {
     forIdleClusters(
         1,
-        false,
         (cluster, master) -> {
           fault.accept(master);
           cluster.world.runFor(limitMs);
@@ -63,7 +59,6 @@ class HeartbeatSimTest {
   void aNodeGetsOneHeartbeatPerRoundForAllItsCopies() {
     forIdleClusters(
         6,
-        false,
         (cluster, master) -> {
           runWhileWritable(cluster, master, 10_000);
           assertThat(master.heartbeats).as("3 sentinels, 50 rounds").isBetween(147, 150);
@@ -76,7 +71,6 @@ class HeartbeatSimTest {
   void aNodeWithoutMastersOrWritesGetsHalfAsManyHeartbeats() {
     forIdleClusters(
         1,
-        false,
         (cluster, master) -> {
           cluster.world.runFor(1_000);
           assertThat(cluster.nodes.values())
@@ -103,7 +97,6 @@ class HeartbeatSimTest {
   void aSkippedRoundIsNotShownAsAnUnansweredPing() {
     forIdleClusters(
         1,
-        false,
         (cluster, _) -> {
           cluster.isWriting = false;
           cluster.world.runFor(1_000);
@@ -116,24 +109,9 @@ class HeartbeatSimTest {
   }
 
   @Test
-  void aNodeOfThePreviousReleaseGetsOnlySingleChecks() {
-    forIdleClusters(
-        3,
-        true,
-        (cluster, master) -> {
-          runWhileWritable(cluster, master, 3_000);
-          for (SimNode node : cluster.nodes.values()) {
-            assertThat(node.heartbeats == 0).isEqualTo(node.isPreviousRelease());
-          }
-          assertNoEvents(cluster);
-        });
-  }
-
-  @Test
   void aMasterKeepsItsLeaseThroughAShortPartition() {
     forIdleClusters(
         1,
-        false,
         (cluster, master) -> {
           cluster.world.isolate(master.control);
           runWhileWritable(cluster, master, 300);
@@ -147,7 +125,6 @@ class HeartbeatSimTest {
   void aBusyMasterKeepsItsLease() {
     forIdleClusters(
         1,
-        false,
         (cluster, master) -> {
           Topology before = cluster.topology();
           master.beBusy(9_000);
@@ -160,7 +137,6 @@ class HeartbeatSimTest {
   void aChangedReportReachesIdleSentinels() {
     forIdleClusters(
         1,
-        false,
         (cluster, _) -> {
           cluster.nodes.values().forEach(node -> node.announced = false);
           cluster.world.runFor(520);

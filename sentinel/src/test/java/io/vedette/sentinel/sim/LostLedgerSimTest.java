@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.testkit.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,8 +103,7 @@ class LostLedgerSimTest {
     SimSentinel asked = sentinels.getLast();
     assertThat(asked.core.views(asked.clockMs()).recovery().silentNodes())
         .containsExactly("node-3");
-    assertThat(asked.core.requestRecovery(new RecoveryRequest.AdoptTopology(), asked.clockMs()))
-        .isEmpty();
+    assertThat(asked.core.submit(new OperatorRequest.AdoptTopology(), asked.clockMs())).isEmpty();
     cluster.world.runFor(3_000);
     assertThat(cluster.topology().shards()).hasSize(2);
     assertRecovers(1);

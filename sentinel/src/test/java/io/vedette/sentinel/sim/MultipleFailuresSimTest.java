@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.testkit.Seeds;
 import java.util.Optional;
@@ -46,9 +47,9 @@ class MultipleFailuresSimTest {
     return sentinel(cluster).core.views(sentinel(cluster).clockMs()).recovery();
   }
 
-  private static Optional<String> recover(Cluster cluster, RecoveryRequest request) {
+  private static Optional<String> recover(Cluster cluster, OperatorRequest request) {
     Optional<String> refusal =
-        sentinel(cluster).core.requestRecovery(request, sentinel(cluster).clockMs());
+        sentinel(cluster).core.submit(request, sentinel(cluster).clockMs()).map(Refusal::reply);
     cluster.world.runFor(4_000);
     return refusal;
   }
@@ -160,7 +161,7 @@ class MultipleFailuresSimTest {
         .singleElement()
         .asString()
         .contains("node-1 or node-2");
-    assertThat(recover(cluster, new RecoveryRequest.Acknowledge())).isEmpty();
+    assertThat(recover(cluster, new OperatorRequest.Acknowledge())).isEmpty();
     assertThat(report(cluster).dataLosses()).isEmpty();
   }
 
@@ -176,18 +177,18 @@ class MultipleFailuresSimTest {
   void anOperatorPromotesTheSurvivor() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 4, 3, Retention.DISK, 0);
-      assertThat(recover(cluster, new RecoveryRequest.Promote(SHARD, "node-3", Set.of())))
+      assertThat(recover(cluster, new OperatorRequest.Promote(SHARD, "node-3", Set.of())))
           .isPresent();
       cluster.isWriting = false;
       cluster.world.runFor(500);
       fail(cluster, "stopped silent intact");
       Set<String> lost = Set.of("node-1", "node-2");
       cluster.world.runFor(10_000);
-      assertThat(recover(cluster, new RecoveryRequest.Promote(SHARD, "node-1", lost))).isPresent();
-      assertThat(recover(cluster, new RecoveryRequest.Promote(SHARD, "node-3", Set.of("node-1"))))
+      assertThat(recover(cluster, new OperatorRequest.Promote(SHARD, "node-1", lost))).isPresent();
+      assertThat(recover(cluster, new OperatorRequest.Promote(SHARD, "node-3", Set.of("node-1"))))
           .as("node-2 is not given up")
           .isPresent();
-      assertThat(recover(cluster, new RecoveryRequest.Promote(SHARD, "node-3", lost))).isEmpty();
+      assertThat(recover(cluster, new OperatorRequest.Promote(SHARD, "node-3", lost))).isEmpty();
       assertThat(shard(cluster).master()).as("seed %d, %s", seed, cluster).isEqualTo("node-3");
       assertThat(shard(cluster).voters().nodes()).containsExactly("node-3", "node-4");
       assertThat(report(cluster).dataLosses()).hasSize(1);
@@ -200,11 +201,11 @@ class MultipleFailuresSimTest {
   void anOperatorForgetsTwoLostReplicas() {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
-      assertThat(recover(cluster, new RecoveryRequest.Forget(Set.of("node-2")))).isPresent();
+      assertThat(recover(cluster, new OperatorRequest.Forget(Set.of("node-2")))).isPresent();
       fail(cluster, "intact stopped silent");
       cluster.world.runFor(3_000);
       assertThat(report(cluster).blocked()).singleElement().matches(it -> it.hasMaster());
-      assertThat(recover(cluster, new RecoveryRequest.Forget(Set.of("node-2", "node-3"))))
+      assertThat(recover(cluster, new OperatorRequest.Forget(Set.of("node-2", "node-3"))))
           .isEmpty();
       assertThat(shard(cluster).copies()).as("seed %d, %s", seed, cluster).hasSize(1);
       assertKeepsAcknowledged(cluster, seed);
@@ -280,7 +281,7 @@ class MultipleFailuresSimTest {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       fail(cluster, "intact stopped stopped");
       cluster.world.runFor(3_000);
-      assertThat(recover(cluster, new RecoveryRequest.Forget(Set.of("node-2", "node-3"))))
+      assertThat(recover(cluster, new OperatorRequest.Forget(Set.of("node-2", "node-3"))))
           .isEmpty();
       cluster.node("node-1").crash();
       cluster.world.runFor(500);
@@ -289,7 +290,7 @@ class MultipleFailuresSimTest {
       assertThat(shard(cluster).master()).as("seed %d, %s", seed, cluster).isEqualTo("node-1");
 
       assertThat(
-              recover(cluster, new RecoveryRequest.Promote("shard-0", "node-2", Set.of("node-1"))))
+              recover(cluster, new OperatorRequest.Promote("shard-0", "node-2", Set.of("node-1"))))
           .isEmpty();
       assertThat(shard(cluster).master()).as("seed %d, %s", seed, cluster).isEqualTo("node-2");
     }

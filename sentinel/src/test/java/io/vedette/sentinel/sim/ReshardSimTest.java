@@ -2,6 +2,7 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -143,6 +144,6 @@ class ReshardSimTest {
   void rejectsMoreShardsThanAScanCursorCanAddress() {
     SimSentinel sentinel = ready(1, 1).sentinels.values().iterator().next();
     assertThat(sentinel.core.requestReshard(1_025, sentinel.clockMs()))
-        .contains("ERR the number of shards must be between 1 and 1024");
+        .contains(Refusal.error("the number of shards must be between 1 and 1024"));
   }
 }

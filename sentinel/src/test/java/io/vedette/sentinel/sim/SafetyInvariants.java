@@ -120,6 +120,12 @@ final class SafetyInvariants {
         .toList();
   }
 
+  /** Forgets the topologies that were sent, because the test has rewritten all files. */
+  void forgetTopologies() {
+    committed.clear();
+    proposals.clear();
+  }
+
   /** Forgets what a sentinel has promised, because its directory was replaced. */
   void onLedgerLost(SimSentinel sentinel) {
     epochs.remove(sentinel.control);

@@ -8,9 +8,9 @@ import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
-import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -20,7 +20,6 @@ import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.runtime.Release;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -40,9 +39,6 @@ final class SimNode extends Process {
   final int portBase;
   final Map<String, SimCopy> copies = new LinkedHashMap<>();
 
-  /** Whether the node reports like release 0.4, which does not know the sentinel group. */
-  boolean ignoresGroup;
-
   final Map<String, SimCopy.Files> disk = new HashMap<>();
   Topology known = Topology.none();
   long incarnation;
@@ -54,11 +50,7 @@ final class SimNode extends Process {
   String zone = "";
   boolean missesTopologies;
 
-  /** Whether it announces itself like a release without sentinel groups. */
-  boolean awaitsUpgrade;
-
-  /** Whether about half of its processes do not understand heartbeats. */
-  boolean mixesReleases;
+  ProcessRelease release = ProcessRelease.OWN;
 
   /** {@code replica-announced} of its copies. */
   boolean announced = true;
@@ -171,11 +163,7 @@ final class SimNode extends Process {
                 known.version())
             .withCapacity(cluster.roomBytes)
             .withZone(zone);
-    return awaitsUpgrade
-        ? announce
-        : announce
-            .withStored(stored.stamp())
-            .withNotices(Notices.NONE.withRelease(Release.VERSION));
+    return announce.withStored(stored.stamp()).withNotices(Notices.NONE.withRelease(release));
   }
 
   /** Asks one sentinel to have its masters handed over. */
@@ -184,30 +172,6 @@ final class SimNode extends Process {
   }
 
   void toSentinel(Endpoint to, ToSentinel message) {
-    if (message instanceof HealthReport report && ignoresGroup) {
-      send(
-          to,
-          report.with(
-              new HealthReport.More(
-                  true, report.moves(), report.weight(), report.revision(), Optional.empty())));
-      return;
-    }
-    send(
-        to,
-        message instanceof HealthReport report && isPreviousRelease()
-            ? report.withRevision(HealthReport.NO_REVISION)
-            : message);
-  }
-
-  /**
-   * Whether this process simulates the previous release. That depends on the incarnation, so a
-   * restart can be an upgrade or a rollback.
-   */
-  boolean isPreviousRelease() {
-    return mixesReleases && incarnation % 2 == 0;
-  }
-
-  private void send(Endpoint to, ToSentinel message) {
     SimSentinel sentinel = cluster.sentinels.get(to);
     world.send(control, to, () -> sentinel.receive(message));
   }
@@ -215,20 +179,22 @@ final class SimNode extends Process {
   void receive(ToMember message) {
     world.note(message);
     switch (message) {
+      case TopologyUpdate(_, Topology topology)
+          when !release.featureLevel().isAtLeast(topology.featureLevel()) -> {
+        // The codec rejects the message.
+      }
       case TopologyUpdate(Endpoint from, Topology topology) -> {
         if (topology.isNone() || stored.stamp().supersedes(topology.stamp())) {
-          send(from, new TopologyUpdate(control, stored));
+          toSentinel(from, new TopologyUpdate(control, stored));
         } else if (!missesTopologies) {
           obey(topology);
         }
       }
       case Heartbeat heartbeat -> {
         heartbeats++;
-        if (!isPreviousRelease() && !ignoresGroup) {
-          heartbeat
-              .reply(check -> responder(check.shard()).onHeartbeat(check, leaseMs()))
-              .ifPresent(reply -> send(heartbeat.from(), reply));
-        }
+        heartbeat
+            .reply(check -> responder(check.shard()).onHeartbeat(check, leaseMs()))
+            .ifPresent(reply -> toSentinel(heartbeat.from(), reply));
       }
       case HealthCheck check -> {
         checks++;

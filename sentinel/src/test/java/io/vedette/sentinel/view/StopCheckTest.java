@@ -28,9 +28,7 @@ class StopCheckTest {
   }
 
   private boolean mayStop(int member, String health, long nowMs) {
-    return check
-        .rejectionReason(List.of(group("shard-0", health)), control(member), nowMs)
-        .isEmpty();
+    return check.refusal(List.of(group("shard-0", health)), control(member), nowMs).isEmpty();
   }
 
   @ParameterizedTest
@@ -54,9 +52,9 @@ class StopCheckTest {
   @Test
   void theObjectionNamesTheGroupAndItsMissingMembers() {
     List<StopCheck.Group> groups = List.of(group("shard-0", "+++"), group("shard-1", "+--"));
-    assertThat(check.rejectionReason(groups, control(0), 0).orElseThrow())
+    assertThat(check.refusal(groups, control(0), 0).orElseThrow().reason())
         .contains("shard-1", "node-1, node-2");
-    assertThat(check.rejectionReason(groups, control(7), 0)).isEmpty();
+    assertThat(check.refusal(groups, control(7), 0)).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ReshardClient;
+import io.vedette.protocol.resp.Refusal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -56,7 +57,7 @@ final class ReshardCommand implements Callable<Integer> {
     if (reshardTarget.cancels) {
       moves.cancel();
     } else if (reshardTarget.balances) {
-      Optional<String> balanced = moves.balance();
+      Optional<String> balanced = moves.balance().map(Refusal::reason);
       if (balanced.isPresent()) {
         System.out.println("no slots to move: " + balanced.get());
         return 0;

@@ -17,6 +17,7 @@ import io.vedette.cluster.view.MemberView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.cluster.view.SiteClient;
+import io.vedette.cluster.view.UpgradeView;
 import io.vedette.cluster.view.ZoneView;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.json.Json;
@@ -49,6 +50,10 @@ final class StatusReport {
     root.put(
         "votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList());
     root.put("dataLosses", view.recovery().dataLosses());
+    root.put("featureLevel", view.upgrade().map(it -> it.level().number()).orElse(null));
+    root.put("upgradeHeld", view.upgrade().map(UpgradeView::isHeld).orElse(false));
+    root.put("rollbackPossible", view.upgrade().map(UpgradeView::isRollbackPossible).orElse(null));
+    root.put("upgradeWaitingFor", view.upgrade().map(UpgradeView::waitingFor).orElse(List.of()));
     root.put("backups", backups(view).json());
     root.put("site", site(view).json());
     root.put("ready", view.missing().isEmpty());
@@ -151,6 +156,14 @@ final class StatusReport {
           .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
           .append('\n');
     }
+    view.upgrade()
+        .ifPresent(
+            upgrade -> {
+              out.append("upgrade    ").append(upgrade.summary()).append('\n');
+              upgrade
+                  .waitingFor()
+                  .forEach(line -> out.append("           waiting: ").append(line).append('\n'));
+            });
     view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));

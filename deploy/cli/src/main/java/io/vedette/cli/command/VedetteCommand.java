@@ -19,6 +19,7 @@ import picocli.CommandLine.ParameterException;
       LocalClusterCommands.Status.class,
       LocalClusterCommands.Down.class,
       RestartCommand.class,
+      UpgradeCommand.class,
       HandoverCommand.class,
       LeaveCommand.class,
       RecoverCommand.class,

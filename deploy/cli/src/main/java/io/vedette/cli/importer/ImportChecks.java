@@ -2,6 +2,7 @@ package io.vedette.cli.importer;
 
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.resp.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class ImportChecks {
     for (String name : List.of("DUMP", "TYPE", "PTTL", "EXISTS")) {
       // The key may belong to another master, or be outside the user's key patterns.
       if (server.call(name, key) instanceof Reply.Failure failure
-          && !failure.code().equals("MOVED")
+          && !failure.is(ErrorCode.MOVED)
           && !failure.message().contains(" key")) {
         throw new ClusterException(
             server.endpoint()

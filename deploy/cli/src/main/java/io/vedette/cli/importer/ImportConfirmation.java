@@ -1,6 +1,8 @@
 package io.vedette.cli.importer;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,8 +55,9 @@ public final class ImportConfirmation {
       Reply unconfirmed = null;
       for (Reply reply : replies) {
         if (reply instanceof Reply.Failure error
-            && (error.code().equals("NOREPLICAS")
-                || error.code().equals("UNKNOWN") && error.message().contains("confirm-writes"))) {
+            && (error.is(ErrorCode.NOREPLICAS)
+                || error.refusal() instanceof Refusal.Unconfirmed unknown
+                    && unknown.wasExecuted())) {
           unconfirmed = error;
         }
       }

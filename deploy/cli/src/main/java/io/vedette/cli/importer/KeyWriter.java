@@ -3,6 +3,7 @@ package io.vedette.cli.importer;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.protocol.resp.ErrorCode;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,11 +65,9 @@ final class KeyWriter implements Closeable {
         if (!(replies.get(i) instanceof Reply.Failure error)) {
           continue;
         }
-        isOutOfMemory |= error.code().equals("OOM");
+        isOutOfMemory |= error.is(ErrorCode.OOM);
         // A target can reject an MSET and still accept its keys one by one.
-        if (isRetryable(error)
-            || error.code().equals("OOM")
-            || isFirst && isMergeable(sent.get(i))) {
+        if (isRetryable(error) || error.is(ErrorCode.OOM) || isFirst && isMergeable(sent.get(i))) {
           remaining.add(sent.get(i));
           failure = failure == null ? rejection(sent.get(i).key(), error) : failure;
         } else if (sent.get(i).content() instanceof DumpedKey.Payload) {

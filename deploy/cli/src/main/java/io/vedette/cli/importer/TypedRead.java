@@ -4,6 +4,7 @@ import io.vedette.cli.client.CommandChannel;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.stream.StreamVisitor.Id;
+import io.vedette.protocol.resp.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ final class TypedRead {
       command.addAll(fields);
       Reply reply = server.ask(database, List.of(command)).getFirst();
       // A server that does not know the command has no expiring fields.
-      if (reply instanceof Reply.Failure failure && failure.code().equals("NOPERM")) {
+      if (reply instanceof Reply.Failure failure && failure.is(ErrorCode.NOPERM)) {
         throw new ClusterException("HPEXPIRETIME: " + failure.message());
       }
       for (int i = 0; i < fields.size(); i++) {

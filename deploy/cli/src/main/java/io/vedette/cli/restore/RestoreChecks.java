@@ -4,6 +4,7 @@ import io.vedette.cli.importer.ReconnectingClient;
 import io.vedette.cli.importer.TargetLimits;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.resp.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class RestoreChecks {
           if (target.call("FUNCTION", "LOAD", "REPLACE", dryRun(source))
                   instanceof Reply.Failure failure
               && !failure.text().contains(UNDEFINED_VARIABLE)
-              && !failure.code().equals("OOM")) {
+              && !failure.is(ErrorCode.OOM)) {
             throw new ClusterException(
                 target.endpoint()
                     + " cannot load the function library '"

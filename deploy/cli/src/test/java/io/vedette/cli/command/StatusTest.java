@@ -56,7 +56,6 @@ class StatusTest {
     }
   }
 
-  /** An earlier release knows a release only from the membership, which lags behind a restart. */
   @Test
   void theReleaseOfAProcessIsShownBeforeItIsAMember() throws IOException {
     try (ScriptedProcess earlier = new ScriptedProcess();
@@ -64,13 +63,13 @@ class StatusTest {
         ScriptedProcess node = new ScriptedProcess()) {
       List<?> byEarlier =
           List.of(
-              node.entry("node", "node-1", true, membership("", "none")),
+              node.entry("node", "node-1", true, membership("2.0", "none")),
               earlier.entry("sentinel", "sentinel-1", true, membership("1.0", "member")),
-              upgraded.entry("sentinel", "sentinel-2", true, membership("1.0", "left")));
+              upgraded.entry("sentinel", "sentinel-2", true, membership("2.0", "left")));
       List<?> byUpgraded =
           List.of(
               node.entry("node", "node-1", true, membership("2.0", "none")),
-              earlier.entry("sentinel", "sentinel-1", true, membership("", "none")),
+              earlier.entry("sentinel", "sentinel-1", true, membership("1.0", "none")),
               upgraded.entry("sentinel", "sentinel-2", true, membership("2.0", "none")));
       earlier.answerAsSentinel(_ -> List.of("processes", byEarlier));
       upgraded.answerAsSentinel(_ -> List.of("processes", byUpgraded));

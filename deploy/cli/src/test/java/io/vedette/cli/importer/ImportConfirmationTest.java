@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class ImportConfirmationTest {
   private static final Reply OK = new Reply.Text("OK");
   private static final Reply NO_REPLICAS = new Reply.Failure("NOREPLICAS Not enough good replicas");
-  private static final Reply TIMED_OUT = new Reply.Failure("UNKNOWN confirm-writes was not met");
+  private static final Reply TIMED_OUT =
+      new Reply.Failure("UNKNOWN The command was executed, but confirm-writes was not met");
 
   private final List<String> log = new ArrayList<>();
   private final ImportConfirmation confirmation = new ImportConfirmation(log::add);

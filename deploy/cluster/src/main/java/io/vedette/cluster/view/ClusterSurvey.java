@@ -102,6 +102,7 @@ public final class ClusterSurvey {
         latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
         any.map(SentinelReport::recovery).orElse(RecoveryView.NONE),
         any.map(SentinelReport::group).orElse(GroupView.NONE),
+        UpgradeView.newest(reports),
         NoticeView.of(reports),
         any.map(SentinelReport::moves).orElse(List.of()));
   }

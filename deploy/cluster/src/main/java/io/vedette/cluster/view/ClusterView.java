@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param members membership state, by role and name
  * @param zoneWarnings what the loss of a zone would cost; these do not affect readiness
  * @param recovery what keeps the cluster from healing itself; a data loss does not affect readiness
+ * @param upgrade empty if no sentinel has a topology
  * @param moves the running and planned slot migrations
  */
 public record ClusterView(
@@ -37,6 +38,7 @@ public record ClusterView(
     List<String> zoneWarnings,
     RecoveryView recovery,
     GroupView group,
+    Optional<UpgradeView> upgrade,
     NoticeView notices,
     List<ReshardClient.Move> moves) {
   /**

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The voting sentinels, as one sentinel reports them.
  *
- * @param voters empty if the sentinel runs an earlier release
+ * @param voters empty if no sentinel responds
  * @param problems these affect readiness, unlike the warnings
  */
 public record GroupView(

@@ -30,57 +30,43 @@ public record MemberView(String release, String state, long forMs, String zone) 
       for (Reply member : report.members()) {
         Map<String, Reply> fields = member.fields();
         for (Reply role : fields.get("roles").items()) {
-          views.merge(key(role.text(), fields.get("name").text()), of(fields), MemberView::newer);
+          views.merge(
+              key(role.text(), fields.get("name").text()), of(report, fields), MemberView::newer);
         }
       }
       // A restarted process replaces the former member of the same name.
       for (Reply process : report.processes()) {
         Map<String, Reply> fields = process.fields();
-        views.put(key(fields.get("role").text(), fields.get("name").text()), of(fields));
+        views.put(key(fields.get("role").text(), fields.get("name").text()), of(report, fields));
       }
       views.values().removeIf(view -> view.state.equals(NONE.state));
       views.forEach((key, view) -> latest.merge(key, view, MemberView::newer));
     }
-    releases(reports)
-        .forEach(
-            (key, release) -> latest.put(key, latest.getOrDefault(key, NONE).withRelease(release)));
-    return latest;
-  }
-
-  /**
-   * Returns the releases of the running processes. A sentinel's report about itself takes
-   * precedence, because an older sentinel may still report the release that ran before a restart.
-   */
-  private static Map<String, String> releases(List<SentinelReport> reports) {
-    Map<String, String> releases = new HashMap<>();
+    // Heartbeats carry the release, and arrive long before a restarted process joins the
+    // membership.
     for (SentinelReport report : reports) {
       for (Reply process : report.processes()) {
         Map<String, Reply> fields = process.fields();
-        String release = of(fields).release;
-        if (!release.isEmpty() && fields.get("alive").equals(new Reply.Number(1))) {
-          boolean isOwn = SentinelReport.address(fields).equals(report.from());
-          releases.merge(
+        if (fields.get("alive").equals(new Reply.Number(1))) {
+          latest.merge(
               key(fields.get("role").text(), fields.get("name").text()),
-              release,
-              (known, reported) -> isOwn ? reported : known);
+              of(report, fields),
+              (known, heard) ->
+                  new MemberView(heard.release, known.state, known.forMs, known.zone));
         }
       }
     }
-    return releases;
+    return latest;
   }
 
-  private MemberView withRelease(String version) {
-    return new MemberView(version, state, forMs, zone);
-  }
-
-  /** Sentinels of earlier releases omit some or all of these fields. */
-  private static MemberView of(Map<String, Reply> fields) {
-    if (!(fields.get("membership-ms") instanceof Reply.Number(long forMs))) {
-      return NONE;
-    }
-    String zone = fields.containsKey("zone") ? fields.get("zone").text() : "";
-    return new MemberView(
-        fields.get("release").text(), fields.get("membership").text(), forMs, zone);
+  private static MemberView of(SentinelReport report, Map<String, Reply> fields) {
+    return fields.get("membership-ms") instanceof Reply.Number(long forMs)
+        ? new MemberView(
+            report.release(fields),
+            fields.get("membership").text(),
+            forMs,
+            fields.getOrDefault("zone", new Reply.Nil()).text())
+        : NONE;
   }
 
   private MemberView newer(MemberView other) {

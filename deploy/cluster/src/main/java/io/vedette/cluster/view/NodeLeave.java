@@ -1,17 +1,14 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
+import static io.vedette.cluster.view.SentinelRequests.nowMs;
+
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -21,13 +18,12 @@ import java.util.stream.Stream;
  */
 public final class NodeLeave {
   private static final int POLL_MS = 100;
-  private static final int TIMEOUT_MS = 2_000;
 
   /** A process announces its shutdown shortly before it exits and releases its ports. */
   private static final int EXIT_GRACE_MS = 3_000;
 
   private final ClusterInventory inventory;
-  private final List<Address> sentinels;
+  private final SentinelRequests sentinels;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
@@ -36,7 +32,7 @@ public final class NodeLeave {
 
   public NodeLeave(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.inventory = inventory;
-    this.sentinels = new ArrayList<>(inventory.sentinels());
+    this.sentinels = new SentinelRequests(inventory);
     this.timeout = timeout;
     this.progress = progress;
   }
@@ -45,15 +41,16 @@ public final class NodeLeave {
   public void begin(String node) {
     Map<String, Reply> before = topology();
     // A sentinel that has restarted does not know a lost node without copies.
-    for (int i = 1; i < sentinels.size() && !isKnown(node, before); i++) {
-      Collections.rotate(sentinels, -1);
+    for (int i = 1; i < inventory.sentinels().size() && !isKnown(node, before); i++) {
+      sentinels.rotate();
       before = topology();
     }
     isLost = !isAlive(node, before);
-    Optional<String> refusal = send("LEAVE", node);
+    Reply reply = sentinels.call("SENTINEL", "LEAVE", node);
     // The request may have taken effect at a sentinel whose reply was lost.
-    if (refusal.isPresent() && (!isKnown(node, before) || isKnown(node, topology()))) {
-      throw new ClusterException(refusal.get());
+    if (reply instanceof Reply.Failure failure
+        && (!isKnown(node, before) || isKnown(node, topology()))) {
+      throw new ClusterException(failure.refusal().reason());
     }
   }
 
@@ -64,18 +61,9 @@ public final class NodeLeave {
 
   /** Cancels the removal. The node keeps its remaining copies. */
   public void cancel(String node) {
-    Optional<String> refusal = send("STAY", node);
-    if (refusal.isPresent()) {
-      throw new ClusterException(refusal.get());
+    if (sentinels.call("SENTINEL", "STAY", node) instanceof Reply.Failure failure) {
+      throw new ClusterException(failure.refusal().reason());
     }
-  }
-
-  /** Returns the reason for a refusal; empty if the request is accepted. */
-  private Optional<String> send(String subcommand, String node) {
-    Reply reply = ask(sentinel -> sentinel.call("SENTINEL", subcommand, node));
-    return reply instanceof Reply.Failure(String message)
-        ? Optional.of(message.substring(message.indexOf(' ') + 1))
-        : Optional.empty();
   }
 
   /** Waits until the node has no copies and its process has exited. */
@@ -91,7 +79,7 @@ public final class NodeLeave {
         if (isLost) {
           // The lost node's incarnation may be unknown. Cancel, so that a new node can use its
           // name. A refusal means that the request is cancelled already.
-          send("STAY", node);
+          sentinels.call("SENTINEL", "STAY", node);
         }
         return;
       }
@@ -118,7 +106,7 @@ public final class NodeLeave {
   }
 
   private Map<String, Reply> topology() {
-    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields());
+    return sentinels.call("SENTINEL", "TOPOLOGY").fields();
   }
 
   private static List<String> shardsOn(String node, Map<String, Reply> topology) {
@@ -154,25 +142,5 @@ public final class NodeLeave {
         .map(Reply::fields)
         .filter(member -> member.get("name").is(node) && member.get("membership").is("left"))
         .anyMatch(member -> Long.parseLong(member.get("membership-ms").text()) < EXIT_GRACE_MS);
-  }
-
-  private interface Question<T> {
-    T ask(RespClient sentinel) throws IOException;
-  }
-
-  private <T> T ask(Question<T> question) {
-    String refusal = "no sentinel is known";
-    for (Address address : sentinels) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
-        return question.ask(sentinel);
-      } catch (IOException e) {
-        refusal = address + ": " + e.getMessage();
-      }
-    }
-    throw new ClusterException("cannot reach a sentinel: " + refusal);
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

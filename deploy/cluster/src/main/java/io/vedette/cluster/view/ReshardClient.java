@@ -1,11 +1,12 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
+import static io.vedette.cluster.view.SentinelRequests.nowMs;
+
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import java.io.IOException;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,6 @@ import java.util.function.Consumer;
 
 /** Starts, cancels and monitors resharding through the sentinels. Blocking and not thread-safe. */
 public final class ReshardClient {
-  private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 200;
   private static final int REPORT_INTERVAL_MS = 1_000;
 
@@ -48,11 +48,11 @@ public final class ReshardClient {
     }
   }
 
-  private final ClusterInventory inventory;
+  private final SentinelRequests sentinels;
   private final Consumer<String> progress;
 
   public ReshardClient(ClusterInventory inventory, Consumer<String> progress) {
-    this.inventory = inventory;
+    this.sentinels = new SentinelRequests(inventory);
     this.progress = progress;
   }
 
@@ -62,7 +62,7 @@ public final class ReshardClient {
   }
 
   private Map<String, Reply> topology() {
-    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(), "query slot migrations");
+    return sentinels.call("SENTINEL", "TOPOLOGY").fields();
   }
 
   static List<Move> moves(Map<String, Reply> topology) {
@@ -92,10 +92,10 @@ public final class ReshardClient {
    *
    * @return why no slots move; empty if it has started
    */
-  public Optional<String> balance() {
+  public Optional<Refusal> balance() {
     Reply reply = order("BALANCE");
-    if (reply instanceof Reply.Failure(String message) && message.startsWith("BALANCED ")) {
-      return Optional.of(reason(message));
+    if (reply instanceof Reply.Failure failure && failure.is(ErrorCode.BALANCED)) {
+      return Optional.of(failure.refusal());
     }
     check(reply);
     long startMs = nowMs();
@@ -110,17 +110,13 @@ public final class ReshardClient {
   }
 
   private Reply order(String what) {
-    return ask(sentinel -> sentinel.call("SENTINEL", "RESHARD", what), "request resharding");
+    return sentinels.call("SENTINEL", "RESHARD", what);
   }
 
   private static void check(Reply reply) {
-    if (reply instanceof Reply.Failure(String message)) {
-      throw new ClusterException(reason(message));
+    if (reply instanceof Reply.Failure failure) {
+      throw new ClusterException(failure.refusal().reason());
     }
-  }
-
-  private static String reason(String message) {
-    return message.substring(message.indexOf(' ') + 1);
   }
 
   /**
@@ -161,25 +157,5 @@ public final class ReshardClient {
       lines.add(planned + " more planned");
     }
     return String.join("; ", lines);
-  }
-
-  private interface Question<T> {
-    T ask(RespClient sentinel) throws IOException;
-  }
-
-  private <T> T ask(Question<T> question, String what) {
-    String refusal = "no sentinel is known";
-    for (Address address : inventory.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
-        return question.ask(sentinel);
-      } catch (IOException e) {
-        refusal = address + ": " + e.getMessage();
-      }
-    }
-    throw new ClusterException("cannot reach a sentinel to " + what + ": " + refusal);
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

@@ -10,6 +10,7 @@ import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.control.message.ProcessRelease;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ record SentinelReport(
     List<String> zoneWarnings,
     RecoveryView recovery,
     GroupView group,
+    Optional<UpgradeView> upgrade,
     List<ReshardClient.Move> moves,
     Map<String, Reply> settings) {
   /** Orders reports from the oldest topology to the newest. */
@@ -48,6 +50,9 @@ record SentinelReport(
       Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
 
   private static final int TIMEOUT_MS = 2000;
+
+  /** Tells release 0.6 from 0.5, whose version number it reports. */
+  private static final String DIRECTIVE_OF_0_6 = "majority-election-after-milliseconds";
 
   /** Queries a sentinel. A connection failure is returned as a result, not thrown. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
@@ -79,8 +84,11 @@ record SentinelReport(
               .toList(),
           RecoveryView.of(replyFields.get("recovery")),
           GroupView.of(replyFields.get("sentinels")),
+          UpgradeView.of(replyFields.get("upgrade")),
           ReshardClient.moves(replyFields),
-          client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
+          client
+              .call("SENTINEL", "CONFIG", "GET", "shards", "replicas", DIRECTIVE_OF_0_6)
+              .fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isUnresponsive(e), String.valueOf(e.getMessage()));
     }
@@ -100,6 +108,7 @@ record SentinelReport(
         List.of(),
         RecoveryView.NONE,
         GroupView.NONE,
+        Optional.empty(),
         List.of(),
         Map.of());
   }
@@ -107,6 +116,14 @@ record SentinelReport(
   /** Returns the report of the sentinel with the newest topology; empty if none has answered. */
   static Optional<SentinelReport> newest(List<SentinelReport> reports) {
     return reports.stream().filter(SentinelReport::isReachable).max(AGE);
+  }
+
+  /** Returns the release of one of the {@link #processes} or {@link #members}. */
+  String release(Map<String, Reply> process) {
+    String reported = process.get("release").text();
+    return reported.equals("0.5.0") && settings.containsKey(DIRECTIVE_OF_0_6)
+        ? ProcessRelease.RELEASE_0_6.version()
+        : reported;
   }
 
   boolean isReachable() {

@@ -36,6 +36,7 @@ class ClusterViewTest {
             List.of(),
             RecoveryView.NONE,
             GroupView.NONE,
+            Optional.empty(),
             NoticeView.of(List.of()),
             List.of())
         .missing();

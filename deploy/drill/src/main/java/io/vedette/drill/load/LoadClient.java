@@ -5,6 +5,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.drill.load.WriteLog.ClientError;
 import io.vedette.drill.load.WriteLog.Page;
+import io.vedette.protocol.resp.ErrorCode;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class LoadClient implements LoadThreads.Client {
   private void recordReply(Write write, Reply reply) {
     write.answered(reply, System.nanoTime());
     note(reply, false);
-    if (reply instanceof Reply.Failure failure && failure.code().equals("READONLY")) {
+    if (reply.is(ErrorCode.READONLY) || reply.is(ErrorCode.READONLY_SITE)) {
       connection.close();
     }
   }

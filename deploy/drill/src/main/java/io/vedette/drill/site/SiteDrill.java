@@ -9,6 +9,7 @@ import io.vedette.cluster.view.SiteClient;
 import io.vedette.drill.report.SiteDrillReport;
 import io.vedette.drill.report.SiteDrillReport.Result;
 import io.vedette.drill.site.SiteWrites.Transaction;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
@@ -95,7 +96,7 @@ public final class SiteDrill {
 
   private List<Transaction> loseFirstSite() throws IOException {
     require(
-        second.call("SET", "drill:probe", "1").text().startsWith("READONLY"),
+        second.call("SET", "drill:probe", "1").is(ErrorCode.READONLY_SITE),
         "the standby accepts writes");
     long killedNs;
     try (SiteLoad _ = new SiteLoad(List.of(first.proxy()), writes, lastId)) {

@@ -7,6 +7,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.load.LazyConnection;
+import io.vedette.protocol.resp.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ final class ChaosConnection implements AutoCloseable {
 
   private void noteError(Reply.Failure failure) {
     lastError = failure.message();
-    errors.accept(failure.code().equals("ERR") ? failure.message() : failure.code());
+    errors.accept(failure.is(ErrorCode.ERR) ? failure.message() : failure.code());
   }
 
   private Result disconnect(Outcome outcome, String error) {

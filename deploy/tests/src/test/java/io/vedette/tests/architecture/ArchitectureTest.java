@@ -259,6 +259,24 @@ class ArchitectureTest {
             .haveRawReturnType(String.class));
   }
 
+  /** An optional text cannot tell a caller whether a request is refused or may succeed later. */
+  @Test
+  void theSentinelReturnsNoOptionalText() {
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> type.getPackageName().startsWith("io.vedette.sentinel"))
+                .filter(type -> !type.isRecord())
+                .flatMap(type -> type.getMethods().stream())
+                .filter(
+                    method ->
+                        method
+                            .getReturnType()
+                            .getName()
+                            .equals("java.util.Optional<java.lang.String>"))
+                .map(JavaCodeUnit::getFullName))
+        .isEmpty();
+  }
+
   /** Covers each field whose type is named like a state and declared in the same package. */
   @Test
   void everyProtocolStateIsSetByOneMethodThatChecksTheTransition() {

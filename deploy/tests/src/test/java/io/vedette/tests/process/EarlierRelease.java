@@ -15,8 +15,7 @@ import java.util.List;
  * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
-  /** Release 0.6 has the version number of 0.5. */
-  static final String REPORTED_VERSION = "0.5.0";
+  static final String VERSION = "0.6.0";
 
   private static final String COMMIT = "b4d558768c2e802be9575747f47c4395e74f5688";
 

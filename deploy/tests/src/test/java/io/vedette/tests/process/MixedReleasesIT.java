@@ -11,6 +11,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
@@ -20,53 +21,139 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a rolling upgrade from an earlier release, with failovers between the releases in both
- * directions.
+ * Tests a rolling upgrade from the previous release and a rollback to it, under writes and with
+ * failovers between the releases in both directions.
  */
 class MixedReleasesIT {
   private static final int WRITES = 100;
   private static final int SHARDS = 4;
+  private static final Duration WRITE_INTERVAL = Duration.ofMillis(20);
 
   private final Launcher earlier = EarlierRelease.launcher();
   private final Launcher current = Launcher.ofCheckout();
   private final List<String> confirmed = new ArrayList<>();
+  private final List<String> continuous = new ArrayList<>();
   private TestDeployment cluster;
   private long transfers;
 
   @Test
-  void aClusterKeepsServingDuringARollingUpgrade() throws Exception {
+  void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
     Path dir = TestDirectory.of("mixed-releases");
     ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
     assertThat(up.status()).as(up.text()).isZero();
     cluster = TestDeployment.of(dir);
+    Thread writer = Thread.ofPlatform().start(this::writeContinuously);
     try {
-      awaitRelease(EarlierRelease.REPORTED_VERSION);
+      awaitRelease(EarlierRelease.VERSION);
       write("earlier release alone");
-      replace(sentinel(0));
-      replace(otherNode(cluster.nodeOfMaster(0)));
-      write("replica and a sentinel replaced");
-      handOverOneShard();
-      write("masters of both releases, behind the earlier proxy");
-      createUser("through-the-earlier-proxy");
-      failOver("the master of the earlier release was killed", earlier);
-      replace(sentinel(1));
-      replace(cluster.state().members(ProcessRole.PROXY).getFirst());
-      write("proxy and two sentinels replaced");
-      handOverOneShard();
-      write("masters of both releases, behind the current proxy");
-      createUser("through-the-current-proxy");
-      failOver("the master of this release was killed", current);
-      writeWithAClientPolicy();
-      replace(sentinel(2));
-      replace(cluster.nodeOfMaster(0));
-      write("everything replaced");
+      assertThat(upgrade(1, "hold")).contains("upgrade one sentinel first");
+
+      replace(sentinel(0), current);
+      assertThat(upgrade(0, "hold"))
+          .contains("feature level 1, held; a rollback to 0.6 is possible");
+      upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
+
+      List<Running> oneOfEachRole = List.of(sentinel(0), cluster.nodeOfMaster(0), proxy());
+      oneOfEachRole.forEach(process -> replace(process, earlier));
+      write("one process of each role rolled back");
+      Running master = cluster.nodeOfMaster(0);
+      failOver(
+          "rolled back, and a master was killed",
+          master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
+      oneOfEachRole.forEach(process -> replace(process, current));
+
+      assertThat(upgrade(0, "finish")).contains("feature level 2;", "not possible");
+      assertThat(upgrade(0, "defaults")).contains("No default is missing");
+      assertEarlierReleaseIsRefused();
+      writer.interrupt();
+      writer.join();
+      assertThat(continuous).hasSizeGreaterThan(WRITES);
+      confirmed.addAll(continuous);
+      write("finished");
     } finally {
+      writer.interrupt();
       cluster.close();
+    }
+  }
+
+  private void upgradeTheOthers() throws IOException {
+    replace(otherNode(cluster.nodeOfMaster(0)), current);
+    write("replica and a sentinel replaced");
+    handOverOneShard();
+    write("masters of both releases, behind the earlier proxy");
+    createUser("through-the-earlier-proxy");
+    failOver("the master of the earlier release was killed", earlier);
+
+    replace(sentinel(1), current);
+    replace(proxy(), current);
+    write("proxy and two sentinels replaced");
+    handOverOneShard();
+    write("masters of both releases, behind the current proxy");
+    createUser("through-the-current-proxy");
+    failOver("the master of this release was killed", current);
+    writeWithAClientPolicy();
+
+    replace(sentinel(2), current);
+    replace(cluster.nodeOfMaster(0), current);
+    write("everything replaced");
+  }
+
+  /** A sentinel cannot open its journal, and a node gets no topology. Both keep their files. */
+  private void assertEarlierReleaseIsRefused() {
+    Running sentinel = sentinel(2);
+    Running node = otherNode(cluster.nodeOfMaster(0));
+    for (Running process : List.of(sentinel, node)) {
+      stop(process);
+      cluster.restart(process, earlier);
+    }
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(sentinel(2).id().isAlive()).isFalse();
+              assertThat(log(sentinel)).content().contains("unsupported ledger record version 2");
+              assertThat(log(node)).content().contains("unsupported control message version 2");
+              assertThat(cluster.view().missing())
+                  .anyMatch(
+                      line ->
+                          line.startsWith(
+                              node.member().name()
+                                  + " runs release 0.6.0, which does not support"));
+            });
+    cluster.restart(sentinel, current);
+    replace(node, current);
+  }
+
+  private Path log(Running process) {
+    return process.member().logFile(cluster.cluster().dir());
+  }
+
+  private String upgrade(int expectedStatus, String step) {
+    ExternalProgram.Output output =
+        current.run(
+            WAIT_TIMEOUT, List.of("upgrade", step, "--dir", cluster.cluster().dir().toString()));
+    assertThat(output.status()).as(output.text()).isEqualTo(expectedStatus);
+    return output.text();
+  }
+
+  /** Records the keys of the acknowledged writes, and reconnects while the proxy is replaced. */
+  private void writeContinuously() {
+    for (int i = 0; !Thread.currentThread().isInterrupted(); i++) {
+      String key = "continuous:" + i;
+      try (RespClient client = cluster.connect()) {
+        if (client.call("SET", key, key).is("OK")) {
+          continuous.add(key);
+        }
+      } catch (IOException _) {
+        // The write is not acknowledged.
+      }
+      LockSupport.parkNanos(WRITE_INTERVAL.toNanos());
     }
   }
 
@@ -98,6 +185,10 @@ class MixedReleasesIT {
     return cluster.state().members(ProcessRole.SENTINEL).get(index);
   }
 
+  private Running proxy() {
+    return cluster.state().members(ProcessRole.PROXY).getFirst();
+  }
+
   private Running otherNode(Running node) {
     return cluster.state().members(ProcessRole.NODE).stream()
         .filter(one -> !one.equals(node))
@@ -105,12 +196,22 @@ class MixedReleasesIT {
         .orElseThrow();
   }
 
-  /** Stops a process with SIGTERM, and starts this release in its place. */
-  private void replace(Running process) {
-    process.id().signal("TERM");
-    await().atMost(WAIT_TIMEOUT).until(() -> !process.id().isAlive());
-    cluster.restart(process, current);
+  /** Stops a process with SIGTERM, and starts a release on its files. */
+  private void replace(Running process, Launcher build) {
+    stop(process);
+    cluster.restart(process, build);
     cluster.awaitReady();
+  }
+
+  private void stop(Running process) {
+    ProcessId id =
+        cluster.state().members(process.member().role()).stream()
+            .filter(it -> it.member().equals(process.member()))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    id.signal("TERM");
+    await().atMost(WAIT_TIMEOUT).until(() -> !id.isAlive());
   }
 
   /** Kills the master; afterwards the same release comes back as the replica. */

@@ -4,6 +4,7 @@ import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.reply.HeldReplyQueue.Held;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusal.Unconfirmed;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.OrderedSocket;
@@ -27,13 +28,6 @@ public final class HeldReplies {
    * The extra time that a reply to an exactly-once write may wait after the confirmation timeout.
    */
   private static final long GRACE_MS = 1_500;
-
-  /**
-   * The error prefix that makes a proxy ask the same or the next master for the write's outcome.
-   */
-  private static final String UNRESOLVED = "The command was executed, but ";
-
-  private static final String FINAL = "This command was executed, but ";
 
   private final HeldReplyQueue[] queues =
       Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
@@ -297,13 +291,17 @@ public final class HeldReplies {
       if (held.isPush ? session.kind() == ClientKind.PUBSUB : isNumbered(held)) {
         queue.addOverdue(held);
       } else {
-        refuse(held, new Refusal.Unconfirmed(UNRESOLVED + reason), true);
+        refuse(held, new Unconfirmed(Unconfirmed.EXECUTED + reason), true);
       }
     }
     if (queue.hasOverdue()) {
       boolean hasLease = mayAcknowledge.getAsBoolean();
       for (Held held : queue.takeOverdueReplies(hasLease ? nowMs - longestMs - GRACE_MS : nowMs)) {
-        refuse(held, new Refusal.Unconfirmed((hasLease ? FINAL : UNRESOLVED) + reason), !hasLease);
+        refuse(
+            held,
+            new Unconfirmed(
+                (hasLease ? Unconfirmed.EXECUTED_FINAL : Unconfirmed.EXECUTED) + reason),
+            !hasLease);
       }
     }
     return late;

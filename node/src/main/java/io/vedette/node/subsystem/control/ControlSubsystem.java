@@ -340,9 +340,6 @@ public final class ControlSubsystem implements Subsystem {
         } else if (control.epoch() != epoch) {
           copy.clients().onReappointed();
         }
-        // Without a database ID, some process may still run an earlier release: the sentinels
-        // assign the ID only when all have been upgraded.
-        copy.keyspace().replies().setUpgrading(update.topology().databaseId() == Topology.NO_ID);
         slots.onTopology(update.topology());
         topologyListener.accept(update.topology());
         writesHeld = control.awaitsFirstLease(clock);

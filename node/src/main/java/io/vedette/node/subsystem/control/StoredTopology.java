@@ -50,7 +50,7 @@ public final class StoredTopology {
           ? update.topology()
           : Topology.none();
     } catch (MalformedMessageException | IllegalArgumentException e) {
-      LOG.warn("Ignoring the damaged file 'topology' in the data directory: {}", e.getMessage());
+      LOG.warn("Ignoring the file 'topology' in the data directory: {}", e.getMessage());
       return Topology.none();
     }
   }
@@ -66,9 +66,7 @@ public final class StoredTopology {
 
   /** Judges a topology, and stores it if it is the newest. */
   public Verdict offer(Topology offered) {
-    if (offered.isNone()
-        || stamp().supersedes(offered.stamp())
-        || newest.sentinels().isDroppedBy(offered.sentinels())) {
+    if (offered.isNone() || stamp().supersedes(offered.stamp())) {
       return Verdict.OUTDATED;
     }
     boolean isForeign = stamp().isForeignTo(offered.stamp());

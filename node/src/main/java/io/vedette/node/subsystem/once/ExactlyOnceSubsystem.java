@@ -7,7 +7,6 @@ import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.execution.ReplyRecorder;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
-import io.vedette.node.subsystem.transaction.legacy.LegacyPeers;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
@@ -82,12 +81,6 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     long id = x.integer(2);
     long generation = x.integer(3);
     long previous = x.integer(4);
-    boolean hasOption = x.argumentCount() > 5;
-    if (hasOption
-        && (x.argumentCount() > 6 || !x.text(5).equalsIgnoreCase(NumberedCommands.NOWAIT))) {
-
-      throw new CommandError("ERR syntax error");
-    }
     WriteSequence known = table.get(id);
     if (known != null && known.generation() >= generation) {
       throw new CommandError("ERR a later connection has resumed this write sequence");
@@ -125,8 +118,7 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     out.bulkLong(sequence.evictedNumber());
     for (RecordedReply reply : replies) {
       out.bulkLong(reply.number());
-      boolean isPartial = LegacyPeers.isPartialResult(reply.reply());
-      out.bulk(isPartial ? RecordedReply.NO_REPLY : reply.reply());
+      out.bulk(reply.reply());
     }
   }
 

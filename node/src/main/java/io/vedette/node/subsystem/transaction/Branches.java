@@ -21,7 +21,6 @@ final class Branches {
   private final MemoryReservation memory;
   private final OwnBranch own;
 
-  /** Sorted by name, which is the order in which release 0.5 takes locks. */
   private final SortedMap<String, Branch> all = new TreeMap<>();
 
   private final Map<String, RemoteBranch> remote = new LinkedHashMap<>();
@@ -100,16 +99,6 @@ final class Branches {
 
   void flush() {
     all.values().forEach(Branch::flush);
-  }
-
-  /** Requests the locks of one shard at a time. */
-  void flushInShardOrder() {
-    for (Branch branch : all.values()) {
-      branch.flush();
-      if (!branch.isIdle()) {
-        return;
-      }
-    }
   }
 
   boolean isIdle() {

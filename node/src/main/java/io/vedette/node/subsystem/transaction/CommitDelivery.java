@@ -23,11 +23,8 @@ final class CommitDelivery {
   /** The transfer and apply rate assumed in the resend timeout of a large record. */
   private static final long BYTES_PER_MS = PeerLinks.MIN_BYTES_PER_MS;
 
-  private static final int RESP2 = 2;
-
   private static final class Delivery {
     private final String id;
-    private final int protocol;
     private final ConfirmPolicy policy;
 
     /** The operations of the participants that have not acknowledged. */
@@ -38,10 +35,8 @@ final class CommitDelivery {
     private boolean isDurable;
     private long resendAtMs;
 
-    Delivery(
-        CommitRecord record, Map<String, byte[]> operations, int protocol, ConfirmPolicy policy) {
+    Delivery(CommitRecord record, Map<String, byte[]> operations, ConfirmPolicy policy) {
       this.id = record.id();
-      this.protocol = protocol;
       this.policy = policy;
       this.pending = new LinkedHashMap<>(operations);
       this.resendAfterMs = RESEND_MS + record.payloadBytes() / BYTES_PER_MS;
@@ -67,8 +62,8 @@ final class CommitDelivery {
   }
 
   /** Sends a logged record as soon as it is durable, and then runs {@code durable}. */
-  void start(CommitRecord record, int protocol, ConfirmPolicy policy, Runnable durable) {
-    Delivery delivery = new Delivery(record, operationsOf(record), protocol, policy);
+  void start(CommitRecord record, ConfirmPolicy policy, Runnable durable) {
+    Delivery delivery = new Delivery(record, operationsOf(record), policy);
 
     deliveries.put(record.id(), delivery);
     context.durability.awaitMajority(
@@ -100,9 +95,7 @@ final class CommitDelivery {
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
     delivery.pending.forEach(
         (shard, operations) ->
-            context.send(
-                shard,
-                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations)));
+            context.send(shard, new Commit(delivery.id, true, delivery.policy, operations)));
   }
 
   void onAcknowledged(String participant, String id) {
@@ -149,7 +142,7 @@ final class CommitDelivery {
         records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
     if (!inherited.isEmpty() && context.commands.mayWrite()) {
       context.logBarrier();
-      inherited.forEach(record -> start(record, RESP2, ConfirmPolicy.NO, () -> {}));
+      inherited.forEach(record -> start(record, ConfirmPolicy.NO, () -> {}));
     }
     long nowMs = context.nowMs();
     for (Delivery delivery : new ArrayList<>(deliveries.values())) {

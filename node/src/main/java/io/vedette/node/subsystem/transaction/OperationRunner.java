@@ -10,14 +10,10 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Performs a shard's operations when their transaction commits. */
 final class OperationRunner {
-  private static final byte[] NOT_PERFORMED =
-      RespArrayBuilder.bytes(
-          "-ERR the shard could not execute this command of the transaction\r\n");
 
   private final TransactionContext context;
   private final Commands commands;
@@ -38,32 +34,25 @@ final class OperationRunner {
 
   /**
    * Releases a participant's lock and performs the operations, as one entry of the replication
-   * stream. Returns the reply of each operation that is a command.
+   * stream.
    */
-  List<byte[]> commit(Lock lock, PeerMessage.Commit commit) {
-    List<byte[]> replies = new ArrayList<>();
+  void commit(Lock lock, PeerMessage.Commit commit) {
     context.commands.run(
         session,
         () -> {
           context.unlock(lock.id());
-          replies.addAll(
-              perform(Operation.decode(commit.operations()), lock.database(), commit.protocol()));
+          perform(Operation.decode(commit.operations()), lock.database());
         },
         () -> {});
-    return replies;
   }
 
-  /** Performs operations, and returns the reply of each one that is a command. */
-  List<byte[]> perform(List<Operation> operations, int lockDatabase, int protocol) {
-    List<byte[]> replies = new ArrayList<>();
+  void perform(List<Operation> operations, int lockDatabase) {
     long nowMs = context.copy.keyspace().nowMs();
-    session.protocol(protocol);
-    operations.forEach(operation -> perform(operation, lockDatabase, replies));
+    operations.forEach(operation -> perform(operation, lockDatabase));
     context.copy.keyspace().advanceTo(nowMs);
-    return replies;
   }
 
-  private void perform(Operation operation, int lockDatabase, List<byte[]> replies) {
+  private void perform(Operation operation, int lockDatabase) {
 
     int database =
         operation.database() == Operation.DATABASE_OF_LOCK ? lockDatabase : operation.database();
@@ -74,13 +63,15 @@ final class OperationRunner {
     for (int i = 0; i < batch.size(); i++) {
       CommandSpec spec =
           operation.isEffect() ? commands.resolve(batch, i) : commands.resolveNamed(batch, i);
-      boolean isPossible =
-          database < context.copy.keyspace().databases() && isForThisShard(spec, batch, i);
-      if (!operation.isEffect()) {
-        session.select(isPossible ? database : 0);
-        replies.add(isPossible ? context.commands.call(session, batch, i, spec) : NOT_PERFORMED);
-      } else if (isPossible) {
+      if (database >= context.copy.keyspace().databases() || !isForThisShard(spec, batch, i)) {
+        continue;
+      }
+      if (operation.isEffect()) {
         context.commands.applyAndLog(database, batch, i, CommitAnnotations.hasOwnEvents(batch));
+      } else {
+        // Commit records of data format 9 and earlier can hold commands.
+        session.select(database);
+        context.commands.call(session, batch, i, spec);
       }
     }
   }

@@ -1,8 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
-import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
-import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -34,7 +32,7 @@ final class PeerLinks {
   static final String MORE = "MORE";
   static final String LAST = "LAST";
 
-  /** The reply to {@link #HELLO} ends with this version. Release 0.5 replies only {@code +OK}. */
+  /** The reply to {@link #HELLO} ends with this version. A peer at feature level 1 checks it. */
   static final char VERSION = '2';
 
   /** Timeouts allow for large messages to travel and to be applied at this rate. */
@@ -100,7 +98,6 @@ final class PeerLinks {
   private Link queue(String shard, PeerMessage message) {
     Link link = links.computeIfAbsent(shard, Link::new);
     link.queued.writeBytes(message.encode());
-    link.hasQueuedRequest |= message instanceof Request || message instanceof Running;
     if (message.isReply()) {
       // Reconnect at once to send a reply. The coordinator that awaits it is alive, and would hold
       // its locks until a timeout if the reply were dropped.
@@ -155,21 +152,6 @@ final class PeerLinks {
     return link != null && link.backlogBytes() > BACKLOGGED_BYTES;
   }
 
-  /** Whether a shard's master is known to run release 0.5. */
-  boolean isLegacy(String shard) {
-    Link link = links.get(shard);
-    return link != null && link.isLegacy();
-  }
-
-  boolean hasLegacyPeer() {
-    for (Link link : links.values()) {
-      if (link.isLegacy()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Returns the round-trip time to the most distant master, rounded down. It uses each link's
    * shortest round trip, because longer ones include queueing time.
@@ -219,8 +201,6 @@ final class PeerLinks {
     private long usedAtMs;
     private long reconnectAtMs = Long.MIN_VALUE;
     private boolean isDirty;
-    private boolean hasVersion;
-    private boolean hasQueuedRequest;
     private long minRoundTripMs = Long.MAX_VALUE;
     private String lastError = "";
 
@@ -239,10 +219,6 @@ final class PeerLinks {
       } else if (isOpen) {
         write();
       }
-    }
-
-    boolean isLegacy() {
-      return isOpen && !hasVersion;
     }
 
     long backlogBytes() {
@@ -266,7 +242,6 @@ final class PeerLinks {
         queued = new ByteArrayOutputStream();
       }
       queued.reset();
-      hasQueuedRequest = false;
     }
 
     private void connect() {
@@ -308,18 +283,11 @@ final class PeerLinks {
         return;
       }
       awaitedReplies -= (int) text.chars().filter(c -> c == '\n').count();
-      hasVersion |= text.indexOf(VERSION) >= 0;
       if (awaitedReplies == 0) {
         minRoundTripMs = Math.min(minRoundTripMs, nowMs.getAsLong() - helloAtMs);
       }
       if (!isOpen && awaitedReplies == 0) {
         isOpen = true;
-        if (isLegacy() && hasQueuedRequest) {
-          // Drop the queued requests. The transactions retry, and their requests are then
-          // translated for release 0.5.
-          clearQueue();
-          failed.accept(shard);
-        }
         markDirty(this);
       }
     }
@@ -352,7 +320,6 @@ final class PeerLinks {
     void disconnect() {
       generation++;
       isOpen = false;
-      hasVersion = false;
       minRoundTripMs = Long.MAX_VALUE;
       awaitedReplies = 0;
       bytesSinceHello = 0;

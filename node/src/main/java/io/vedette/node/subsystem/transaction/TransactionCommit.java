@@ -30,8 +30,6 @@ final class TransactionCommit {
   /** The participants that have not finished. */
   private final Set<String> awaited = new LinkedHashSet<>();
 
-  private boolean repliesEarly;
-
   TransactionCommit(
       RunningTransactions coordinator,
       Attempt attempt,
@@ -93,9 +91,6 @@ final class TransactionCommit {
     CommitRecord.Current record =
         operations.isEmpty() ? null : new CommitRecord.Current(attempt.id(), operations);
     awaited.addAll(operations.keySet());
-    // No early reply with a participant of release 0.5, which serves KEYS and SCAN before it has
-    // applied a commit.
-    repliesEarly = call.request().mayAnswerEarly() && !context.peers.hasLegacyPeer();
     long offsetBefore = context.stream.offset();
     context.commands.run(
         execution.session(),
@@ -111,10 +106,7 @@ final class TransactionCommit {
           } else {
             // No client waits for the participants' replicas after an early answer.
             coordinator.delivery.start(
-                record,
-                call.protocol(),
-                repliesEarly ? ConfirmPolicy.NO : call.policy(),
-                confirmed);
+                record, repliesEarly() ? ConfirmPolicy.NO : call.policy(), confirmed);
           }
         });
   }
@@ -131,7 +123,7 @@ final class TransactionCommit {
   /** Writes the entry of the replication stream. */
   private void write(CommitRecord.Current record) {
     context.unlock(attempt.id());
-    coordinator.runner.perform(withTime(branches.own().operations()), 0, call.protocol());
+    coordinator.runner.perform(withTime(branches.own().operations()), 0);
     execution.runAtCommit();
     if (record != null) {
       coordinator.delivery.log(record);
@@ -153,7 +145,7 @@ final class TransactionCommit {
     if (!context.copy.state().mayAcknowledge()) {
       throw new TransactionAbort(Failure.retry(context.shard() + " lost its lease"));
     }
-    coordinator.runner.perform(keyMisses(branches.own()), 0, call.protocol());
+    coordinator.runner.perform(keyMisses(branches.own()), 0);
     branches.own().release();
     for (RemoteBranch branch : branches.participants()) {
       List<Operation> events = keyMisses(branch);
@@ -162,9 +154,7 @@ final class TransactionCommit {
       } else {
         awaited.add(branch.shard);
         context.send(
-            branch.shard,
-            new Commit(
-                attempt.id(), false, call.protocol(), call.policy(), Operation.encode(events)));
+            branch.shard, new Commit(attempt.id(), false, call.policy(), Operation.encode(events)));
       }
     }
     context
@@ -195,7 +185,7 @@ final class TransactionCommit {
 
   /** Whether the client gets its replies as soon as the commit record is durable. */
   boolean repliesEarly() {
-    return repliesEarly;
+    return call.request().mayAnswerEarly();
   }
 
   TransactionBatch.Outcome outcome() {

@@ -32,7 +32,6 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -59,7 +58,6 @@ final class TransactionContext {
   private final String shard;
   private final Runnable wake;
   private final HeldMessages messages;
-  private final BiConsumer<String, PeerMessage> sender;
   private final Consumer<Runnable> afterIo;
 
   /** Created on first use, because many copies never take part in a transaction. */
@@ -85,7 +83,6 @@ final class TransactionContext {
   /**
    * Creates the context.
    *
-   * @param sender sends a message to the master of a shard
    * @param wake asks for the posted tasks to be run
    * @param afterIo posts a task once the shard has served its sockets
    */
@@ -98,10 +95,8 @@ final class TransactionContext {
       CutHolds cuts,
       PeerLinks peers,
       EvictionHook memory,
-      BiConsumer<String, PeerMessage> sender,
       Runnable wake,
       Consumer<Runnable> afterIo) {
-    this.sender = sender;
     this.afterIo = afterIo;
     this.memory = memory;
     this.copy = copy;
@@ -149,7 +144,7 @@ final class TransactionContext {
   }
 
   void send(String to, PeerMessage message) {
-    sender.accept(to, message);
+    peers.send(to, message);
   }
 
   PrivateExecutor executor() {
@@ -265,11 +260,7 @@ final class TransactionContext {
     return queue.clock();
   }
 
-  /**
-   * Takes or extends a transaction's lock, which the queue must have granted.
-   *
-   * @param timestamp 0 for a transaction that locks in shard order, and is never wounded
-   */
+  /** Takes or extends a transaction's lock, which the queue must have granted. */
   Lock lock(String id, String coordinator, LockScope scope, long timestamp, Runnable wounded) {
     Lock lock = locks.get(id);
     if (lock != null) {
@@ -277,9 +268,7 @@ final class TransactionContext {
       return lock;
     }
     lock = new Lock(id, coordinator, 0, scope, false);
-    if (timestamp > 0) {
-      lock.setWoundable(timestamp, wounded);
-    }
+    lock.setWoundable(timestamp, wounded);
     locks.put(lock);
     return lock;
   }

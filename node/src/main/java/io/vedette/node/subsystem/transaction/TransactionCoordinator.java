@@ -113,12 +113,6 @@ final class TransactionCoordinator {
   private boolean isDurable;
 
   /**
-   * Whether a master of release 0.5 is known. That release cannot wound, so the attempt takes its
-   * locks in shard order, and restarts if it has to wait for any later one.
-   */
-  private boolean locksInOrder;
-
-  /**
    * The Unix time of a transaction with watched keys. It precedes every check of those keys, so a
    * key that passed has not expired at this time.
    */
@@ -164,12 +158,11 @@ final class TransactionCoordinator {
   private void beginAttempt() {
     String id = coordinator.register(this);
     attemptStartedAtMs = context.copy.clock().wallMs();
-    locksInOrder = context.peers.hasLegacyPeer();
     isWounded = false;
     attempt =
         new Attempt(
             id,
-            locksInOrder ? 0 : timestamp,
+            timestamp,
             steps.isWrite(),
             call,
             steps.topology().handovers(),
@@ -247,11 +240,7 @@ final class TransactionCoordinator {
   }
 
   private void lock() {
-    if (locksInOrder) {
-      branches.flushInShardOrder();
-    } else {
-      branches.flush();
-    }
+    branches.flush();
     if (!branches.isIdle()) {
       return;
     }
@@ -265,7 +254,6 @@ final class TransactionCoordinator {
     if (steps.isWrite()) {
       coordinator.runner.evictAndCheckFull(0);
     }
-    isWounded |= locksInOrder;
     branches.setTimeMs(
         call.request().watchedKeys().isEmpty()
             ? context.copy.clock().wallMs()

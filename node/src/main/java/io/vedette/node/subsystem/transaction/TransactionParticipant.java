@@ -333,12 +333,13 @@ final class TransactionParticipant {
     }
     Lock lock = context.locks.get(id);
     forget(id);
-    List<byte[]> replies =
-        lock.isPrepared()
-            ? runner.perform(Operation.decode(commit.operations()), 0, commit.protocol())
-            : runner.commit(lock, commit);
+    if (lock.isPrepared()) {
+      runner.perform(Operation.decode(commit.operations()), 0);
+    } else {
+      runner.commit(lock, commit);
+    }
     abort(coordinator, id);
-    Runnable reply = () -> context.send(coordinator, new Committed(id, replies));
+    Runnable reply = () -> context.send(coordinator, new Committed(id));
     context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
   }
 
@@ -364,7 +365,8 @@ final class TransactionParticipant {
       context.durability.awaitMajority(() -> context.send(coordinator, acknowledged));
       return;
     }
-    Committed result = new Committed(commit.id(), runner.commit(lock, commit));
+    runner.commit(lock, commit);
+    Committed result = new Committed(commit.id());
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
       context.send(coordinator, result);
       context.durability.awaitMajorityLazily(

@@ -17,7 +17,6 @@ import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Demoted;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Drain;
 import io.vedette.node.subsystem.transaction.TransactionEvent.Unreachable;
-import io.vedette.node.subsystem.transaction.legacy.LegacyPeers;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
@@ -76,7 +75,6 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private final ShardCopyContext copy;
-  private final LegacyPeers legacy;
   private final List<Runnable> afterIo = new ArrayList<>();
   private final BooleanSupplier isAppointed;
   private final ProxyResults results = new ProxyResults();
@@ -127,10 +125,8 @@ public final class TransactionSubsystem implements Subsystem {
             cuts,
             peers,
             evictor,
-            this::send,
             this::schedule,
             this::postAfterIo);
-    legacy = new LegacyPeers(copy, shard, evictor, context::executor, new LegacyLink());
     OperationRunner runner = new OperationRunner(context);
     participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);
@@ -185,12 +181,6 @@ public final class TransactionSubsystem implements Subsystem {
 
   // ---- input
 
-  private void send(String shard, PeerMessage message) {
-    if (!legacy.trySend(shard, message)) {
-      context.peers.send(shard, message);
-    }
-  }
-
   private void postAfterIo(Runnable task) {
     if (afterIo.isEmpty()) {
       copy.ports().schedule(0, AfterIo.INSTANCE);
@@ -199,17 +189,11 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private void onMessage(String shard, PeerMessage message) {
-    if (!legacy.tryReceive(shard, message)) {
-      deliver(shard, message);
-    }
-  }
-
-  private void deliver(String shard, PeerMessage message) {
     Refusal busy = context.commands.busyRefusal();
     if (busy != null && message instanceof Request) {
       // Refuse at once. A queued task would wait for the busy script, and the coordinator would
       // hold its locks in the meantime.
-      send(shard, new Refused(message.id(), new Failure.Rejected(busy)));
+      context.send(shard, new Refused(message.id(), new Failure.Rejected(busy)));
       return;
     }
     context.post(
@@ -229,7 +213,6 @@ public final class TransactionSubsystem implements Subsystem {
         () -> {
           coordinator.broadcast(new Unreachable(shard));
           participant.onUnreachable(shard);
-          legacy.onUnreachable(shard);
           delivery.onUnreachable(shard);
         });
   }
@@ -259,7 +242,6 @@ public final class TransactionSubsystem implements Subsystem {
     coordinator.broadcast(new Demoted());
     participant.reset();
     reservations.reset();
-    legacy.reset();
     delivery.reset();
     context.durability.clear();
     context.peers.close();
@@ -429,27 +411,5 @@ public final class TransactionSubsystem implements Subsystem {
       return context.durability.runReady();
     }
     return true;
-  }
-
-  private final class LegacyLink implements LegacyPeers.Link {
-    @Override
-    public boolean isLegacy(String shard) {
-      return context.peers.isLegacy(shard);
-    }
-
-    @Override
-    public void send(String shard, PeerMessage message) {
-      context.peers.send(shard, message);
-    }
-
-    @Override
-    public void deliver(String shard, PeerMessage message) {
-      TransactionSubsystem.this.deliver(shard, message);
-    }
-
-    @Override
-    public void post(Runnable task) {
-      context.post(task);
-    }
   }
 }

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.reply.RecordedReply;
 import io.vedette.store.reply.ReplyTable;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,17 +50,6 @@ class ExactlyOnceSubsystemTest {
     long offset = rig.log.offset();
     proxy.send("INCR a\r\nHEXPIRE h 100 FIELDS 1 f\r\nINCR b");
     assertThat(rig.logged(offset)).matches("(?s).*INCR.*EXEC.*HPEXPIREAT.*EXEC.*INCR.*");
-  }
-
-  @Test
-  void writesReplyRecordsInTheOldFormatDuringAnUpgrade() {
-    table.setUpgrading(true);
-    proxy.send("VEDETTE RESUME 7 1 0");
-    proxy.send("VEDETTE NUMBER 0 1 11");
-    long offset = rig.log.offset();
-    proxy.send("INCR a\r\nINCR a");
-    assertThat(rig.logged(offset)).containsOnlyOnce("vedette-reply:").contains("vedette-reply:R");
-    assertThat(recorded()).containsExactly(1L, 2L);
   }
 
   @Test
@@ -125,19 +112,6 @@ class ExactlyOnceSubsystemTest {
     assertThat(ann.send("VEDETTE RESUME 7 2 1")).startsWith("-NOPERM Only proxies");
     assertThat(ann.send("VEDETTE NUMBER 9 10 1")).startsWith("-ERR no write sequence");
     assertThat(proxy.isClosed()).isFalse();
-  }
-
-  @Test
-  void aPartialResultOfTheLastReleaseIsReportedWithoutItsReply() {
-    proxy.send("VEDETTE RESUME 7 1 0");
-    byte[] fields = new RespArrayBuilder().add("t").add(2).add("NO").add("").toBytes();
-    byte[] partial =
-        ("?" + new String(fields, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
-    table.add(7, new RecordedReply(5, RecordedReply.UNSENT, partial));
-
-    assertThat(proxy.send("VEDETTE RESUME 7 2 1")).startsWith("*4 $1 1 $1 0 $1 5 $0");
-    assertThat(proxy.send("VEDETTE RESUME 7 3 2 NOWAIT")).endsWith("$1 5 $0");
-    assertThat(proxy.send("VEDETTE RESUME 7 4 3 LATER")).isEqualTo("-ERR syntax error");
   }
 
   @Test

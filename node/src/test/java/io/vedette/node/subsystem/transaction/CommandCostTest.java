@@ -137,10 +137,7 @@ class CommandCostTest {
     private final FakeClient client = rig.proxies.getFirst().client();
     private final ShardRig.Connection single = new ShardRig(DebugAccess.NO).connect();
 
-    Pair(int size, boolean isLegacy) {
-      if (isLegacy) {
-        rig.legacy.addAll(List.of(1, 2));
-      }
+    Pair(int size) {
       onEachShard(FILL, size);
       rig.call(client, "MSET w1 one w2 two w3 three");
       single.send("MSET w1 one w2 two w3 three");
@@ -221,8 +218,8 @@ class CommandCostTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void trafficDoesNotDependOnTheSizeOfValues(boolean inScript) {
-    Pair small = new Pair(SMALL, false);
-    Pair large = new Pair(LARGE, false);
+    Pair small = new Pair(SMALL);
+    Pair large = new Pair(LARGE);
     List<String> problems = new ArrayList<>();
     for (String sample : samples()) {
       Cost before = small.run(sample, inScript);
@@ -240,14 +237,6 @@ class CommandCostTest {
       }
     }
     assertThat(problems).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void allCommandsWorkWithParticipantsOfTheLastRelease(boolean inScript) {
-    Pair pair = new Pair(200, true);
-    samples()
-        .forEach(sample -> assertThat(pair.run(sample, inScript).requests).as(sample).isZero());
   }
 
   @Test

@@ -93,9 +93,6 @@ class CrossShardSimTest {
   void threeShardsReplyLikeASingleShard(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
-    if (seed % 4 == 0) {
-      sim.legacy.add(1);
-    }
     ShardRig one = new ShardRig(DebugAccess.NO);
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
@@ -142,9 +139,6 @@ class CrossShardSimTest {
   void concurrentTransfersPreserveTheTotalBalance(long seed) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 3);
-    if (seed % 4 == 0) {
-      sim.legacy.add(1);
-    }
     String[] keys = new String[ACCOUNTS];
     for (int i = 0; i < ACCOUNTS; i++) {
       keys[i] = "account:" + i;
@@ -351,9 +345,6 @@ class CrossShardSimTest {
   private static void compareWithOneServer(long seed, List<String> scripts) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
-    if (seed % 4 == 0) {
-      sim.legacy.add(1);
-    }
     ShardRig one = new ShardRig(DebugAccess.NO);
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();

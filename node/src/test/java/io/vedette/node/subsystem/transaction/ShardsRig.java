@@ -35,9 +35,6 @@ final class ShardsRig {
   /** The shards that receive nothing from other shards for now. */
   final Set<Integer> deaf = new HashSet<>();
 
-  /** The shards that answer the handshake like release 0.5, and so get its messages. */
-  final Set<Integer> legacy = new HashSet<>();
-
   /** The requests that coordinators have sent to participants. */
   long peerRequests;
 
@@ -85,9 +82,7 @@ final class ShardsRig {
       }
       byte[] reply = end.takeBytes();
       if (reply.length > 0) {
-        String text = RespArrayBuilder.text(reply);
-        String seen = legacy.contains(to) ? text.replace("+OK " + PeerLinks.VERSION, "+OK") : text;
-        from.inTurn(() -> listener.onReceived(RespArrayBuilder.bytes(seen)));
+        from.inTurn(() -> listener.onReceived(reply));
       }
     }
 

@@ -3,7 +3,6 @@ package io.vedette.store.reply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Encodes the replies of a batch as one of the {@link ReplyRecords}. Equal replies to consecutive
@@ -31,15 +30,6 @@ public final class BatchRecord {
   public void drain(NumberedCommands commands, ReplyTable table, ReplyBuffer command) {
     long id = commands.sequenceId();
     long last = commands.acknowledged();
-    if (table.isUpgrading()) {
-      List<RecordedReply> all = commands.unlogged().toList();
-      command.raw(ReplyRecords.executed(id, last, all));
-      for (RecordedReply reply : all) {
-        table.add(id, reply);
-        commands.unlogged().remove();
-      }
-      return;
-    }
     body.raw(ReplyRecords.STREAM_PREFIX);
     digits.clear().put(ReplyRecords.BATCH).putLong(id);
     body.raw(digits.array(), 0, digits.position());

@@ -11,19 +11,13 @@ public final class NumberedCommands {
   /** The value for a command that is not numbered. */
   public static final long NONE = 0;
 
-  /** Last argument of {@code VEDETTE RESUME}: do not wait for committing transactions. */
-  public static final String NOWAIT = "NOWAIT";
-
   /**
    * The push frame that precedes an error which replaces an unconfirmed reply. It lets a proxy
    * distinguish that error from a script's, because a script cannot send a push frame.
    */
   public static final String UNCONFIRMED_PUSH = "unconfirmed";
 
-  /**
-   * Separates the mask of {@link #expect} from its hints, one per command. Earlier releases ignore
-   * the hints.
-   */
+  /** Separates the mask of {@link #expect} from its hints, one per command. */
   public static final char HINTS = ':';
 
   /** The hint for a command that needs no record if it changes nothing. */

@@ -17,7 +17,6 @@ public final class ReplyTable {
   private final Map<Long, WriteSequence> sequences = new LinkedHashMap<>();
   private long memoryBytes;
   private long evictions;
-  private boolean isUpgrading;
 
   /** Caches the last lookup, so that the replies of a batch do not each box the ID. */
   private WriteSequence recent;
@@ -31,15 +30,6 @@ public final class ReplyTable {
       recent = sequences.get(id);
     }
     return recent;
-  }
-
-  /** Sets whether a copy may run release 0.4, which cannot read a {@link BatchRecord}. */
-  public void setUpgrading(boolean isUpgrading) {
-    this.isUpgrading = isUpgrading;
-  }
-
-  boolean isUpgrading() {
-    return isUpgrading;
   }
 
   public Set<Long> ids() {
@@ -57,8 +47,7 @@ public final class ReplyTable {
 
   /**
    * Starts a new generation of a write sequence, for a proxy's new socket. Every copy decides for
-   * itself whether its record is complete, because a copy may have lost the sequence while it ran
-   * an earlier release.
+   * itself whether its record is complete, because a copy may have lost the sequence.
    *
    * @param previous the last generation that the proxy has used
    */

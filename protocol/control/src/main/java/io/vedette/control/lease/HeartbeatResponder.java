@@ -106,13 +106,8 @@ public final class HeartbeatResponder {
     if (busy == null) {
       busy =
           published
-              .condition()
-              .map(
-                  it ->
-                      published
-                          .with(published.more().with(it.asBusy()))
-                          .withRevision(published.revision() + 1))
-              .orElse(published);
+              .with(published.more().with(published.condition().asBusy()))
+              .withRevision(published.revision() + 1);
     }
     return busy;
   }

@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyStamp;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
@@ -25,8 +26,8 @@ import java.util.Optional;
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
  *     with {@link ClusterStatus}
  * @param zone the value of {@code availability-zone}; empty if not set
- * @param stored the newest topology that a node has, which may be from before its restart; empty
- *     for a proxy, and for a node whose release does not know voters
+ * @param stored the newest topology that a node has, which may be from before its restart; none for
+ *     a proxy
  */
 public record Announce(
     Endpoint from,
@@ -43,7 +44,7 @@ public record Announce(
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
     String zone,
-    Optional<TopologyStamp> stored,
+    TopologyStamp stored,
     Notices notices)
     implements ToSentinel {
 
@@ -73,7 +74,7 @@ public record Announce(
         0,
         Optional.empty(),
         "",
-        Optional.empty(),
+        Topology.none().stamp(),
         Notices.NONE);
   }
 
@@ -98,8 +99,7 @@ public record Announce(
   }
 
   public Announce withStored(TopologyStamp stamp) {
-    return with(
-        leaving, problemReason, capacityBytes, clientAddress, zone, Optional.of(stamp), notices);
+    return with(leaving, problemReason, capacityBytes, clientAddress, zone, stamp, notices);
   }
 
   public Announce withNotices(Notices newNotices) {
@@ -112,7 +112,7 @@ public record Announce(
       long bytes,
       Optional<AnnouncedAddress> address,
       String newZone,
-      Optional<TopologyStamp> newStored,
+      TopologyStamp newStored,
       Notices newNotices) {
     return new Announce(
         from,

@@ -17,8 +17,7 @@ import java.util.List;
  * @param soloOffset the end of the last write that this master acknowledged while it had been cut
  *     off from a majority for seconds; 0 if a majority has that write
  * @param writtenOffset the end of the last write, without the heartbeats that follow it
- * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}; {@code no}
- *     if the release does not report it
+ * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}
  */
 public record CopyCondition(
     Retention retention,
@@ -32,6 +31,21 @@ public record CopyCondition(
     InSyncReport inSync,
     ConfirmPolicy policy,
     CopyActivity activity) {
+
+  /** The condition in a report that is still being assembled. */
+  static final CopyCondition NONE =
+      new CopyCondition(
+          Retention.DISK,
+          DiskHealth.OK,
+          false,
+          false,
+          false,
+          List.of(),
+          0,
+          0,
+          InSyncReport.NONE,
+          ConfirmPolicy.NO,
+          CopyActivity.IDLE);
 
   public CopyCondition {
     followers = List.copyOf(followers);
@@ -86,11 +100,7 @@ public record CopyCondition(
         in.readLong(),
         in.readLong(),
         InSyncReport.read(in),
-        in.hasMore()
-            ? MemberMessages.constant(ConfirmPolicy.values(), in.readByte())
-            : ConfirmPolicy.NO,
-        in.hasMore()
-            ? MemberMessages.constant(CopyActivity.values(), in.readByte())
-            : CopyActivity.IDLE);
+        MemberMessages.constant(ConfirmPolicy.values(), in.readByte()),
+        MemberMessages.constant(CopyActivity.values(), in.readByte()));
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,6 @@ import java.util.Optional;
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
  * @param zone the sender's {@code availability-zone}; empty if not set
- * @param knowsVoters false if the sender's release would drop the voters from a topology
- * @param standing absent if the sender's release has a fixed set of sentinels
  */
 public record DownVotes(
     Endpoint from,
@@ -35,8 +34,7 @@ public record DownVotes(
     long votedEpoch,
     List<DownVote> down,
     String zone,
-    boolean knowsVoters,
-    Optional<Standing> standing)
+    Standing standing)
     implements ToSentinel {
   /**
    * What the other sentinels need to know to change their group.
@@ -45,9 +43,9 @@ public record DownVotes(
    * @param requestsToJoin whether the sender is not a voter, and is ready to become one
    * @param settings the database-wide values of the sender's configuration, by directive
    * @param configured the sentinels in the sender's configuration
-   * @param accepted the newest topology version that the sender has accepted; none if its release
-   *     does not report that
-   * @param release the sender's release; empty if that release does not report it
+   * @param accepted the newest topology version that the sender has accepted
+   * @param readyLevel the highest feature level that all processes support, as far as the sender
+   *     knows
    */
   public record Standing(
       long databaseId,
@@ -55,7 +53,8 @@ public record DownVotes(
       Map<String, Integer> settings,
       List<Endpoint> configured,
       TopologyVersion accepted,
-      String release) {}
+      ProcessRelease release,
+      FeatureLevel readyLevel) {}
 
   public DownVotes {
     down = List.copyOf(down);
@@ -63,9 +62,6 @@ public record DownVotes(
 
   /** Returns the newest topology version that the sender is known to have accepted. */
   public TopologyVersion accepted() {
-    return standing
-        .map(Standing::accepted)
-        .filter(it -> it.isNewerThan(committed))
-        .orElse(committed);
+    return standing.accepted.isNewerThan(committed) ? standing.accepted : committed;
   }
 }

@@ -45,35 +45,34 @@ public record HealthReport(
     List<ReplicaReport> replicas,
     More more)
     implements ToSentinel {
-  /** The revision in the reports of releases that do not understand {@link Heartbeat}. */
+  /** The revision of a report that has not been published. */
   public static final long NO_REVISION = 0;
 
   /**
-   * The parts of a report that were added after the first release.
+   * The parts of a report that do not concern the copy's role.
    *
    * @param announced {@code replica-announced}: whether this replica may be listed to clients
    * @param moves the progress of slot migrations to or from this master
    * @param weight empty in most reports; the last value stays valid until a new one arrives
    * @param revision equal in two reports of a copy only if they differ in nothing but sequence
    *     number, clock and weight
-   * @param condition empty if the copy's release does not know voters
    */
   public record More(
       boolean announced,
       List<SlotMoveProgress> moves,
       Optional<CopyWeight> weight,
       long revision,
-      Optional<CopyCondition> condition) {
+      CopyCondition condition) {
     public More {
       moves = List.copyOf(moves);
     }
 
     public More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
-      this(announced, moves, weight, NO_REVISION, Optional.empty());
+      this(announced, moves, weight, NO_REVISION, CopyCondition.NONE);
     }
 
     public More with(CopyCondition updated) {
-      return new More(announced, moves, weight, revision, Optional.of(updated));
+      return new More(announced, moves, weight, revision, updated);
     }
   }
 
@@ -97,7 +96,7 @@ public record HealthReport(
     return more.revision;
   }
 
-  public Optional<CopyCondition> condition() {
+  public CopyCondition condition() {
     return more.condition;
   }
 

@@ -27,13 +27,11 @@ final class MemberMessages {
     out.writeBoolean(m.clientAddress().isPresent());
     m.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
     out.writeString(m.zone());
-    if (m.stored().isPresent()) {
-      out.writeFixedLong(m.stored().get().databaseId());
-      TopologyCodec.write(out, m.stored().get().version());
+    if (m.role() == Role.NODE) {
+      out.writeFixedLong(m.stored().databaseId());
+      TopologyCodec.write(out, m.stored().version());
     }
-    if (m.stored().isPresent() || m.role() != Role.NODE) {
-      m.notices().write(out);
-    }
+    m.notices().write(out);
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
@@ -50,21 +48,19 @@ final class MemberMessages {
                 TopologyCodec.readVersion(in))
             .withLeaving(in.readBoolean())
             .withProblem(in.readString());
-    MessageCodec.readCapability(in);
-    MessageCodec.readCapability(in);
-    long capacityBytes = in.readLong();
-    MessageCodec.requireSupportedRelease(in.hasMore());
+    MessageCodec.skipCapability(in);
+    MessageCodec.skipCapability(in);
     announce =
         announce
-            .withCapacity(capacityBytes)
+            .withCapacity(in.readLong())
             .withClientAddress(
                 in.readBoolean() ? Optional.of(AnnouncedAddress.read(in)) : Optional.empty())
             .withZone(in.readString());
-    if (in.hasMore() && announce.role() == Role.NODE) {
+    if (announce.role() == Role.NODE) {
       announce =
           announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
     }
-    return in.hasMore() ? announce.withNotices(Notices.read(in)) : announce;
+    return announce.withNotices(Notices.read(in));
   }
 
   static void write(WireWriter out, HealthCheck m) {
@@ -112,10 +108,8 @@ final class MemberMessages {
         });
     write(out, m.more());
     out.writeLong(m.progress().syncedEpoch());
-    if (m.condition().isPresent()) {
-      CopyCondition.write(out, m.condition().get());
-      out.writeLong(m.progress().predecessor());
-    }
+    CopyCondition.write(out, m.condition());
+    out.writeLong(m.progress().predecessor());
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
@@ -138,8 +132,8 @@ final class MemberMessages {
         in.readList(
             i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean()));
     HealthReport.More more = readMore(in);
-    progress = readSyncedEpoch(in, progress);
-    more = in.hasMore() ? more.with(CopyCondition.read(in)) : more;
+    long syncedEpoch = in.readLong();
+    more = more.with(CopyCondition.read(in));
     return new HealthReport(
         from,
         shard,
@@ -151,7 +145,7 @@ final class MemberMessages {
         role,
         epoch,
         known,
-        readPredecessor(in, progress),
+        progress.withSync(syncedEpoch, in.readLong()),
         linkUp,
         linkDownMs,
         master,
@@ -175,7 +169,7 @@ final class MemberMessages {
         in.readList(SlotMoveProgress::read),
         in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty(),
         in.readLong(),
-        Optional.empty());
+        CopyCondition.NONE);
   }
 
   static void write(WireWriter out, Fence m) {
@@ -186,8 +180,7 @@ final class MemberMessages {
   }
 
   static Fence readFence(Endpoint from, WireReader in) {
-    return new Fence(
-        from, in.readString(), in.readLong(), in.readBoolean(), !in.hasMore() || in.readBoolean());
+    return new Fence(from, in.readString(), in.readLong(), in.readBoolean(), in.readBoolean());
   }
 
   static void write(WireWriter out, FenceAck m) {
@@ -220,7 +213,7 @@ final class MemberMessages {
         epoch,
         asked,
         role,
-        readPredecessor(in, readSyncedEpoch(in, progress)),
+        progress.withSync(in.readLong(), in.readLong()),
         priority);
   }
 
@@ -291,26 +284,6 @@ final class MemberMessages {
   private static ReplicationProgress readProgress(WireReader in) {
     return new ReplicationProgress(
         in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
-  }
-
-  /**
-   * Reads the optional synced epoch. It follows the other fields, because release 0.4 does not send
-   * it.
-   */
-  private static ReplicationProgress readSyncedEpoch(WireReader in, ReplicationProgress read) {
-    return in.hasMore()
-        ? new ReplicationProgress(
-            read.replId(),
-            read.dataEpoch(),
-            read.appliedOffset(),
-            read.fsyncedOffset(),
-            read.intact(),
-            in.readLong())
-        : read;
-  }
-
-  private static ReplicationProgress readPredecessor(WireReader in, ReplicationProgress read) {
-    return in.hasMore() ? read.withPredecessor(in.readLong()) : read;
   }
 
   static <T> T constant(T[] constants, int ordinal) {

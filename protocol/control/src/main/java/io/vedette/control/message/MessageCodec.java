@@ -1,22 +1,22 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.Release;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes control messages. The format is a version byte, a type byte, and then the
- * record's fields in order.
+ * Encodes and decodes control messages. The format is the {@link FeatureLevel} that a reader must
+ * support, a type byte, and then the record's fields in order. A topology requires its own level,
+ * so a process that is too old never gets one, and takes no role.
  *
- * <p>Within a version, later releases may only append fields, and readers ignore trailing fields
- * that they do not know. A change that older readers would misread requires a new version, which
- * they reject explicitly.
+ * <p>Readers ignore trailing fields, so a release may append fields at any level. A change that
+ * older readers would misread needs a new level.
  */
 public final class MessageCodec {
-  /** First byte of every message. */
-  public static final int VERSION = 1;
 
   private static final int ANNOUNCE = 1;
   private static final int HEALTH_CHECK = 2;
@@ -40,7 +40,7 @@ public final class MessageCodec {
 
   public static byte[] encode(ControlMessage message) {
     WireWriter out = new WireWriter();
-    out.writeByte(VERSION);
+    out.writeByte(requiredLevel(message).number());
     switch (message) {
       case Announce m -> MemberMessages.write(start(out, ANNOUNCE, m), m);
       case Heartbeat m -> Heartbeat.write(start(out, HEARTBEAT, m), m);
@@ -83,6 +83,14 @@ public final class MessageCodec {
     return out.toByteArray();
   }
 
+  private static FeatureLevel requiredLevel(ControlMessage message) {
+    return switch (message) {
+      case Propose m -> m.topology().featureLevel();
+      case TopologyUpdate m -> m.topology().featureLevel();
+      default -> FeatureLevel.RELEASE_0_6;
+    };
+  }
+
   private static WireWriter start(WireWriter out, int type, ControlMessage message) {
     out.writeByte(type);
     TopologyCodec.write(out, message.from());
@@ -90,22 +98,22 @@ public final class MessageCodec {
   }
 
   /**
-   * @throws MalformedMessageException when the bytes are of another version or of no known type, or
-   *     do not begin with a well-formed message
+   * @throws MalformedMessageException when the bytes need a higher feature level or are of no known
+   *     type, or do not begin with a well-formed message
    */
   public static ControlMessage decode(byte[] bytes) {
     WireReader in = new WireReader(bytes);
-    int version = in.readByte();
-    if (version != VERSION) {
-      throw new MalformedMessageException(
-          "unsupported control message version "
-              + version
-              + "; this process uses version "
-              + VERSION);
-    }
+    readRequiredLevel(in, "control message");
     int type = in.readByte();
     try {
       return decodeBody(type, TopologyCodec.readEndpoint(in), in);
+    } catch (MalformedMessageException e) {
+      if (in.hasMore() || type != ANNOUNCE && type != DOWN_VOTES) {
+        throw e;
+      }
+      throw new MalformedMessageException(
+          "the sender's release is too old to run in one cluster with this one; see docs/CHANGELOG.md for upgrades",
+          e);
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException(
           "malformed control message of type " + type + ": " + e, e);
@@ -134,7 +142,7 @@ public final class MessageCodec {
               in.readLong(),
               in.readBoolean(),
               in.readLong(),
-              in.hasMore() ? in.readList(FsyncedPosition::read) : List.of());
+              in.readList(FsyncedPosition::read));
       case PROPOSE -> {
         Topology topology = TopologyCodec.readTopology(in);
         List<String> released = in.readList(WireReader::readString);
@@ -166,35 +174,23 @@ public final class MessageCodec {
     writeDownVoteList(out, m.down());
     writeCapability(out);
     out.writeString(m.zone());
-    out.writeBoolean(m.knowsVoters());
-    if (m.standing().isPresent()) {
-      out.writeFixedLong(m.standing().get().databaseId());
-      out.writeBoolean(m.standing().get().requestsToJoin());
-      TopologyCodec.writeSettings(out, m.standing().get().settings());
-      out.writeList(m.standing().get().configured(), TopologyCodec::write);
-      TopologyCodec.write(out, m.standing().get().accepted());
-      out.writeString(m.standing().get().release());
-    }
+    writeCapability(out);
+    out.writeFixedLong(m.standing().databaseId());
+    out.writeBoolean(m.standing().requestsToJoin());
+    TopologyCodec.writeSettings(out, m.standing().settings());
+    out.writeList(m.standing().configured(), TopologyCodec::write);
+    TopologyCodec.write(out, m.standing().accepted());
+    m.standing().release().write(out);
+    out.writeLong(m.standing().readyLevel().number());
   }
 
-  /**
-   * Writes a capability flag that is always set. All supported releases have the capability, but
-   * some still check the flag.
-   */
+  /** Writes a flag that is always set, and that a process at feature level 1 checks. */
   static void writeCapability(WireWriter out) {
     out.writeBoolean(true);
   }
 
-  static void readCapability(WireReader in) {
-    requireSupportedRelease(in.hasMore() && in.readBoolean());
-  }
-
-  static void requireSupportedRelease(boolean isSupported) {
-    if (!isSupported) {
-      throw new MalformedMessageException(
-          "the sender's release is too old to run in one cluster with this one;"
-              + " see docs/CHANGELOG.md for upgrades");
-    }
+  static void skipCapability(WireReader in) {
+    in.readBoolean();
   }
 
   static void writeDownVoteList(WireWriter out, List<DownVote> down) {
@@ -225,8 +221,18 @@ public final class MessageCodec {
     Optional<Endpoint> votedFor = readOptional(in);
     long votedEpoch = in.readLong();
     List<DownVote> down = readDownVoteList(in);
-    readCapability(in);
-    requireSupportedRelease(in.hasMore());
+    skipCapability(in);
+    String zone = in.readString();
+    skipCapability(in);
+    DownVotes.Standing standing =
+        new DownVotes.Standing(
+            in.readFixedLong(),
+            in.readBoolean(),
+            TopologyCodec.readSettings(in),
+            in.readList(TopologyCodec::readEndpoint),
+            TopologyCodec.readVersion(in),
+            ProcessRelease.read(in),
+            in.hasMore() ? new FeatureLevel(in.readInt()) : FeatureLevel.RELEASE_0_6);
     return new DownVotes(
         from,
         database,
@@ -240,18 +246,8 @@ public final class MessageCodec {
         votedFor,
         votedEpoch,
         down,
-        in.readString(),
-        in.hasMore() && in.readBoolean(),
-        in.hasMore()
-            ? Optional.of(
-                new DownVotes.Standing(
-                    in.readFixedLong(),
-                    in.readBoolean(),
-                    TopologyCodec.readSettings(in),
-                    in.readList(TopologyCodec::readEndpoint),
-                    in.hasMore() ? TopologyCodec.readVersion(in) : TopologyVersion.NONE,
-                    in.hasMore() ? in.readString() : ""))
-            : Optional.empty());
+        zone,
+        standing);
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {
@@ -261,5 +257,25 @@ public final class MessageCodec {
 
   static Optional<Endpoint> readOptional(WireReader in) {
     return in.readBoolean() ? Optional.of(TopologyCodec.readEndpoint(in)) : Optional.empty();
+  }
+
+  /**
+   * Reads the first byte of a message or journal record, and checks that this release can read the
+   * rest.
+   */
+  public static void readRequiredLevel(WireReader in, String what) {
+    int level = in.readByte();
+    if (level < FeatureLevel.RELEASE_0_6.number() || level > FeatureLevel.SUPPORTED.number()) {
+      throw new MalformedMessageException(
+          "the "
+              + what
+              + " needs feature level "
+              + level
+              + ", but release "
+              + Release.VERSION
+              + " supports at most level "
+              + FeatureLevel.SUPPORTED
+              + "; upgrade this process");
+    }
   }
 }

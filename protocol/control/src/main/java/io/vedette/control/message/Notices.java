@@ -1,6 +1,5 @@
 package io.vedette.control.message;
 
-import io.vedette.runtime.Release;
 import io.vedette.transport.tls.Tls;
 import java.util.List;
 import java.util.OptionalLong;
@@ -11,14 +10,14 @@ import java.util.OptionalLong;
  * @param warnings phrases that are shown after the process's name
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
  * @param unreachableShards the shards whose masters do not answer this proxy
- * @param release the release that it runs; empty if that release does not report it
  */
 public record Notices(
     List<String> warnings,
     OptionalLong certificateDays,
     List<String> unreachableShards,
-    String release) {
-  public static final Notices NONE = new Notices(List.of(), OptionalLong.empty(), List.of(), "");
+    ProcessRelease release) {
+  public static final Notices NONE =
+      new Notices(List.of(), OptionalLong.empty(), List.of(), ProcessRelease.OWN);
 
   public Notices {
     warnings = List.copyOf(warnings);
@@ -29,8 +28,8 @@ public record Notices(
     return new Notices(warnings, certificateDays, shards, release);
   }
 
-  public Notices withRelease(String version) {
-    return new Notices(warnings, certificateDays, unreachableShards, version);
+  public Notices withRelease(ProcessRelease other) {
+    return new Notices(warnings, certificateDays, unreachableShards, other);
   }
 
   /** Returns the notices of this process. */
@@ -41,7 +40,7 @@ public record Notices(
             .mapToLong(days -> (long) Math.floor(days))
             .findAny(),
         List.of(),
-        Release.VERSION);
+        ProcessRelease.OWN);
   }
 
   void write(WireWriter out) {
@@ -49,14 +48,14 @@ public record Notices(
     out.writeBoolean(certificateDays.isPresent());
     certificateDays.ifPresent(out::writeFixedLong);
     out.writeList(unreachableShards, WireWriter::writeString);
-    out.writeString(release);
+    release.write(out);
   }
 
   static Notices read(WireReader in) {
     return new Notices(
         in.readList(WireReader::readString),
         in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
-        in.hasMore() ? in.readList(WireReader::readString) : List.of(),
-        in.hasMore() ? in.readString() : "");
+        in.readList(WireReader::readString),
+        ProcessRelease.read(in));
   }
 }

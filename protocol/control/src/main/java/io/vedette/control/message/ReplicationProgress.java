@@ -33,7 +33,7 @@ public record ReplicationProgress(
   public static final ReplicationProgress EMPTY =
       new ReplicationProgress("0".repeat(40), 0, 0, 0, false);
 
-  /** Creates the progress of a copy whose release does not report {@link #syncedEpoch}. */
+  /** Creates the progress of a copy that, if intact, last caught up in its data epoch. */
   public ReplicationProgress(
       String replId, long dataEpoch, long appliedOffset, long fsyncedOffset, boolean intact) {
     this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, intact ? dataEpoch : 0);
@@ -51,8 +51,12 @@ public record ReplicationProgress(
   }
 
   public ReplicationProgress withPredecessor(long incarnation) {
+    return withSync(syncedEpoch, incarnation);
+  }
+
+  ReplicationProgress withSync(long epoch, long incarnation) {
     return new ReplicationProgress(
-        replId, dataEpoch, appliedOffset, fsyncedOffset, intact, syncedEpoch, incarnation);
+        replId, dataEpoch, appliedOffset, fsyncedOffset, intact, epoch, incarnation);
   }
 
   /** Returns whether this has a later data epoch, or the same one and a higher offset. */

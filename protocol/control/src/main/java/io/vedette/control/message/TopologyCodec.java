@@ -24,7 +24,10 @@ import java.util.TreeMap;
 
 /** Encodes and decodes topologies for control messages and journal records. */
 public final class TopologyCodec {
-  /** The marker that starts the extended format, used once any slot migration has begun. */
+  /**
+   * Starts a topology. Old files can start with the epoch instead, and have one slot range per
+   * shard.
+   */
   private static final long EXTENDED = -1;
 
   // The flag bits of a copy. Earlier formats store only NEXT_VOTER, as a boolean in the same byte.
@@ -51,33 +54,13 @@ public final class TopologyCodec {
     return new TopologyVersion(in.readLong(), in.readLong());
   }
 
-  /**
-   * Uses the first release's format if no slot has ever moved. Otherwise writes {@link #EXTENDED}
-   * in place of the epoch, which earlier releases reject.
-   */
+  /** Writes the shards and their slots. {@link #writeAdditions} writes the other fields. */
   public static void write(WireWriter out, Topology topology) {
-    if (!isExtended(topology)) {
-      write(out, topology.version());
-      out.writeList(topology.shards(), TopologyCodec::writeShard);
-      return;
-    }
     out.writeLong(EXTENDED);
     write(out, topology.version());
     out.writeList(topology.shards(), TopologyCodec::writeExtended);
     out.writeList(topology.moves(), TopologyCodec::writeMove);
     out.writeLong(topology.handovers());
-  }
-
-  private static boolean isExtended(Topology topology) {
-    int next = 0;
-    for (Shard shard : topology.shards()) {
-      List<SlotRange> ranges = shard.slots().ranges();
-      if (ranges.size() != 1 || ranges.getFirst().first() != next) {
-        return true;
-      }
-      next = ranges.getFirst().last() + 1;
-    }
-    return topology.hasMoved() || !topology.moves().isEmpty();
   }
 
   public static Topology readTopology(WireReader in) {
@@ -93,10 +76,7 @@ public final class TopologyCodec {
         in.readInt());
   }
 
-  /**
-   * Appends the zone of every copy, or an empty list if none has a zone. Earlier releases do not
-   * know zones, so this must follow all fields that they read.
-   */
+  /** Appends the zone of every copy, or an empty list if none has a zone. */
   public static void writeZones(WireWriter out, Topology topology) {
     List<CopyLocation> copies = topology.hasZones() ? topology.copies() : List.of();
     out.writeList(copies, (o, copy) -> o.writeString(copy.zone()));
@@ -124,27 +104,7 @@ public final class TopologyCodec {
     return topology.withShards(shards);
   }
 
-  /**
-   * Returns whether the topology has any field after the zones that is not at its default. {@link
-   * Shard#losslessSinceEpoch} does not count, so that a journal stays readable for release 0.4
-   * during an upgrade.
-   */
-  public static boolean hasVoters(Topology topology) {
-    return topology.databaseId() != Topology.NO_ID
-        || !topology.sentinels().isNone()
-        || !topology.site().equals(SiteState.INITIAL)
-        || topology.shards().stream()
-            .anyMatch(
-                shard ->
-                    !shard.voters().equals(Voters.of(shard.copies()))
-                        || shard.retention() != Retention.DISK
-                        || !shard.dataLoss().isEmpty());
-  }
-
-  /**
-   * Appends the database ID, and each shard's voters, retention and data loss. Earlier releases do
-   * not know these fields, so they must follow the zones.
-   */
+  /** Appends the database ID, and each shard's voters, retention and data loss. */
   public static void writeVoters(WireWriter out, Topology topology) {
     out.writeFixedLong(topology.databaseId());
     for (Shard shard : topology.shards()) {
@@ -276,7 +236,7 @@ public final class TopologyCodec {
     return settings;
   }
 
-  /** Appends all fields that were added after the first release. */
+  /** Appends the fields that an old file can lack, in the order in which they were introduced. */
   public static void writeAdditions(WireWriter out, Topology topology) {
     writeZones(out, topology);
     writeVoters(out, topology);
@@ -288,14 +248,6 @@ public final class TopologyCodec {
   public static Topology readAdditions(WireReader in, Topology topology) {
     return readSite(
         in, readHandovers(in, readSentinels(in, readVoters(in, readZones(in, topology)))));
-  }
-
-  private static void writeShard(WireWriter out, Shard shard) {
-    SlotRange slots = shard.slots().ranges().getFirst();
-    out.writeString(shard.name());
-    out.writeLong(slots.first());
-    out.writeLong(slots.last());
-    writeCopies(out, shard);
   }
 
   private static Shard readShard(WireReader in) {

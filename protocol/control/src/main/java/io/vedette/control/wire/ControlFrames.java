@@ -34,7 +34,7 @@ final class ControlFrames {
   /** The maximum frame size for a peer that has not authenticated. */
   static final int MAX_GREETING_BYTES = 1 << 10;
 
-  // The frame kinds. 5 and 13 are reserved, because release 0.4 knows them.
+  // The frame kinds. 5 and 13 are not in use.
   static final int GREETING = 1;
   static final int MESSAGE = 2;
 

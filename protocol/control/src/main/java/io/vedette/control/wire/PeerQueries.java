@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * not depend on it. Thread-safe.
  */
 public final class PeerQueries {
-  /** The reply timeout. Earlier releases ignore queries. */
+
   static final int WAIT_TIMEOUT_MS = 2_000;
 
   /** The maximum number of pending queries. Further ones are refused. */

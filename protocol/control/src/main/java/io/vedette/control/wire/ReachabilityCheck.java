@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * <p>Does no I/O; times are milliseconds on one monotonic clock.
  */
 final class ReachabilityCheck {
-  /** The subject of the poll. Earlier releases reply with an error, which serves as proof too. */
+  /** The subject of the poll. */
   static final String SUBJECT = "running-peers";
 
   /**

@@ -243,8 +243,6 @@ public final class SettingsReplication {
     out.writeBoolean(requestsReply);
     out.writeFixedLong(entries.digest());
     out.writeList(lines, WireWriter::writeString);
-    // Without this flag, a peer of release 0.4 would poll this process.
-    out.writeBoolean(true);
     return out.toByteArray();
   }
 }

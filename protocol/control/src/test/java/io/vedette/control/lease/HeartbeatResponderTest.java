@@ -2,6 +2,7 @@ package io.vedette.control.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -61,7 +62,12 @@ class HeartbeatResponderTest {
     long revision = responder.publish(report(1, 0));
     assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS - 1)).isEmpty();
     assertThat(responder.onCheck(check(3), HeartbeatResponder.BUSY_MS))
-        .contains(report(3, HeartbeatResponder.BUSY_MS).withRevision(revision));
+        .hasValueSatisfying(
+            busy -> {
+              assertThat(busy.seq()).isEqualTo(3);
+              assertThat(busy.condition().activity()).isEqualTo(CopyActivity.BUSY);
+              assertThat(busy.revision()).isGreaterThan(revision);
+            });
     assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS - 1)).isPresent();
     assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();
     assertThat(heartbeat(5, revision, HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -47,7 +49,7 @@ class MessageCodecTest {
     bytes[0] = 9;
     assertThatThrownBy(() -> MessageCodec.decode(bytes))
         .isInstanceOf(MalformedMessageException.class)
-        .hasMessageContaining("version 9");
+        .hasMessageContaining("needs feature level 9");
   }
 
   @Test
@@ -79,39 +81,16 @@ class MessageCodecTest {
     }
   }
 
-  /** Returns the size of the trailing fields that release 0.4 does not send. */
+  /**
+   * Returns the size of the trailing fields that release 0.6 does not send, or that old files lack.
+   */
   private static int appendedBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
-      case Announce m -> {
-        if (m.stored().isPresent()) {
-          out.writeFixedLong(m.stored().get().databaseId());
-          TopologyCodec.write(out, m.stored().get().version());
-        }
-        m.notices().write(out);
-      }
-      case HealthReport m -> {
-        out.writeLong(m.progress().syncedEpoch());
-        if (m.condition().isPresent()) {
-          CopyCondition.write(out, m.condition().get());
-          out.writeLong(m.progress().predecessor());
-        }
-      }
-      case Fence m -> out.writeBoolean(m.mayMoveSlots());
-      case FenceAck m -> {
-        out.writeLong(m.progress().syncedEpoch());
-        out.writeLong(m.progress().predecessor());
-      }
-      case Vote m -> out.writeList(m.positions(), FsyncedPosition::write);
+      case Announce m -> out.writeLong(m.notices().release().featureLevel().number());
       case DownVotes m -> {
-        out.writeBoolean(m.knowsVoters());
-        DownVotes.Standing standing = m.standing().orElseThrow();
-        out.writeFixedLong(standing.databaseId());
-        out.writeBoolean(standing.requestsToJoin());
-        TopologyCodec.writeSettings(out, standing.settings());
-        out.writeList(standing.configured(), TopologyCodec::write);
-        TopologyCodec.write(out, standing.accepted());
-        out.writeString(standing.release());
+        out.writeLong(m.standing().release().featureLevel().number());
+        out.writeLong(m.standing().readyLevel().number());
       }
       case Propose m -> writeAfterZones(out, m.topology());
       case TopologyUpdate m -> writeAfterZones(out, m.topology());
@@ -125,21 +104,6 @@ class MessageCodecTest {
     TopologyCodec.writeSentinels(out, topology);
     TopologyCodec.writeHandovers(out, topology);
     TopologyCodec.writeSite(out, topology);
-  }
-
-  @Test
-  void aMessageOfAReleaseWithoutVotersIsRecognized() {
-    for (ControlMessage message : new Samples(3).all()) {
-      byte[] bytes = MessageCodec.encode(message);
-      switch (MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - appendedBytes(message)))) {
-        case Announce m -> assertThat(m.stored()).isEmpty();
-        case HealthReport m -> assertThat(m.condition()).isEmpty();
-        case DownVotes m -> assertThat(m.knowsVoters()).isFalse();
-        case Propose m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
-        case TopologyUpdate m -> assertThat(TopologyCodec.hasVoters(m.topology())).isFalse();
-        default -> {}
-      }
-    }
   }
 
   @Test
@@ -185,14 +149,39 @@ class MessageCodecTest {
   }
 
   @Test
-  void anAnnouncementOfAnUnsupportedReleaseNamesTheCause() {
-    Announce announce = ((Announce) new Samples(1).all().getFirst()).withZone("");
-    byte[] current = MessageCodec.encode(announce);
-    // Release 0.3 lacks the client address and the zone; 0.2 also the capacity and capabilities.
-    for (int missingBytes : new int[] {2, 5}) {
-      byte[] old = Arrays.copyOf(current, current.length - appendedBytes(announce) - missingBytes);
-      assertThatThrownBy(() -> MessageCodec.decode(old)).hasMessageContaining("too old");
+  void aHeartbeatWithoutALevelIsOfRelease06AndAShorterOneIsTooOld() {
+    for (ControlMessage message : new Samples(3).all()) {
+      if (message instanceof Announce || message instanceof DownVotes) {
+        byte[] bytes = MessageCodec.encode(message);
+        byte[] previous = Arrays.copyOf(bytes, bytes.length - appendedBytes(message));
+        ControlMessage read = MessageCodec.decode(previous);
+        assertThat(
+                read instanceof Announce m
+                    ? m.notices().release()
+                    : ((DownVotes) read).standing().release())
+            .isEqualTo(ProcessRelease.RELEASE_0_6);
+        WireWriter version = new WireWriter();
+        version.writeString(
+            (message instanceof Announce m
+                    ? m.notices().release()
+                    : ((DownVotes) message).standing().release())
+                .version());
+        byte[] older = Arrays.copyOf(previous, previous.length - version.toByteArray().length);
+        assertThatThrownBy(() -> MessageCodec.decode(older)).hasMessageContaining("too old");
+      }
     }
+  }
+
+  @Test
+  void onlyATopologyRequiresItsFeatureLevel() {
+    Endpoint from = new Endpoint("s", 1);
+    Topology raised =
+        Topology.none()
+            .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.RELEASE_0_7));
+    assertThat(new Samples(3).all()).allMatch(message -> MessageCodec.encode(message)[0] == 1);
+    assertThat(List.of(new TopologyUpdate(from, raised), new Propose(from, raised, List.of())))
+        .allMatch(message -> MessageCodec.encode(message)[0] == 2)
+        .allMatch(message -> MessageCodec.decode(MessageCodec.encode(message)).equals(message));
   }
 
   @Test

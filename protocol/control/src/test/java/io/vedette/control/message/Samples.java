@@ -3,6 +3,7 @@ package io.vedette.control.message;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -42,10 +43,10 @@ final class Samples {
                 version())
             .withZone(text())
             .withStored(new TopologyStamp(random.nextLong(), version()))
-            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), text())),
+            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), release())),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
             .withNotices(
-                new Notices(List.of(text()), OptionalLong.empty(), List.of(text()), text())),
+                new Notices(List.of(text()), OptionalLong.empty(), List.of(text()), release())),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -85,15 +86,14 @@ final class Samples {
             number(),
             List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
             text(),
-            true,
-            Optional.of(
-                new DownVotes.Standing(
-                    random.nextLong(),
-                    random.nextBoolean(),
-                    Map.of(text(), 2),
-                    List.of(from),
-                    version(),
-                    text()))),
+            new DownVotes.Standing(
+                random.nextLong(),
+                random.nextBoolean(),
+                Map.of(text(), 2),
+                List.of(from),
+                version(),
+                release(),
+                new FeatureLevel(random.nextInt(1, 9)))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(
             from,
@@ -226,5 +226,9 @@ final class Samples {
 
   private String text() {
     return "näme-" + random.nextInt(1_000);
+  }
+
+  private ProcessRelease release() {
+    return new ProcessRelease(text(), new FeatureLevel(random.nextInt(1, 9)));
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.backup.cut;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.protocol.resp.ErrorCode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class CutClient implements Closeable {
     void begin(Cut cut) throws IOException;
   }
 
-  /** Thrown when a master runs a release without cuts, or the user lacks the permission. */
+  /** Thrown when the user lacks the permission for a cut. */
   public static final class UnsupportedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -205,12 +206,8 @@ public final class CutClient implements Closeable {
       } catch (IOException e) {
         replies.put(shard, failure(shard, e));
       }
-      String error = replies.get(shard).text();
-      if (error.startsWith("ERR unknown subcommand")) {
-        throw new UnsupportedException("the master of " + shard + " runs an earlier release");
-      }
-      if (error.startsWith("NOPERM")) {
-        throw new UnsupportedException(error);
+      if (replies.get(shard).is(ErrorCode.NOPERM)) {
+        throw new UnsupportedException(replies.get(shard).text());
       }
     }
     return replies;

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
@@ -18,6 +17,9 @@ import java.util.random.RandomGenerator;
  * input.
  */
 public final class RedisSentinelCore {
+  /** The position of the host in {@code SENTINEL MONITOR}. */
+  public static final int MONITOR_HOST = 3;
+
   private static final long SAVE_AGAIN_MS = 1_000;
 
   /** Time between inputs beyond this limit counts as a local pause, not as silence of others. */
@@ -144,12 +146,12 @@ public final class RedisSentinelCore {
     replies.write(args, out);
   }
 
-  /** The host that must have been looked up before this command can be answered. */
-  public Optional<String> hostNeededBy(List<String> args) {
-    return args.size() > 3 && args.get(1).equalsIgnoreCase("monitor")
-        ? Optional.of(args.get(3))
-            .filter(host -> !HostNameCache.isAddress(host) && context.settings.resolvesNames())
-        : Optional.empty();
+  /** Whether the command names a host that must be looked up before it can be answered. */
+  public boolean needsLookup(List<String> args) {
+    return args.size() > MONITOR_HOST
+        && args.get(1).equalsIgnoreCase("monitor")
+        && !HostNameCache.isAddress(args.get(MONITOR_HOST))
+        && context.settings.resolvesNames();
   }
 
   /**

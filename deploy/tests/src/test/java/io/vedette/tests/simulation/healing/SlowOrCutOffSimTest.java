@@ -4,7 +4,7 @@ import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
 import java.util.Set;
@@ -104,8 +104,7 @@ class SlowOrCutOffSimTest extends HealingScripts {
               .singleElement()
               .asString()
               .contains("does not answer proxy", "vedette recover");
-          sentinel.requestRecovery(
-              new RecoveryRequest.Promote(shard().name(), successor.host(), Set.of()));
+          sentinel.submit(new OperatorRequest.Promote(shard().name(), successor.host(), Set.of()));
           requireWritesWithoutLoss();
           assertThat(master()).isSameAs(successor);
         });

@@ -2,7 +2,7 @@ package io.vedette.tests.simulation.recovery;
 
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.recovery.RecoveryScenario.Persistence;
@@ -64,13 +64,13 @@ final class SimOperator {
     SimSentinel sentinel = scheduler.pick(cluster.sentinels());
     RecoveryReport report = sentinel.recoveryReport();
     if (!report.silentNodes().isEmpty()) {
-      request(sentinel, new RecoveryRequest.AdoptTopology());
+      request(sentinel, new OperatorRequest.AdoptTopology());
     }
     for (RecoveryReport.BlockedShard shard : report.blocked()) {
       Set<String> down = new TreeSet<>();
       shard.copies().stream().filter(SimOperator::isDown).forEach(copy -> down.add(copy.node()));
       if (shard.hasMaster()) {
-        request(sentinel, new RecoveryRequest.Forget(down));
+        request(sentinel, new OperatorRequest.Forget(down));
       } else if (shard.copies().stream().noneMatch(copy -> copy.state().equals("loading"))) {
         shard.copies().stream()
             .filter(copy -> !isDown(copy))
@@ -82,7 +82,7 @@ final class SimOperator {
             .ifPresent(
                 best ->
                     request(
-                        sentinel, new RecoveryRequest.Promote(shard.name(), best.node(), down)));
+                        sentinel, new OperatorRequest.Promote(shard.name(), best.node(), down)));
       }
     }
   }
@@ -97,9 +97,9 @@ final class SimOperator {
     return copy.state().equals("stopped") || copy.state().equals("unreachable");
   }
 
-  private void request(SimSentinel sentinel, RecoveryRequest request) {
+  private void request(SimSentinel sentinel, OperatorRequest request) {
     log.add("recover: " + request.getClass().getSimpleName() + " at " + sentinel.host());
-    sentinel.requestRecovery(request);
+    sentinel.submit(request);
   }
 
   /** Saves a snapshot, or rewrites the AOF, on random copies at random times. */

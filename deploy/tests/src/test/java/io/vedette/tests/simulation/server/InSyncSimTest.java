@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -132,7 +132,7 @@ class InSyncSimTest {
     cluster
         .sentinels()
         .getFirst()
-        .requestRecovery(new RecoveryRequest.Promote(shard().name(), replica.host(), Set.of()));
+        .submit(new OperatorRequest.Promote(shard().name(), replica.host(), Set.of()));
     heal();
     assertThat(master()).isSameAs(replica);
     assertThat(shard().dataLoss()).contains("on an operator's command");
@@ -188,10 +188,7 @@ class InSyncSimTest {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);
     scheduler.runFor(OUTAGE_MS);
-    cluster
-        .sentinels()
-        .getFirst()
-        .requestRecovery(new RecoveryRequest.Forget(Set.of(replica.host())));
+    cluster.sentinels().getFirst().submit(new OperatorRequest.Forget(Set.of(replica.host())));
     heal();
     for (int i = 0; i < 20; i++) {
       increment();

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteChange;
@@ -11,7 +12,8 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
-import io.vedette.sentinel.failover.RecoveryRequest;
+import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimSocket;
@@ -62,15 +64,15 @@ public final class SimSentinel extends SimStatefulProcess {
 
   /** Does what {@code SENTINEL RESHARD} does. Returns whether the request was accepted. */
   public boolean requestReshard(int shards) {
-    Optional<String> refusal = core.requestReshard(shards, monotonicMs());
+    Optional<String> refusal = core.requestReshard(shards, monotonicMs()).map(Refusal::reply);
     scheduler.trace(() -> host() + " reshard to " + shards + ": " + refusal.orElse("OK"));
     tick();
     return refusal.isEmpty();
   }
 
   /** Does what {@code SENTINEL RECOVER} does. */
-  public void requestRecovery(RecoveryRequest request) {
-    core.requestRecovery(request, monotonicMs())
+  public void submit(OperatorRequest request) {
+    core.submit(request, monotonicMs())
         .ifPresent(refusal -> scheduler.trace(() -> host() + " " + refusal));
     tick();
   }
@@ -92,12 +94,8 @@ public final class SimSentinel extends SimStatefulProcess {
 
   /** Returns the leaving nodes with this one added; empty if the sentinel rejects the request. */
   Optional<LeavingNodes> planRemoval(String node) {
-    try {
-      return Optional.of(core.views(monotonicMs()).leavingWith(node));
-    } catch (IllegalArgumentException e) {
-      scheduler.trace(() -> host() + " " + e.getMessage());
-      return Optional.empty();
-    }
+    CoreViews views = core.views(monotonicMs());
+    return Optional.of(views.leavingWith(node)).filter(_ -> views.removalRefusal(node).isEmpty());
   }
 
   /** Sets the database's settings. They survive a wipe, because every process has a replica. */

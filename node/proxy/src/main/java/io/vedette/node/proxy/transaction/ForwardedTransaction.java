@@ -26,7 +26,7 @@ import java.util.List;
 
 /**
  * A client's cross-shard commands on their way to a coordinator, which is the shard of the first
- * key unless that shard runs release 0.5 and redirects them.
+ * key.
  *
  * <pre>
  * WAITING --earlier commands are answered--> BINDING_WATCHES --all bound--> SUBMITTED
@@ -43,7 +43,6 @@ final class ForwardedTransaction {
    */
   private static final int CHUNK_BYTES = 512 * 1024;
 
-  private static final int MAX_REDIRECTS = 3;
   private static final long FIRST_PAUSE_MS = 2;
   private static final long MAX_PAUSE_MS = 50;
   private static final long NEVER = Long.MAX_VALUE;
@@ -95,7 +94,6 @@ final class ForwardedTransaction {
   private int watchConnections;
   private int unboundWatches;
   private ShardState coordinator;
-  private int redirects;
   private long pauseMs = FIRST_PAUSE_MS;
   private long failingSinceMs = NEVER;
 
@@ -149,7 +147,7 @@ final class ForwardedTransaction {
       case BINDING_WATCHES -> {
         // Errors are ignored here: the coordinator will find that the keys are not watched.
         if (--unboundWatches == 0) {
-          submit(shardOfFirstKey());
+          submit();
         }
       }
       case SUBMITTED -> {
@@ -159,7 +157,7 @@ final class ForwardedTransaction {
           onError(reply, from, to);
         }
       }
-      case BACKING_OFF -> submit(shardOfFirstKey());
+      case BACKING_OFF -> submit();
       case DONE ->
           throw new IllegalStateException("received an event after the transaction finished");
     }
@@ -182,7 +180,7 @@ final class ForwardedTransaction {
               + core.nextWaitId();
     }
     if (upstreams.isEmpty()) {
-      submit(shardOfFirstKey());
+      submit();
       return;
     }
     transitionTo(State.BINDING_WATCHES);
@@ -204,9 +202,9 @@ final class ForwardedTransaction {
     return core.shard(core.routing().shardOf(key, 0, key.length));
   }
 
-  private void submit(ShardState shard) {
+  private void submit() {
     transitionTo(State.SUBMITTED);
-    coordinator = shard;
+    coordinator = shardOfFirstKey();
     PendingCommand part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
     part.carried = parsed;
@@ -218,7 +216,6 @@ final class ForwardedTransaction {
                 watchedKeys,
                 watchToken,
                 watchConnections,
-                redirects < MAX_REDIRECTS,
                 mayAnswerEarly)
             .encode();
     RespArrayBuilder words =
@@ -230,7 +227,7 @@ final class ForwardedTransaction {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
     byte[] request = words.toBytes();
-    session.sharedUpstream(shard).add(part, null, request, 0, request.length);
+    session.sharedUpstream(coordinator).add(part, null, request, 0, request.length);
   }
 
   private void onError(byte[] reply, int from, int to) {
@@ -238,12 +235,7 @@ final class ForwardedTransaction {
     ShardError kind = ShardError.of(reply, from, to);
     boolean hasWaitedForMaster =
         kind == ShardError.REFUSED && core.shardNamed(coordinator.name()).isPresent();
-    if (kind == ShardError.REDIRECT) {
-      redirects++;
-      submit(
-          core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1))
-              .orElseGet(this::shardOfFirstKey));
-    } else if (kind.isRetryable(true) && !hasWaitedForMaster) {
+    if (kind.isRetryable(true) && !hasWaitedForMaster) {
       retry(error);
     } else if (kind.isRetryable(commands.writes()) && !hasWaitedForMaster) {
       retry(

@@ -71,24 +71,18 @@ final class ConfirmPolicyExchange {
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
-    boolean isAccepted = bytes[from] != '-';
-    if (answeredCount == QUERIES.size()) {
-      return isAccepted;
+    if (bytes[from] != '$') {
+      answeredCount++;
+      return bytes[from] != '-';
     }
-    String query = QUERIES.get(answeredCount++);
-    // A plain Redis server knows no VEDETTE command, and release 0.5 lacks VERSION.
-    if (!isAccepted && ShardError.of(bytes, from, to) != ShardError.UNSUPPORTED) {
-      return false;
-    }
-    boolean isText = bytes[from] == '$';
-    if (query.equals(ProxyCommands.CONFIRM) && isText) {
-      shard.users(policies(bytes, from));
-    } else if (query.equals(ProxyCommands.READ_FROM)) {
-      shard.setReadSettings(isText ? ReadSettings.parse(ReplyBytes.textOf(bytes, from)) : null);
-    } else if (query.equals(ProxyCommands.LIMITS) && isText) {
-      shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
-    } else if (query.equals(ProxyCommands.VERSION) && isText) {
-      setVersion(bytes, from);
+    switch (QUERIES.get(answeredCount++)) {
+      case ProxyCommands.CONFIRM -> shard.users(policies(bytes, from));
+      case ProxyCommands.READ_FROM ->
+          shard.setReadSettings(ReadSettings.parse(ReplyBytes.textOf(bytes, from)));
+      case ProxyCommands.LIMITS ->
+          shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
+      case ProxyCommands.VERSION -> setVersion(bytes, from);
+      default -> {}
     }
     return true;
   }

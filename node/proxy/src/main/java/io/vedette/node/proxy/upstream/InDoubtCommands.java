@@ -3,7 +3,6 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.store.reply.NumberedCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,9 +60,6 @@ final class InDoubtCommands {
   private long failingSinceMs = NEVER;
   private long requestedAtMs;
 
-  /** Whether the last request let the master wait for the participants of a transaction. */
-  private boolean awaitsParticipants;
-
   private long nextRetryAtMs = Long.MIN_VALUE;
 
   InDoubtCommands(UpstreamContext core, UpstreamConnection upstream, WriteNumbering numbering) {
@@ -104,28 +100,15 @@ final class InDoubtCommands {
     return core.nowMs() >= nextRetryAtMs;
   }
 
-  byte[] resumeRequest(PendingQueue queue) {
+  byte[] resumeRequest() {
     if (sequenceId == 0) {
       long high = 1L + core.randomBelow(Integer.MAX_VALUE);
       sequenceId = high << Integer.SIZE | core.randomBelow(Integer.MAX_VALUE);
     }
     requestedAtMs = core.nowMs();
-    awaitsParticipants = requestedAtMs - failingSinceMs < RETRY_MS && hasTransactionInDoubt(queue);
     RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE);
     words.add(ProxyCommands.RESUME).add(sequenceId).add(++lastGeneration).add(generation);
-    if (!awaitsParticipants) {
-      words.add(NumberedCommands.NOWAIT);
-    }
     return words.toBytes();
-  }
-
-  private static boolean hasTransactionInDoubt(PendingQueue queue) {
-    for (int i = 0; i < queue.size(); i++) {
-      if (queue.get(i).kind == Kind.TRANSACTION && queue.get(i).number != 0) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**
@@ -168,9 +151,7 @@ final class InDoubtCommands {
     failingSinceMs = Math.min(failingSinceMs, requestedAtMs);
     long waitedMs = core.nowMs() - failingSinceMs;
     ShardError error = ShardError.of(bytes, from, to);
-    // After the deadline, one request with NOWAIT still resolves the other commands.
-    boolean hasLastAttempt = awaitsParticipants && error == ShardError.TRY_AGAIN;
-    if (hasLastAttempt || waitedMs < RETRY_MS && isTransient(error)) {
+    if (waitedMs < RETRY_MS && isTransient(error)) {
       nextRetryAtMs = core.nowMs() + Math.clamp(waitedMs / WAITED_DIVISOR, 1, MAX_RETRY_DELAY_MS);
       return () -> {};
     }

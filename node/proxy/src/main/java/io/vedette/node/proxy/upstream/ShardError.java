@@ -28,8 +28,6 @@ public enum ShardError {
   ELSEWHERE(Retry.AS_INSTRUCTED, ProxyCommands.ELSEWHERE + " "),
   /** A transaction has locked the keys. */
   LOCKED(Retry.AS_INSTRUCTED, ProxyCommands.LOCKED),
-  /** Another shard should coordinate the transaction. */
-  REDIRECT(Retry.AS_INSTRUCTED, ProxyCommands.REDIRECT + " "),
 
   /**
    * The master has executed the command but cannot confirm its writes. The prefix matches the
@@ -40,8 +38,6 @@ public enum ShardError {
   UNKNOWN(Retry.IF_READ, "UNKNOWN "),
   UNBLOCKED(Retry.IF_READ, "UNBLOCKED"),
 
-  /** The shard runs release 0.4, or is a plain Redis server. */
-  UNSUPPORTED(Retry.NEVER, "ERR unknown "),
   EXEC_ABORT(Retry.NEVER, "EXECABORT"),
   /** Any other error, or no error. */
   NONE(Retry.NEVER);

@@ -200,7 +200,7 @@ public final class ShardState {
     return users.get(user);
   }
 
-  /** Returns the master's settings; null until it reports them, or if its release has none. */
+  /** Returns the master's settings; null until it reports them. */
   public ReadSettings readSettings() {
     return readSettings;
   }

@@ -97,14 +97,6 @@ public final class SubscriptionConnection extends ShardConnection {
     return 1;
   }
 
-  @Override
-  public boolean onSetupReply(byte[] bytes, int from, int to) {
-    if (ShardError.of(bytes, from, to) != ShardError.REFUSED) {
-      handover.setSupported(bytes[from] != '-');
-    }
-    return true;
-  }
-
   /**
    * Subscribes to a name, unless already subscribed.
    *

@@ -39,9 +39,6 @@ final class SubscriptionHandover {
 
   private Replay replay = Replay.NONE;
 
-  /** Whether the connected master sends epoch markers, which release 0.4 does not. */
-  private boolean isSupported;
-
   private long handshakeEpoch;
 
   /** An epoch of the last master that has delivered messages, and so must not replay them. */
@@ -95,10 +92,6 @@ final class SubscriptionHandover {
             Long.toString(second)));
   }
 
-  void setSupported(boolean isSupported) {
-    this.isSupported = isSupported;
-  }
-
   boolean needsReplay() {
     return replay != Replay.NONE;
   }
@@ -130,10 +123,7 @@ final class SubscriptionHandover {
     deliveredEpoch = handshakeEpoch;
   }
 
-  /**
-   * Advances to the handshake's epoch. The proxy may have connected after that epoch's marker, and
-   * release 0.4 sends no markers.
-   */
+  /** Advances to the handshake's epoch. The proxy may have connected after that epoch's marker. */
   private void skipToHandshake() {
     onMarker(new EpochMarker(handshakeEpoch, handshakeEpoch, ""));
   }
@@ -185,7 +175,7 @@ final class SubscriptionHandover {
   }
 
   private void endDrainIfComplete() {
-    if (!isRemoved && (!isSupported || !needsReplay() && fence.epoch() >= shard.target().epoch())) {
+    if (!isRemoved && !needsReplay() && fence.epoch() >= shard.target().epoch()) {
       endDrain();
     }
   }

@@ -191,7 +191,7 @@ final class UpstreamPipeline {
 
   private void sendResumeIfDue() {
     if (sentCount == 0 && inDoubt.isResumeDue()) {
-      byte[] request = inDoubt.resumeRequest(queue);
+      byte[] request = inDoubt.resumeRequest();
       PendingCommand resume = core.pool().take(null, Kind.RESUME);
       resendBuffer.store(resume, request, 0, request.length);
       queue.addFirst(resume);

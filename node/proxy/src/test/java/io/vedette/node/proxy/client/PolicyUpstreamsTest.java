@@ -88,17 +88,17 @@ class PolicyUpstreamsTest {
   }
 
   @Test
-  void theHandshakeRequiresConfirmButToleratesOtherUnknownSubcommands() {
+  void theHandshakeFailsIfTheMasterRefusesThePolicy() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     ProxyHarness.FakeLink link = link(ConfirmPolicy.MAJORITY);
     assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(7);
-    assertThat(accepts(link, "-ERR unknown subcommand 'LOCKS'.\r\n")).isTrue();
+    assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
-    assertThat(accepts(link, "-ERR unknown subcommand 'READFROM'.\r\n")).isTrue();
-    assertThat(accepts(link, "-ERR unknown subcommand 'LIMITS'.\r\n")).isTrue();
-    assertThat(accepts(link, "-ERR unknown subcommand 'VERSION'.\r\n")).isTrue();
-    assertThat(accepts(link, "-ERR unknown subcommand 'HANDOVER'.\r\n")).isTrue();
-    assertThat(accepts(link, "-ERR unknown subcommand 'CONFIRM'.\r\n")).isFalse();
+    assertThat(accepts(link, "+OK\r\n")).isTrue();
+    assertThat(accepts(link, "+OK\r\n")).isTrue();
+    assertThat(accepts(link, "+OK\r\n")).isTrue();
+    assertThat(accepts(link, "+OK\r\n")).isTrue();
+    assertThat(accepts(link, "-NOPERM no permission\r\n")).isFalse();
   }
 
   private static boolean accepts(ProxyHarness.FakeLink link, String reply) {

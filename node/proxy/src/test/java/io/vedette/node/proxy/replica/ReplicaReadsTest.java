@@ -7,7 +7,6 @@ import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
 import io.vedette.node.proxy.client.SessionSnapshot;
 import io.vedette.offheap.PagedBytes;
-import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -463,17 +462,6 @@ class ReplicaReadsTest {
     start();
     Voters voters = new Voters(Map.of("a", 7L, "b", 8L), Set.of(), Set.of("c", "d", "e"));
     assertThat(hostsContactedWith(voters)).isEmpty();
-  }
-
-  @Test
-  void aMasterOfAnEarlierReleaseServesAllReads() {
-    start();
-    byte[] unknown = "-ERR unknown subcommand\r\n".getBytes(StandardCharsets.US_ASCII);
-    for (int i = master.upstream.writeSetup(new ReplyBuffer()); i > 0; i--) {
-      assertThat(master.upstream.onSetupReply(unknown, 0, unknown.length)).isTrue();
-    }
-    client.send("CLIENT READ-FROM replica", "GET k");
-    assertThat(master.received()).isEqualTo("GET k");
   }
 
   @Test

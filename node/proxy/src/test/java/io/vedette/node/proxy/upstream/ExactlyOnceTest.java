@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExactlyOnceTest {
   private static final String ON = ">2|$12|exactly-once|:1";
   private static final String RESUME = "VEDETTE RESUME 4294967296 ";
-  private static final String NOWAIT = " NOWAIT";
   private static final String UNCONFIRMED = ">1|$11|unconfirmed";
 
   private final ProxyHarness proxy = new ProxyHarness("", true);
@@ -31,7 +30,7 @@ class ExactlyOnceTest {
     proxy.exchange(client, "GET b", 0, ON, "$-1");
     link().received();
     client.send("SET b 0");
-    assertThat(link().received()).isEqualTo(RESUME + "1 0" + NOWAIT);
+    assertThat(link().received()).isEqualTo(RESUME + "1 0");
     link().reply(outcomes("1", "0"));
     assertThat(link().received()).isEqualTo("VEDETTE NUMBER 0 1 1, SET b 0");
     link().reply("+OK", "+OK");
@@ -63,7 +62,7 @@ class ExactlyOnceTest {
     assertThat(link().received())
         .isEqualTo("VEDETTE NUMBER 1 2 1110, GET b, INCR b, INCR b, GET b");
     failOver(2);
-    assertThat(link().received()).isEqualTo(RESUME + "2 1" + NOWAIT);
+    assertThat(link().received()).isEqualTo(RESUME + "2 1");
     link().reply(outcomes("1", "0", "2", "$1|0|", "3", ":1|"));
 
     assertThat(link().received()).isEqualTo("VEDETTE NUMBER 4 5 10, INCR b, GET b");
@@ -204,26 +203,6 @@ class ExactlyOnceTest {
     link().reply(outcomes("1", "0"));
     assertThat(link().received()).isEmpty();
     assertThat(client.replies()).contains("-UNKNOWN ");
-  }
-
-  @Test
-  void aFailedParticipantMakesOnlyItsTransactionUnknown() {
-    client.send("RENAME b foo");
-    link().reply("+OK", "+WAITING");
-    ProxyHarness.FakeClient other = proxy.client().send("INCR b");
-    failOver(2);
-    String request = link().received();
-    long waitedMs = 0;
-    for (; !request.endsWith(" NOWAIT"); waitedMs += 50) {
-      assertThat(request).startsWith(RESUME);
-      link().reply("-TRYAGAIN a cross-shard transaction is committing");
-      proxy.advance(50);
-      request = link().received();
-    }
-    assertThat(waitedMs).isBetween(InDoubtCommands.RETRY_MS, InDoubtCommands.RETRY_MS + 100);
-    link().reply(outcomes("1", "0", "2", "", "3", ":1|"));
-    assertThat(client.replies()).startsWith("-UNKNOWN ");
-    assertThat(other.replies()).isEqualTo(":1");
   }
 
   @ParameterizedTest

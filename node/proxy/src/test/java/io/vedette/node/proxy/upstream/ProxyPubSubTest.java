@@ -170,7 +170,7 @@ class ProxyPubSubTest {
     client.replies();
     ProxyHarness.FakeLink old = proxy.messages(1);
     proxy.topology(ProxyHarness.topology(2, 2, 2));
-    proxy.advance(100);
+    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
     proxy.accept();
     assertThat(old.closed).isTrue();
     assertThat(proxy.messages(1)).isNotSameAs(old);
@@ -187,7 +187,6 @@ class ProxyPubSubTest {
     subscribe(client, "a");
     client.replies();
     List<ProxyHarness.FakeLink> old = List.of(proxy.messages(0), proxy.messages(1));
-    old.forEach(link -> link.upstream.onSetupReply(new byte[] {'+'}, 0, 1));
     proxy.topology(ProxyHarness.topology(2, 2, 2));
     old.getFirst().reply(MESSAGE);
     assertThat(client.replies()).as("was in transit").isEqualTo("*3|$7|message|$1|a|$1|x");
@@ -209,7 +208,6 @@ class ProxyPubSubTest {
     subscribe(client, "a");
     client.replies();
     ProxyHarness.FakeLink old = proxy.messages(home("a"));
-    old.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
     proxy.topology(ProxyHarness.topology(2, 2, 2));
     proxy.client().send("PUBLISH a y");
 
@@ -243,7 +241,6 @@ class ProxyPubSubTest {
     proxy.core.subscribers().setClosesOnLoss(true);
     subscribe(client, "a");
     for (ProxyHarness.FakeLink link : List.of(proxy.messages(0), proxy.messages(1))) {
-      link.upstream.onSetupReply(new byte[] {'+'}, 0, 1);
       link.reply(">4|$5|epoch|:2|:1|$0|");
     }
     proxy.topology(ProxyHarness.topology(2, 2, 2));
@@ -364,7 +361,7 @@ class ProxyPubSubTest {
     proxy.client().send("SUBSCRIBE a");
     assertThat(proxy.messages(0).received()).isEmpty();
     proxy.topology(ProxyHarness.topology(2, 2, 2));
-    proxy.advance(100);
+    proxy.advance(SubscriptionHandover.DRAIN_TIMEOUT_MS + 100);
     proxy.accept();
     assertThat(proxy.messages(0).received())
         .isEqualTo("subscribe a, VEDETTE REPLAY END 1 0, VEDETTE HEARERS subscribe 4 a");

@@ -30,13 +30,9 @@ public final class ReplicaQuorum implements Quorum {
      * Creates the group of these nodes. If the master is the only voter, any replica counts for the
      * policy {@code replica}.
      */
-    static Group of(Set<String> nodes, boolean countsAnyReplica) {
+    static Group of(Set<String> nodes) {
       return new Group(
-          nodes.size(),
-          replica ->
-              nodes.size() == 1
-                  || nodes.contains(replica.node())
-                  || countsAnyReplica && replica.node().isEmpty() && replica.knownEpoch() > 0);
+          nodes.size(), replica -> nodes.size() == 1 || nodes.contains(replica.node()));
     }
   }
 
@@ -57,14 +53,11 @@ public final class ReplicaQuorum implements Quorum {
     this.replicas = replicas;
   }
 
-  /**
-   * Sets the voters to count. A copy of an earlier release does not announce its node name and
-   * counts as a current voter. That is safe, because sentinels add no new copy to such a node.
-   */
+  /** Sets the voters to count. */
   public void follow(Voters voters) {
-    current = Group.of(voters.nodes(), true);
-    next = voters.isChanging() ? Group.of(voters.next(), false) : current;
-    members = voters.outOfSync().isEmpty() ? current : Group.of(voters.members(), true);
+    current = Group.of(voters.nodes());
+    next = voters.isChanging() ? Group.of(voters.next()) : current;
+    members = voters.outOfSync().isEmpty() ? current : Group.of(voters.members());
   }
 
   /**

@@ -8,6 +8,8 @@ import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.runtime.state.ProtocolState;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -151,13 +153,14 @@ public final class MasterHandshake {
   }
 
   private List<Effect> onPong(String line) {
+    Refusal error = Refusal.parse(line.substring(Math.min(1, line.length())));
     boolean mayContinue =
         line.startsWith("+")
-            || line.startsWith("-NOAUTH")
-            || line.startsWith("-NOPERM")
+            || error.is(ErrorCode.NOAUTH)
+            || error.is(ErrorCode.NOPERM)
             // Accept MISCONF: a master with a failed disk needs its replicas for a handover.
-            || line.startsWith("-MISCONF")
-            || line.startsWith("-ERR operation not permitted");
+            || error.is(ErrorCode.MISCONF)
+            || error.is(ErrorCode.ERR) && error.reason().startsWith("operation not permitted");
     if (!mayContinue) {
       return failed("Error reply to PING from master: " + line);
     }

@@ -91,18 +91,16 @@ public sealed interface PeerMessage {
    * The decision to commit. For a transaction that changes nothing, it checks that the lock was
    * held throughout.
    *
-   * @param protocol the RESP version of the replies
    * @param operations encoded {@link Operation}s
    */
-  record Commit(String id, boolean isWrite, int protocol, ConfirmPolicy policy, byte[] operations)
-      implements PeerMessage {}
+  record Commit(String id, boolean isWrite, ConfirmPolicy policy, byte[] operations)
+      implements PeerMessage {
+    /** Fills a field that a peer at feature level 1 reads. */
+    private static final int UNUSED_PROTOCOL = 2;
+  }
 
-  /**
-   * The participant has performed its operations.
-   *
-   * @param replies of the operations that are commands; only a coordinator of release 0.5 uses them
-   */
-  record Committed(String id, List<byte[]> replies) implements PeerMessage {}
+  /** The participant has performed its operations. */
+  record Committed(String id) implements PeerMessage {}
 
   /** The participant's commit is durable, so it will never ask about the transaction again. */
   record Acknowledged(String id) implements PeerMessage {}
@@ -116,16 +114,12 @@ public sealed interface PeerMessage {
   /** Answers {@link Inquire} for a transaction that is not decided yet. */
   record Running(String id) implements PeerMessage {}
 
-  /** A message that only release 0.5 sends or understands. */
-  record Legacy(String id, String type, List<byte[]> words) implements PeerMessage {}
-
   /** Whether a coordinator waits for this message. */
   default boolean isReply() {
     return this instanceof Response
         || this instanceof Voted
         || this instanceof Refused
-        || this instanceof Committed
-        || this instanceof Legacy;
+        || this instanceof Committed;
   }
 
   default byte[] encode() {
@@ -150,13 +144,16 @@ public sealed interface PeerMessage {
       case Wounded _ -> out.add("wounded");
       case Refused m -> out.add("refused").add(m.failure.encode());
       case Commit m ->
-          out.add("commit").add(m.isWrite).add(m.protocol).add(m.policy.name()).add(m.operations);
-      case Committed m -> m.replies.forEach(out.add("committed")::add);
+          out.add("commit")
+              .add(m.isWrite)
+              .add(Commit.UNUSED_PROTOCOL)
+              .add(m.policy.name())
+              .add(m.operations);
+      case Committed _ -> out.add("committed");
       case Acknowledged _ -> out.add("acknowledged");
       case Abort _ -> out.add("abort");
       case Inquire _ -> out.add("inquire");
       case Running _ -> out.add("running");
-      case Legacy m -> m.words.forEach(out.add(m.type)::add);
     }
     return out.toBytes();
   }
@@ -188,14 +185,16 @@ public sealed interface PeerMessage {
       case "blocked" -> new Blocked(id);
       case "wounded" -> new Wounded(id);
       case "refused" -> new Refused(id, Failure.decode(in.text()));
-      case "commit" ->
-          new Commit(id, in.flag(), in.integer(), ConfirmPolicy.valueOf(in.text()), in.word());
-      case "committed" -> new Committed(id, rest(in, in::word));
+      case "commit" -> {
+        boolean isWrite = in.flag();
+        in.integer();
+        yield new Commit(id, isWrite, ConfirmPolicy.valueOf(in.text()), in.word());
+      }
+      case "committed" -> new Committed(id);
       case "acknowledged" -> new Acknowledged(id);
       case "abort" -> new Abort(id);
       case "inquire" -> new Inquire(id);
       case "running" -> new Running(id);
-      case "prepare", "prepared", "listed" -> new Legacy(id, type, rest(in, in::word));
       default -> throw new IllegalArgumentException("unknown message type");
     };
   }

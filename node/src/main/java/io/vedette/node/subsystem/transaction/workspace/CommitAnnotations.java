@@ -46,12 +46,6 @@ public final class CommitAnnotations {
     return words.text().equals(EVENT) && words.text().equals("keymiss");
   }
 
-  /** Returns the Unix time that an operation sets; {@link Long#MAX_VALUE} if it sets none. */
-  public static long timeMsOf(Operation operation) {
-    RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(operation.commands());
-    return words.text().equals(TIME) ? words.number() : Long.MAX_VALUE;
-  }
-
   /** Performs an operation if it is an annotation, and returns whether it is one. */
   public static boolean tryPerform(
       Operation operation, CommandBatch parsed, ShardCopyContext copy) {

@@ -1,12 +1,12 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,28 +14,31 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks an operator's {@link RecoveryRequest}s, and holds them until a leader has carried them
+ * Checks an operator's {@link OperatorRequest}s, and holds them until a leader has carried them
  * out. A request applies only to the state that the operator saw, and expires, so that it cannot
  * take effect in a later failure.
  */
-public final class RecoveryRequests {
+public final class OperatorRequests {
   private static final int REQUEST_MS = 10_000;
 
-  private record Promotion(RecoveryRequest.Promote request, long shardEpoch, long untilMs) {}
+  private record Promotion(OperatorRequest.Promote request, long shardEpoch, long untilMs) {}
 
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final TopologyRecovery topologyRecovery;
   private final GroupChanges groupChanges;
+  private final UpgradeChanges upgradeChanges;
   private final Map<String, Promotion> promotions = new HashMap<>();
   private final Map<String, Long> forgottenUntilMs = new HashMap<>();
   private final Map<String, String> acknowledgedLosses = new HashMap<>();
 
-  RecoveryRequests(
+  OperatorRequests(
       VoteLedger ledger,
       HealthMonitor monitor,
       TopologyRecovery topologyRecovery,
-      GroupChanges groupChanges) {
+      GroupChanges groupChanges,
+      UpgradeChanges upgradeChanges) {
+    this.upgradeChanges = upgradeChanges;
     this.groupChanges = groupChanges;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -43,35 +46,37 @@ public final class RecoveryRequests {
   }
 
   /** Returns the error reply; empty if the request is accepted. */
-  public Optional<String> request(RecoveryRequest request, long nowMs) {
+  public Optional<Refusal> request(OperatorRequest request, long nowMs) {
     return switch (request) {
-      case RecoveryRequest.Promote promote -> promote(promote, nowMs);
-      case RecoveryRequest.Forget(Set<String> nodes) -> forget(nodes, nowMs);
-      case RecoveryRequest.AdoptTopology _ -> adoptTopology();
-      case RecoveryRequest.RemoveSentinel(String name) -> groupChanges.requestRemoval(name, nowMs);
-      case RecoveryRequest.ForceSentinels _ -> groupChanges.force(nowMs);
-      case RecoveryRequest.Acknowledge _ -> {
+      case OperatorRequest.Promote promote -> promote(promote, nowMs);
+      case OperatorRequest.Forget(Set<String> nodes) -> forget(nodes, nowMs);
+      case OperatorRequest.AdoptTopology _ -> adoptTopology();
+      case OperatorRequest.RemoveSentinel(String name) -> groupChanges.requestRemoval(name, nowMs);
+      case OperatorRequest.ForceSentinels _ -> groupChanges.force(nowMs);
+      case OperatorRequest.Upgrade(UpgradeStep step) -> upgradeChanges.request(step, nowMs);
+      case OperatorRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();
       }
     };
   }
 
-  private Optional<String> promote(RecoveryRequest.Promote request, long nowMs) {
+  private Optional<Refusal> promote(OperatorRequest.Promote request, long nowMs) {
     String name = request.shard();
     Shard shard = ledger.committed().shard(name).orElse(null);
     if (shard == null) {
-      return Optional.of("ERR No such master with that name");
+      return Optional.of(Refusal.error("No such master with that name"));
     }
     if (!monitor.downQuorum().isDown(shard) && !monitor.replicas().isCutOffFromAProxy(shard)) {
       return Optional.of(
-          "ERR a quorum of sentinels does not consider the master of "
-              + name
-              + " down: use SENTINEL FAILOVER to replace a running master");
+          Refusal.error(
+              "a quorum of sentinels does not consider the master of "
+                  + name
+                  + " down: use SENTINEL FAILOVER to replace a running master"));
     }
 
     if (monitor.copy(name, request.node()).filter(CopyFailureDetector::isRunning).isEmpty()) {
-      return Optional.of("ERR " + request.node() + " has no running copy of " + name);
+      return Optional.of(Refusal.error(request.node() + " has no running copy of " + name));
     }
     Set<String> down = new TreeSet<>();
     for (CopyLocation place : shard.copies()) {
@@ -79,33 +84,32 @@ public final class RecoveryRequests {
       if (!copy.isRunning()) {
         down.add(place.node());
       } else if (copy.isLoading()) {
-        return Optional.of("TRYAGAIN " + place.node() + " is still loading its copy of " + name);
+        return Optional.of(
+            Refusal.tryAgain(place.node() + " is still loading its copy of " + name));
       }
     }
     if (!down.equals(request.lostNodes())) {
       return Optional.of(
-          "ERR the copies of "
-              + name
-              + " that are down are now "
-              + down
-              + ", not "
-              + new TreeSet<>(request.lostNodes())
-              + ": run 'vedette recover' again");
+          Refusal.error(
+              "the copies of "
+                  + name
+                  + " that are down are now "
+                  + down
+                  + ", not "
+                  + new TreeSet<>(request.lostNodes())
+                  + ": run 'vedette recover' again"));
     }
     promotions.put(name, new Promotion(request, shard.epoch(), nowMs + REQUEST_MS));
     return Optional.empty();
   }
 
-  private Optional<String> forget(Set<String> nodes, long nowMs) {
-    if (monitor.isUpgradeInProgress(nowMs)) {
-      return Optional.of(CopyPlacement.UPGRADE_IN_PROGRESS);
-    }
+  private Optional<Refusal> forget(Set<String> nodes, long nowMs) {
     for (String node : new TreeSet<>(nodes)) {
       if (ledger.committed().shardsOn(node).isEmpty()) {
-        return Optional.of("ERR " + node + " has no shard copies");
+        return Optional.of(Refusal.error(node + " has no shard copies"));
       }
       if (!isDown(node)) {
-        return Optional.of("ERR " + node + " is running: use SENTINEL LEAVE to remove it");
+        return Optional.of(Refusal.error(node + " is running: use SENTINEL LEAVE to remove it"));
       }
     }
     nodes.forEach(node -> forgottenUntilMs.put(node, nowMs + REQUEST_MS));
@@ -119,12 +123,13 @@ public final class RecoveryRequests {
                 monitor.copy(shard.name(), node).filter(CopyFailureDetector::isRunning).isEmpty());
   }
 
-  private Optional<String> adoptTopology() {
+  private Optional<Refusal> adoptTopology() {
     if (topologyRecovery.offered().isEmpty()) {
       return Optional.of(
-          ledger.accepted().isNone()
-              ? "ERR no running node has sent a topology"
-              : "ERR this sentinel already has a topology");
+          Refusal.error(
+              ledger.accepted().isNone()
+                  ? "no running node has sent a topology"
+                  : "this sentinel already has a topology"));
     }
     topologyRecovery.force();
     return Optional.empty();
@@ -151,7 +156,7 @@ public final class RecoveryRequests {
     return !promotions.isEmpty();
   }
 
-  Optional<RecoveryRequest.Promote> promotion(String shard) {
+  Optional<OperatorRequest.Promote> promotion(String shard) {
     return Optional.ofNullable(promotions.get(shard)).map(Promotion::request);
   }
 

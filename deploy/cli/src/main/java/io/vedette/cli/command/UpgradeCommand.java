@@ -1,0 +1,178 @@
+package io.vedette.cli.command;
+
+import io.vedette.client.Address;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.DurabilityPreset;
+import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.text.TextTable;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.UpgradeClient;
+import io.vedette.cluster.view.UpgradeView;
+import io.vedette.protocol.topology.FeatureLevel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The {@code upgrade} commands, which control the feature level and adopt new defaults. */
+@Command(
+    name = "upgrade",
+    description = "Keep a rollback possible, finish a rolling upgrade, or adopt safer defaults.",
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      UpgradeCommand.Hold.class,
+      UpgradeCommand.Finish.class,
+      UpgradeCommand.Defaults.class
+    })
+final class UpgradeCommand implements Runnable {
+  private static final int TIMEOUT_MS = 30_000;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "specify hold, finish or defaults");
+  }
+
+  private static UpgradeClient client(ClusterInventory inventory) {
+    return new UpgradeClient(
+        inventory, Timeout.atMost(Duration.ofMillis(TIMEOUT_MS)), System.out::println);
+  }
+
+  @Command(
+      name = "hold",
+      description =
+          "Keep the feature level, so that every process can go back to the previous release.",
+      mixinStandardHelpOptions = true)
+  static final class Hold implements Runnable {
+    @Mixin private ClusterSelection cluster;
+
+    @Override
+    public void run() {
+      UpgradeView view = client(cluster.inventory()).hold();
+      System.out.println(view.summary());
+      System.out.println(
+          (view.isRollbackPossible() ? "The level stays" : "The next upgrade keeps this level")
+              + " until you run 'vedette upgrade finish'.");
+    }
+  }
+
+  @Command(
+      name = "finish",
+      description =
+          "End a hold, and wait until the feature level is raised. This prevents a rollback.",
+      mixinStandardHelpOptions = true)
+  static final class Finish implements Runnable {
+    @Mixin private ClusterSelection cluster;
+
+    @Override
+    public void run() {
+      UpgradeView view = client(cluster.inventory()).finish();
+      System.out.println(view.summary());
+      if (view.isRollbackPossible()) {
+        throw new ClusterException(
+            "the hold has ended, and the sentinels raise the level as soon as they can. They are waiting because "
+                + (view.waitingFor().isEmpty()
+                    ? "they cannot commit a change"
+                    : String.join("; ", view.waitingFor())));
+      }
+    }
+  }
+
+  @Command(
+      name = "defaults",
+      description =
+          "Show the safer defaults of a new cluster that this one lacks, and apply them with --yes.",
+      mixinStandardHelpOptions = true)
+  static final class Defaults implements Callable<Integer> {
+    /** The effects of the defaults, in the order in which to apply them. */
+    private static final List<Map.Entry<String, String>> EFFECTS =
+        List.of(
+            Map.entry("appendonly", "every copy writes an append-only file; needs disk space"),
+            Map.entry(
+                "confirm-writes",
+                "no failover loses an acknowledged write; writes wait for the replicas"),
+            Map.entry(
+                "majority-election-after-milliseconds",
+                "after a crash of most copies, a shard stops waiting for the absent ones"));
+
+    @Parameters(paramLabel = "DIRECTIVE", description = "Only these directives (default: all).")
+    private List<String> directives = List.of();
+
+    @Option(names = "--yes", description = "Apply the defaults.")
+    private boolean isConfirmed;
+
+    @Mixin private ClusterSelection cluster;
+
+    @Override
+    public Integer call() {
+      List<String> known = EFFECTS.stream().map(Map.Entry::getKey).toList();
+      if (!known.containsAll(directives)) {
+        throw new ClusterException(
+            "the directives with safer defaults are " + String.join(", ", known));
+      }
+      ClusterInventory inventory = cluster.inventory();
+      UpgradeClient sentinels = client(inventory);
+      UpgradeView view = sentinels.view();
+      Address address =
+          ClusterView.look(inventory)
+              .proxy()
+              .orElseThrow(() -> new ClusterException("no proxy is known; start one first"));
+      try (RespClient proxy = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
+        Map<String, String> missing = new HashMap<>(view.missingDefaults());
+        for (Setting safe : DurabilityPreset.SAFE.settings()) {
+          // Any other value is the operator's own choice.
+          if (proxy.require("CONFIG", "GET", safe.directive()).items().getLast().is("no")) {
+            missing.put(safe.directive(), safe.value());
+          }
+        }
+        missing.keySet().retainAll(directives.isEmpty() ? known : directives);
+        List<List<String>> rows =
+            new ArrayList<>(List.of(List.of("DIRECTIVE", "DEFAULT", "EFFECT")));
+        EFFECTS.stream()
+            .filter(it -> missing.containsKey(it.getKey()))
+            .forEach(it -> rows.add(List.of(it.getKey(), missing.get(it.getKey()), it.getValue())));
+        System.out.print(missing.isEmpty() ? "No default is missing.\n" : TextTable.draw(rows));
+        if (missing.isEmpty()) {
+          return 0;
+        }
+        if (!isConfirmed) {
+          System.out.println(
+              "Nothing was changed. Apply these with --yes, or name the ones that you want. A cache needs neither appendonly nor confirm-writes.");
+          return 0;
+        }
+        view.level()
+            .require(FeatureLevel.RELEASE_0_7, "a change of the defaults")
+            .ifPresent(
+                refusal -> {
+                  throw new ClusterException(refusal.reason());
+                });
+        for (String directive : known.stream().filter(missing::containsKey).toList()) {
+          if (view.missingDefaults().containsKey(directive)) {
+            sentinels.addDefaults();
+          } else {
+            proxy.require("CONFIG", "SET", directive, missing.get(directive));
+          }
+          System.out.println("applied: " + directive + " " + missing.get(directive));
+        }
+        return 0;
+      } catch (IOException e) {
+        throw new ClusterException("proxy at " + address + ": " + e.getMessage());
+      }
+    }
+  }
+}

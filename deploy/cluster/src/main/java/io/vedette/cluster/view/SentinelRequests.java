@@ -1,0 +1,139 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Sends an operator's requests to the sentinels. Blocking and not thread-safe. */
+final class SentinelRequests {
+  private static final int POLL_MS = 100;
+  private static final int TIMEOUT_MS = 2_000;
+
+  /** How long a sentinel keeps trying to commit a request. */
+  private static final int REQUEST_MS = 10_000;
+
+  /** Shorter than {@link #REQUEST_MS}, so that a request does not lapse. */
+  private static final int REPEAT_MS = 2_000;
+
+  private final ClientAccess access;
+
+  /** A sentinel that was down and does not answer is removed, or it would delay every poll. */
+  private final List<Entry> asked;
+
+  SentinelRequests(ClusterInventory inventory) {
+    this.access = inventory.access();
+    this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
+  }
+
+  /** Returns the reply of the first sentinel that answers. */
+  Reply call(String... command) {
+    String failure = "no sentinel is known";
+    for (Entry sentinel : asked) {
+      try {
+        return call(sentinel.address(), command);
+      } catch (IOException e) {
+        failure = sentinel.address() + ": " + e.getMessage();
+      }
+    }
+    throw new ClusterException("cannot reach a sentinel: " + failure);
+  }
+
+  private Reply call(Address sentinel, String... command) throws IOException {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
+      return client.call(command);
+    }
+  }
+
+  /** Makes {@link #call} start with the next sentinel. */
+  void rotate() {
+    Collections.rotate(asked, -1);
+  }
+
+  /** Returns the reports of the sentinels that answer, the newest topology first. */
+  List<SentinelReport> reports() {
+    List<SentinelReport> answers =
+        Parallel.each(asked, it -> SentinelReport.ask(it.address(), access)).stream()
+            .filter(SentinelReport::isReachable)
+            .sorted(SentinelReport.AGE.reversed())
+            .toList();
+    asked.removeIf(
+        sentinel ->
+            !sentinel.isAlive()
+                && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
+    return answers;
+  }
+
+  /**
+   * Repeats a request until most sentinels report its effect. It asks them in turn, because a
+   * leader needs the newest topology. A refusal is final only while no earlier attempt can still
+   * take effect.
+   *
+   * @param isAble selects the sentinels that know the command
+   */
+  void commit(
+      Predicate<SentinelReport> isAble,
+      Predicate<SentinelReport> isDone,
+      Timeout timeout,
+      Consumer<String> progress,
+      String... command) {
+    long startMs = nowMs();
+    long sentMs = startMs - REPEAT_MS;
+    long undecidedUntilMs = startMs;
+    Refusal refusal = null;
+    for (int turn = 0; ; PollSleep.ms(POLL_MS)) {
+      long askedMs = nowMs();
+      List<SentinelReport> reports = reports().stream().filter(isAble).toList();
+      // A single report may come from a sentinel that is about to stop.
+      if (2 * reports.stream().filter(isDone).count() > reports.size()
+          && isDone.test(reports.getFirst())) {
+        return;
+      }
+      boolean isUndecided =
+          askedMs < undecidedUntilMs || !reports.isEmpty() && isDone.test(reports.getFirst());
+      boolean hasExpired = timeout.hasExpired(askedMs - startMs, askedMs - startMs);
+      if (refusal != null && !isUndecided && (hasExpired || !refusal.is(ErrorCode.TRYAGAIN))) {
+        throw new ClusterException(refusal.reason());
+      }
+      if (hasExpired) {
+        throw new ClusterException(
+            "the sentinels have not confirmed the change, which can still take effect; run 'vedette status' for details");
+      }
+      if (nowMs() - sentMs >= REPEAT_MS && !reports.isEmpty()) {
+        sentMs = nowMs();
+        refusal = send(reports.get(turn++ % reports.size()).from(), command);
+        undecidedUntilMs = refusal == null ? nowMs() + REQUEST_MS : undecidedUntilMs;
+        if (turn > 1) {
+          progress.accept("waiting (" + (sentMs - startMs) / 1000 + " s)");
+        }
+      }
+    }
+  }
+
+  /** Returns null if the sentinel has accepted the request, or may have. */
+  private Refusal send(Address sentinel, String... command) {
+    try {
+      return call(sentinel, command) instanceof Reply.Failure failure ? failure.refusal() : null;
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

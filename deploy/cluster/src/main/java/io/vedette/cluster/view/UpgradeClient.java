@@ -1,0 +1,75 @@
+package io.vedette.cluster.view;
+
+import static io.vedette.cluster.view.SentinelRequests.nowMs;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Takes the steps of a rolling upgrade, and waits for their results. Blocking and not thread-safe.
+ */
+public final class UpgradeClient {
+  private static final int POLL_MS = 200;
+
+  /** A process that has just restarted has reported its release after this time. */
+  private static final int REPORTED_MS = 10_000;
+
+  private final SentinelRequests sentinels;
+  private final Timeout timeout;
+  private final Consumer<String> progress;
+
+  public UpgradeClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.sentinels = new SentinelRequests(inventory);
+    this.timeout = timeout;
+    this.progress = progress;
+  }
+
+  /** Returns the current state. Fails unless a sentinel that knows feature levels responds. */
+  public UpgradeView view() {
+    List<SentinelReport> reports = sentinels.reports();
+    if (!reports.isEmpty() && reports.stream().allMatch(it -> it.upgrade().isEmpty())) {
+      throw new ClusterException(
+          "no sentinel that responds supports feature levels: upgrade one sentinel first. The level stays until all processes are upgraded");
+    }
+    return UpgradeView.newest(reports)
+        .orElseThrow(() -> new ClusterException("no sentinel with a topology responds"));
+  }
+
+  public UpgradeView hold() {
+    return commit("HOLD", UpgradeView::isHeld);
+  }
+
+  /** Ends a hold, and waits for the raise unless a process keeps preventing it. */
+  public UpgradeView finish() {
+    UpgradeView view = commit("FINISH", it -> !it.isHeld());
+    long startMs = nowMs();
+    while (view.isRollbackPossible()
+        && !timeout.hasExpired(nowMs() - startMs, 0)
+        && (view.waitingFor().isEmpty() || nowMs() - startMs < REPORTED_MS)) {
+      PollSleep.ms(POLL_MS);
+      view = view();
+    }
+    return view;
+  }
+
+  public void addDefaults() {
+    commit("DEFAULTS", it -> it.missingDefaults().isEmpty());
+  }
+
+  private UpgradeView commit(String step, Predicate<UpgradeView> isDone) {
+    view();
+    sentinels.commit(
+        it -> it.upgrade().isPresent() && it.epoch() > 0,
+        it -> it.upgrade().filter(isDone).isPresent(),
+        timeout,
+        progress,
+        "SENTINEL",
+        "UPGRADE",
+        step);
+    return view();
+  }
+}

@@ -1,0 +1,75 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.FeatureLevel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The state of a rolling upgrade, as one sentinel reports it.
+ *
+ * @param supportedLevel the highest level that this sentinel supports
+ * @param waitingFor what prevents a raise of the level, apart from a hold
+ * @param missingDefaults the sentinels' defaults of a new database that this one lacks, by
+ *     directive
+ */
+public record UpgradeView(
+    FeatureLevel level,
+    FeatureLevel supportedLevel,
+    boolean isHeld,
+    List<String> waitingFor,
+    Map<String, String> missingDefaults) {
+
+  /** Reads the field {@code upgrade} of {@code SENTINEL TOPOLOGY}, which release 0.6 lacks. */
+  static Optional<UpgradeView> of(Reply reply) {
+    if (reply == null) {
+      return Optional.empty();
+    }
+    Map<String, Reply> fields = reply.fields();
+    Map<String, String> defaults = new TreeMap<>();
+    fields
+        .get("missing-defaults")
+        .fields()
+        .forEach((name, value) -> defaults.put(name, value.text()));
+    return Optional.of(
+        new UpgradeView(
+            new FeatureLevel(Integer.parseInt(fields.get("feature-level").text())),
+            new FeatureLevel(Integer.parseInt(fields.get("supported-level").text())),
+            fields.get("held").equals(new Reply.Number(1)),
+            fields.get("waiting-for").items().stream().map(Reply::text).toList(),
+            defaults));
+  }
+
+  /** Returns the state according to the newest topology; empty if no sentinel has one. */
+  static Optional<UpgradeView> newest(List<SentinelReport> reports) {
+    List<SentinelReport> informed = reports.stream().filter(it -> it.epoch() > 0).toList();
+    return SentinelReport.newest(informed.stream().filter(it -> it.upgrade().isPresent()).toList())
+        .or(() -> SentinelReport.newest(informed))
+        .map(
+            it ->
+                it.upgrade()
+                    .orElse(
+                        new UpgradeView(
+                            FeatureLevel.RELEASE_0_6,
+                            FeatureLevel.SUPPORTED,
+                            false,
+                            List.of("no sentinel that responds is upgraded"),
+                            Map.of())));
+  }
+
+  /** Returns whether a process can go back to the previous release. */
+  public boolean isRollbackPossible() {
+    return !level.isAtLeast(supportedLevel);
+  }
+
+  public String summary() {
+    return "feature level "
+        + level
+        + (isHeld ? ", held" : "")
+        + (isRollbackPossible()
+            ? "; a rollback to " + level.oldestRelease() + " is possible"
+            : "; a rollback to a release before " + level.oldestRelease() + " is not possible");
+  }
+}

@@ -1,0 +1,57 @@
+package io.vedette.protocol.topology;
+
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+import java.util.Optional;
+
+/**
+ * The messages, records and file formats that the processes of a database may use. The topology
+ * records one level, which only rises, and only when every process supports the next one. Before
+ * code writes anything that the previous release cannot read, it checks {@link #isAtLeast} on the
+ * committed topology.
+ */
+public record FeatureLevel(int number) {
+  /** The level of a topology that records none. */
+  public static final FeatureLevel RELEASE_0_6 = new FeatureLevel(1);
+
+  /** Topologies start with their level, in messages and in files (data format 13). */
+  public static final FeatureLevel RELEASE_0_7 = new FeatureLevel(2);
+
+  /** The highest level that this release supports. */
+  public static final FeatureLevel SUPPORTED = RELEASE_0_7;
+
+  public boolean isAtLeast(FeatureLevel other) {
+    return number >= other.number;
+  }
+
+  /**
+   * Returns the error for a command that needs a higher level than this one; empty if it may run.
+   */
+  public Optional<Refusal> require(FeatureLevel needed, String command) {
+    return isAtLeast(needed)
+        ? Optional.empty()
+        : Optional.of(
+            Refusal.of(
+                ErrorCode.ERR,
+                command
+                    + " needs feature level "
+                    + needed
+                    + ", but the cluster is at level "
+                    + this
+                    + ": upgrade all processes, and run 'vedette upgrade finish'"));
+  }
+
+  /** Returns the oldest release that can run at this level. */
+  public String oldestRelease() {
+    return switch (number) {
+      case 1 -> "0.6";
+      case 2 -> "0.7";
+      default -> "later than " + SUPPORTED.oldestRelease();
+    };
+  }
+
+  @Override
+  public String toString() {
+    return Integer.toString(number);
+  }
+}

@@ -1,0 +1,70 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.Optional;
+
+/**
+ * Plans the raise of the {@link FeatureLevel}, and the {@link UpgradeStep}s. Both change the
+ * topology, so a hold is committed either before a raise, which it then prevents, or after it.
+ */
+final class UpgradeChanges {
+  private static final int REQUEST_MS = 10_000;
+
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private Optional<UpgradeStep> requested = Optional.empty();
+  private long requestedMs;
+
+  UpgradeChanges(VoteLedger ledger, HealthMonitor monitor) {
+    this.ledger = ledger;
+    this.monitor = monitor;
+  }
+
+  /** Returns empty if the request is accepted. */
+  Optional<Refusal> request(UpgradeStep step, long nowMs) {
+    SentinelGroup group = ledger.committed().sentinels();
+    if (group.isNone()) {
+      return Optional.of(Refusal.tryAgain("no topology names the voting sentinels yet"));
+    }
+    // A rollback must find the settings that it had, so the defaults wait for the end of the
+    // upgrade.
+    Optional<Refusal> refusal =
+        step == UpgradeStep.DEFAULTS
+            ? group.featureLevel().require(FeatureLevel.RELEASE_0_7, "a change of the defaults")
+            : Optional.empty();
+    if (refusal.isEmpty()) {
+      requested = Optional.of(step);
+      requestedMs = nowMs;
+    }
+    return refusal;
+  }
+
+  boolean isRequested() {
+    return requested.isPresent();
+  }
+
+  /** Drops a request that is done or has expired. */
+  void expire(long nowMs) {
+    SentinelGroup group = ledger.committed().sentinels();
+    requested =
+        requested.filter(
+            step -> nowMs - requestedMs < REQUEST_MS && !step.applyTo(group).equals(group));
+  }
+
+  /** Returns the group that should follow the committed one; empty if none. */
+  Optional<SentinelGroup> next(long nowMs) {
+    SentinelGroup group = ledger.committed().sentinels();
+    if (requested.isPresent()) {
+      return Optional.of(requested.get().applyTo(group));
+    }
+    boolean isDue =
+        !group.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)
+            && !group.isUpgradeHeld()
+            && monitor.releases().obstacles(nowMs).isEmpty();
+    return isDue ? Optional.of(group.withFeatureLevel(FeatureLevel.SUPPORTED)) : Optional.empty();
+  }
+}

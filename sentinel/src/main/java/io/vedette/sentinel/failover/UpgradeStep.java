@@ -1,0 +1,22 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.sentinel.config.AgreedSetting;
+
+/** An operator's step of a rolling upgrade. */
+public enum UpgradeStep {
+  /** Prevents a raise of the feature level, so that a rollback stays possible. */
+  HOLD,
+  /** Allows a raise of the feature level. */
+  FINISH,
+  /** Adds the sentinels' defaults of a new database, where no value is set. */
+  DEFAULTS;
+
+  SentinelGroup applyTo(SentinelGroup group) {
+    return switch (this) {
+      case HOLD -> group.withUpgradeHeld(true);
+      case FINISH -> group.withUpgradeHeld(false);
+      case DEFAULTS -> AgreedSetting.withDefaults(group);
+    };
+  }
+}

@@ -1,0 +1,200 @@
+package io.vedette.sentinel.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.Notices;
+import io.vedette.control.message.ProcessRelease;
+import io.vedette.control.message.Role;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.consensus.LedgerCodec;
+import io.vedette.sentinel.consensus.LedgerEvent;
+import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.failover.UpgradeStep;
+import io.vedette.sentinel.monitor.MemberReleases;
+import io.vedette.sentinel.view.GroupReport;
+import io.vedette.testkit.Seeds;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests when the sentinels raise the feature level, and what happens to processes that are too old.
+ */
+class UpgradeSimTest {
+  private static final int SEEDS = 8;
+  private static final List<Chaos.Fault> FAULTS =
+      Stream.of(
+              "RESTART RESTART CRASH_NODE CRASH_SENTINEL BLINK_SENTINEL PAUSE_NODE PAUSE_SENTINEL RESUME HANDOVER ISOLATE CUT_ONE_WAY LOSSY_NETWORK HEAL_NETWORK HEAL_NETWORK"
+                  .split(" "))
+          .map(Chaos.Fault::valueOf)
+          .toList();
+  private static final Endpoint PROXY = new Endpoint("proxy", 1);
+
+  private Cluster cluster;
+
+  /** Starts a cluster whose nodes run the previous release. */
+  private void start(long seed) {
+    cluster = new Cluster(seed, 3, 3, 2, 2);
+    cluster.nodes.values().forEach(node -> node.release = ProcessRelease.RELEASE_0_6);
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
+    cluster.world.runFor(5_000);
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+  }
+
+  private FeatureLevel level() {
+    return cluster.topology().featureLevel();
+  }
+
+  private SimSentinel sentinel(int port) {
+    return cluster.sentinels.get(new Endpoint("s", port));
+  }
+
+  private GroupReport report() {
+    return sentinel(1).core.views(sentinel(1).clockMs()).group();
+  }
+
+  private Optional<Refusal> request(UpgradeStep step) {
+    Optional<Refusal> refusal =
+        sentinel(1).core.submit(new OperatorRequest.Upgrade(step), sentinel(1).clockMs());
+    cluster.world.runFor(2_000);
+    return refusal;
+  }
+
+  private void restart(ProcessRelease release, String... nodes) {
+    for (String name : nodes) {
+      SimNode node = cluster.node(name);
+      node.crash();
+      node.release = release;
+      node.start();
+      cluster.world.runFor(5_000);
+    }
+  }
+
+  private void announceOldProxy(SimSentinel to) {
+    to.receive(
+        new Announce(
+                PROXY,
+                Cluster.DATABASE,
+                Role.PROXY,
+                "proxy-1",
+                1,
+                "proxy",
+                2,
+                1,
+                cluster.topology().version())
+            .withNotices(Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6)));
+  }
+
+  @Test
+  void aNewDatabaseStartsAtTheHighestLevel() {
+    cluster = new Cluster(1, 3, 3, 1, 2);
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
+    assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
+  }
+
+  @Test
+  void theLevelRisesWhenTheLastNodeIsUpgraded() {
+    start(1);
+    restart(ProcessRelease.OWN, "node-1", "node-2");
+    assertThat(report().upgradeObstacles()).containsExactly("node-3 runs release 0.6.0");
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    restart(ProcessRelease.OWN, "node-3");
+    assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
+    assertThat(sentinel(2).events).filteredOn(it -> it.name().equals("+feature-level")).hasSize(1);
+  }
+
+  @Test
+  void aStoppedNodeOrSentinelPreventsTheRaiseForAsLongAsItIsAMember() {
+    start(1);
+    restart(ProcessRelease.OWN, "node-1", "node-2");
+    cluster.node("node-3").crash();
+    sentinel(3).crash();
+    cluster.world.runFor(2 * MemberReleases.REMEMBERED_MS);
+    assertThat(report().upgradeObstacles())
+        .containsExactly("node-3 is not running", "sentinel-3 (s:3) is not running");
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+  }
+
+  @Test
+  void anOldProxyThatOnlyOneSentinelHasHeardPreventsTheRaiseForAMinute() {
+    start(1);
+    announceOldProxy(sentinel(3));
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+    cluster.world.runFor(MemberReleases.REMEMBERED_MS - 16_000);
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    cluster.world.runFor(5_000);
+    assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
+  }
+
+  @Test
+  void aHoldOutlastsFaultsAndAllowsARollback() {
+    for (long seed : Seeds.range(SEEDS)) {
+      start(seed);
+      assertThat(request(UpgradeStep.HOLD)).isEmpty();
+      restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+      new Chaos(cluster, FAULTS).injectFault(20);
+      cluster.heal();
+      restart(ProcessRelease.RELEASE_0_6, "node-1");
+      assertThat(cluster.awaitHealthy(60_000)).as("seed " + seed).isNotNegative();
+      for (SimSentinel sentinel : cluster.sentinels.values()) {
+        assertThat(LedgerCodec.encode(sentinel.durable())[0]).as("seed " + seed).isOne();
+      }
+      restart(ProcessRelease.OWN, "node-1");
+      assertThat(request(UpgradeStep.FINISH)).isEmpty();
+      cluster.world.runFor(3_000);
+      assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.SUPPORTED);
+    }
+  }
+
+  @Test
+  void aNodeThatIsTooOldIsRefusedAndReplacedUntilItIsUpgraded() {
+    start(1);
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+    SimNode master = cluster.masterNode("shard-0");
+    restart(ProcessRelease.RELEASE_0_6, master.name);
+    assertThat(master.copies).isEmpty();
+    assertThat(cluster.masterNode("shard-0").copies.get("shard-0").mayWrite()).isTrue();
+    assertThat(report().problems())
+        .singleElement()
+        .asString()
+        .startsWith(master.name + " runs release 0.6.0, which does not support");
+    assertThat(sentinel(1).events).filteredOn(it -> it.name().equals("+too-old")).hasSize(1);
+    restart(ProcessRelease.OWN, master.name);
+    assertThat(report().problems()).isEmpty();
+    assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
+  }
+
+  @Test
+  void aRaiseThatIsOnlyAcceptedKeepsTheJournalReadable() {
+    start(1);
+    Topology raised =
+        cluster
+            .topology()
+            .withSentinels(cluster.topology().sentinels().withFeatureLevel(FeatureLevel.SUPPORTED))
+            .at(new TopologyVersion(99, 1));
+    LedgerEvent accepted = new LedgerEvent.TopologyAccepted(raised);
+    LedgerEvent committed = new LedgerEvent.TopologyCommitted(raised);
+    assertThat(LedgerCodec.encode(accepted)[0]).isOne();
+    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(accepted))[0]).isOne();
+    assertThat(LedgerCodec.encode(committed)[0]).isEqualTo((byte) 2);
+    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(committed))[0]).isEqualTo((byte) 2);
+  }
+
+  @Test
+  void newDefaultsNeedTheRaisedLevel() {
+    start(1);
+    assertThat(request(UpgradeStep.DEFAULTS).orElseThrow().reply())
+        .startsWith(
+            "ERR a change of the defaults needs feature level 2, but the cluster is at level 1");
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+    assertThat(request(UpgradeStep.DEFAULTS)).isEmpty();
+  }
+}
