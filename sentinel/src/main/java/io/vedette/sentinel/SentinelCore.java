@@ -84,7 +84,6 @@ public final class SentinelCore {
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
-  private boolean diskStalled;
   private boolean isRemoved;
 
   /**
@@ -269,12 +268,7 @@ public final class SentinelCore {
     if (running || reconciler.isHandoverRequested(shardName)) {
       return FailoverResult.IN_PROGRESS;
     }
-    boolean good =
-        shard.get().replicas().stream()
-            .filter(copy -> shard.get().voters().isStaying(copy.node()))
-            .flatMap(copy -> monitor.liveReport(shard.get(), copy.node()).stream())
-            .anyMatch(r -> r.linkUp() && r.progress().intact() && r.priority() != 0);
-    if (!good) {
+    if (!monitor.replicas().hasHandoverCandidate(shard.get())) {
       return FailoverResult.NO_GOOD_REPLICA;
     }
     reconciler.requestHandover(shardName, Optional.empty(), nowMs);
@@ -378,7 +372,7 @@ public final class SentinelCore {
       return effects(nowMs);
     }
     monitor.evaluateHealth(tilt.isActive(), nowMs, out);
-    reportDiskStall(nowMs);
+    writeAhead.reportStall(nowMs, out);
     if (unfit().isPresent()) {
       endLeadership();
       election.stepDown(nowMs, 0);
@@ -403,15 +397,6 @@ public final class SentinelCore {
       }
     }
     return writeAhead.pass(effects, nowMs);
-  }
-
-  private void reportDiskStall(long nowMs) {
-    if (writeAhead.isStalled() != diskStalled) {
-      diskStalled = !diskStalled;
-      out.emit(
-          diskStalled ? "+disk-stalled" : "-disk-stalled",
-          diskStalled ? "#voting suspended: " + writeAhead.stallReason(nowMs) : "#voting resumed");
-    }
   }
 
   private void runElectionAndLeader(long nowMs) {

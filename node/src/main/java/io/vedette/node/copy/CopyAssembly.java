@@ -260,7 +260,7 @@ public final class CopyAssembly {
     // Dependencies on subsystems that were created later.
     confirm.connect(replication, appendOnly, aof::confirms);
     replicationSubsystem.connect(scriptScheduler, saves, aof);
-    replication.limitFullResyncs(memory, recovery);
+    replication.replicaRole().limitFullResyncs(memory, recovery);
     replication.replicas().freeMemory(memory::freeBytes);
     snapshots.setMemoryShortage(memory::checkShortage);
     memory.connectSnapshots(

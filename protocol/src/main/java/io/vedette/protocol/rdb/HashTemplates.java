@@ -25,7 +25,6 @@ final class HashTemplates {
   static final int PLAIN_TYPE = 4;
 
   private static final int LISTPACK_WITH_NAMES = 29;
-  private static final int LISTPACK_WITH_ID = 30;
   private static final int STRINGS_WITH_NAMES = 31;
   private static final int STRINGS_WITH_ID = 32;
 

@@ -10,7 +10,6 @@ import java.util.Arrays;
  */
 public final class LatencyHistograms {
   private static final int SUB_BITS = 4;
-  private static final int SUBS = 1 << SUB_BITS;
 
   /** Longer durations are clamped to this value, about 18 minutes. */
   private static final long MAX_NS = (1L << 40) - 1;

@@ -37,6 +37,7 @@ public final class WriteAhead {
   private long nextSinceMs = -1;
   private boolean stalled;
   private String problemReason = "";
+  private boolean isStallReported;
 
   /** Takes new effects and returns those that can be executed now. */
   public List<Effect> pass(List<Effect> effects, long nowMs) {
@@ -140,5 +141,15 @@ public final class WriteAhead {
             + " s"
             + (problemReason.isEmpty() ? "" : ": " + problemReason)
         : "";
+  }
+
+  /** Emits an event if a stall has begun or ended since the last call. */
+  public void reportStall(long nowMs, Outbox out) {
+    if (isStalled() != isStallReported) {
+      isStallReported = !isStallReported;
+      out.emit(
+          isStallReported ? "+disk-stalled" : "-disk-stalled",
+          isStallReported ? "#voting suspended: " + stallReason(nowMs) : "#voting resumed");
+    }
   }
 }

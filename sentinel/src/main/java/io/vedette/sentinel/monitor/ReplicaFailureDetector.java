@@ -225,4 +225,12 @@ public final class ReplicaFailureDetector {
         && report.caughtUp().stream().filter(shard.voters()::contains).count()
             < shard.voters().nodes().size() / 2;
   }
+
+  /** Returns whether a replica could take over in a planned handover. */
+  public boolean hasHandoverCandidate(Shard shard) {
+    return shard.replicas().stream()
+        .filter(copy -> shard.voters().isStaying(copy.node()))
+        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
+        .anyMatch(it -> it.linkUp() && it.progress().intact() && it.priority() != 0);
+  }
 }

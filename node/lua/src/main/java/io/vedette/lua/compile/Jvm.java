@@ -81,7 +81,6 @@ final class Jvm {
   static final MethodTypeDesc TO_REAL = type(REAL);
   static final MethodTypeDesc TO_OBJECTS = type(OBJECTS);
   static final MethodTypeDesc NOTHING = type(VOID);
-  static final MethodTypeDesc BOX_BOOL = type(BOOLEAN, BOOL);
   static final MethodTypeDesc BOX_REAL = type(DOUBLE, REAL);
   static final MethodTypeDesc LOADED = type(VOID, FUNCTION);
 

@@ -83,7 +83,7 @@ public final class TransactionCommands {
     }
     boolean broken = session.watches().isBroken();
     if (broken) {
-      session.watches().reportReads(x.keyspace().accessListener());
+      session.watches().reportReads(x.keyspace().listeners().accessListener());
     }
     end(session);
     if (transaction.isAborted()) {

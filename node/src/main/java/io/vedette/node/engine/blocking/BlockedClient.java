@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import java.util.List;
 
 /** A client that is blocked on keys, and the command to execute when one becomes ready. */
@@ -49,7 +49,7 @@ public final class BlockedClient {
     this.sinceMs = sinceMs;
     this.deadlineMs = deadlineMs;
     this.number = number;
-    this.memoryBytes = PackedEntry.arrayBytes(command.heldBytes()) + 2L * command.bufferedBytes();
+    this.memoryBytes = HeapLayout.arrayBytes(command.heldBytes()) + 2L * command.bufferedBytes();
   }
 
   public Session session() {

@@ -49,8 +49,11 @@ final class ExpiryCycle {
         of.background()
             .newJob(BackgroundScheduler.Kind.EXPIRY, () -> expire(BackgroundScheduler.SLICE_NS));
     keyspace.hidesExpired(this::keepsExpired);
-    keyspace.expiryListener(
-        new ExpiryPropagation(keyspace, stream, of.events(), pipeline.transactions().rollback()));
+    keyspace
+        .listeners()
+        .expiryListener(
+            new ExpiryPropagation(
+                keyspace, stream, of.events(), pipeline.transactions().rollback()));
   }
 
   void tick() {

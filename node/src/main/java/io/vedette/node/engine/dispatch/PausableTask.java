@@ -69,11 +69,6 @@ public final class PausableTask {
         .asType(MethodType.methodType(result, Object.class));
   }
 
-  /** Whether tasks can pause in this process. */
-  public static boolean isSupported() {
-    return SCOPE != null;
-  }
-
   /** Runs a task. Returns null if it finished, or a handle to {@link #resume} if it paused. */
   public static PausableTask run(Runnable task) {
     if (SCOPE == null) {

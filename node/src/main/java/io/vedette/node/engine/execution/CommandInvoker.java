@@ -108,10 +108,6 @@ public final class CommandInvoker {
     this.wrote = wrote;
   }
 
-  public CommandObserver observer() {
-    return observer;
-  }
-
   public boolean isWriting() {
     return writing;
   }
@@ -259,7 +255,10 @@ public final class CommandInvoker {
   long offsetExposedByTimeout(CommandSpec spec, CommandBatch batch) {
     long exposedByCaller = confirmation.swapExposedOffset(Durability.NOTHING);
     for (int key : spec.keysIn(batch, 0, 0)) {
-      keyspace.accessListener().onRead(batch.bytes(), batch.offset(0, key), batch.length(0, key));
+      keyspace
+          .listeners()
+          .accessListener()
+          .onRead(batch.bytes(), batch.offset(0, key), batch.length(0, key));
     }
     return confirmation.swapExposedOffset(exposedByCaller);
   }

@@ -85,10 +85,6 @@ public final class ProxiedBlockedClients {
     return blocked.offers();
   }
 
-  int size() {
-    return sockets.size();
-  }
-
   /**
    * Sends the reply of a proxied command.
    *

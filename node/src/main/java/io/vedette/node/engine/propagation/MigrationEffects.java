@@ -60,12 +60,12 @@ public final class MigrationEffects implements ChangeListener {
     if (stream.isReplica() || !isMixed(batch, command, spec)) {
       return false;
     }
-    keyspace.addChangeListener(this);
+    keyspace.listeners().addChangeListener(this);
     return true;
   }
 
   public void stopRecording() {
-    keyspace.removeChangeListener(this);
+    keyspace.listeners().removeChangeListener(this);
   }
 
   @Override

@@ -200,15 +200,7 @@ final class FsyncScheduler {
     return appended - written;
   }
 
-  long appendedOffset() {
-    return appended;
-  }
-
   long writtenOffset() {
     return written;
-  }
-
-  long syncedOffset() {
-    return synced;
   }
 }

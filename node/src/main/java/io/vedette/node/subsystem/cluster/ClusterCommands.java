@@ -161,7 +161,12 @@ final class ClusterCommands {
 
   private void scan(Execution x) {
     SlotSet own = slots.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    String table = ownId() + ":" + membership.node().incarnation() + ":" + x.keyspace().exchanges();
+    String table =
+        ownId()
+            + ":"
+            + membership.node().incarnation()
+            + ":"
+            + x.keyspace().listeners().exchanges();
     new ClusterScan(x).step(own, table);
   }
 

@@ -15,7 +15,6 @@ import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Endpoint;
@@ -62,11 +61,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private static final long RECONNECT_MS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-
-  private static final Refusal DEMOTED =
-      new Refusal.Unconfirmed(
-          "The command was executed, but not confirmed before this copy stopped being the master."
-              + " Its writes may be lost.");
 
   private final ShardCopyContext copy;
   private final HeldReplies held;
@@ -199,12 +193,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    */
   private void watch(long since) {
     if (changes != null) {
-      copy.keyspace().removeChangeListener(changes);
+      copy.keyspace().listeners().removeChangeListener(changes);
     }
     changes = tracksChanges() ? new UnconfirmedKeys(since) : null;
-    copy.keyspace().setAccessListener(changes == null ? AccessListener.NONE : changes);
+    copy.keyspace().listeners().setAccessListener(changes == null ? AccessListener.NONE : changes);
     if (changes != null) {
-      copy.keyspace().addChangeListener(changes);
+      copy.keyspace().listeners().addChangeListener(changes);
     }
   }
 
@@ -265,7 +259,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   @Override
   public void onMasterChanged(Optional<Endpoint> master) {
-    master.ifPresent(_ -> held.refuseAll(DEMOTED));
+    master.ifPresent(_ -> held.refuseAll(ConfirmErrors.DEMOTED));
     isDemoting = master.isPresent();
     if (master.isPresent() && replication.epoch() > 0) {
       isClusterReplica = true;
@@ -299,7 +293,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     for (ConfirmedOffset each : thresholds) {
       long limitMs = timeoutMs(each.policy);
       if (each.policy != ConfirmPolicy.NO && held.hasTimedOut(each.policy, limitMs)) {
-        timeouts += held.refuseLate(each.policy, limitMs, late(each.policy));
+        timeouts += held.refuseLate(each.policy, limitMs, ConfirmErrors.late(each.policy, limitMs));
       }
     }
   }
@@ -352,14 +346,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
   }
 
-  private String late(ConfirmPolicy policy) {
-    return "confirm-writes ("
-        + policy.word()
-        + ") was not met within "
-        + timeoutMs(policy)
-        + " ms. Its writes may be lost.";
-  }
-
   @Override
   public Runnable afterMessageHook() {
     return () -> {
@@ -367,7 +353,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
         // Since the demotion, other subsystems have replied to their blocked clients. Those replies
         // can no longer be confirmed.
         isDemoting = false;
-        held.refuseAll(DEMOTED);
+        held.refuseAll(ConfirmErrors.DEMOTED);
       }
       // The writes of a paused script get their offsets only when it ends.
       if (isWanted && !replication.log().isInTransaction()) {
@@ -473,19 +459,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
     ConfirmPolicy policy = policyResolver.writePolicy(client);
     if (policy.wantsDisk() && !disk.isEnabled()) {
-      return Refusal.of(
-          ErrorCode.MISCONF,
-          "confirm-writes is '"
-              + policy.word()
-              + "', but there is no append-only file: set appendonly to yes.");
+      return ConfirmErrors.noAof(policy);
     }
     if (policy.countsCopies() && !replication.quorum().isKnown()) {
-      return Refusal.of(
-          ErrorCode.MISCONF,
-          "confirm-writes is '"
-              + policy.word()
-              + "', but the number of shard copies is unknown. This policy requires a cluster;"
-              + " on a standalone server use 'replica' or 'disk'.");
+      return ConfirmErrors.noCluster(policy);
     }
     ConfirmedOffset confirmed = thresholds[policy.ordinal()];
     boolean lacksReplicas =

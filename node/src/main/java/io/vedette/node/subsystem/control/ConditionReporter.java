@@ -136,7 +136,8 @@ public final class ConditionReporter implements Subsystem {
   }
 
   CopyCondition condition() {
-    boolean isLoading = copy.state().isLoading() || replication.isReloadPending();
+    boolean isLoading =
+        copy.state().isLoading() || replication.replicaRole().released().isReloadPending();
     // Files stay when persistence is turned off, so the retention never decreases.
     boolean saves =
         savesAtShutdown.getAsBoolean() || saver.isInUse() || saver.saving().isInProgress();
@@ -156,7 +157,7 @@ public final class ConditionReporter implements Subsystem {
         replication.writtenOffset(),
         inSync == null ? InSyncReport.NONE : inSync.report(),
         confirm.weakestDefaultPolicy(),
-        replication.isReplicating(copy.clock().monotonicMs())
+        replication.replicaRole().isReplicating(copy.clock().monotonicMs())
             ? CopyActivity.REPLICATING
             : CopyActivity.IDLE);
   }

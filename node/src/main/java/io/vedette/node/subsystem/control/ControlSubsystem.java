@@ -361,7 +361,7 @@ public final class ControlSubsystem implements Subsystem {
       subscribers.onFenced(ack.epoch());
     }
     // A copy that has released its data reloads its files first, and answers a later fence.
-    if (!replication.isReloadPending() && !awaitsMessages(fence)) {
+    if (!replication.replicaRole().released().isReloadPending() && !awaitsMessages(fence)) {
       outbox.send(fence.from(), ack);
     }
     fenceListener.run();

@@ -90,7 +90,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
         DiagnosticsDirectives.NOTIFY_KEYSPACE_EVENTS,
         selection -> {
           copy.events().select(selection);
-          copy.keyspace().keyListener(selection.watchesKeys() ? copy.events() : null);
+          copy.keyspace().listeners().keyListener(selection.watchesKeys() ? copy.events() : null);
         });
   }
 

@@ -1,8 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.engine.ReloadableFiles;
-import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.TickPacer;
@@ -28,8 +26,6 @@ import io.vedette.node.subsystem.replication.replica.ReleasedData;
 import io.vedette.node.subsystem.replication.replica.ReplicaRole;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.resp.ErrorCode;
-import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Voters;
 import io.vedette.store.keyspace.ExpiryPolicy;
@@ -253,11 +249,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     }
   }
 
-  /** Sets the memory that limits a full resync, and the files that restore released data. */
-  public void limitFullResyncs(SnapshotMemory memory, ReloadableFiles files) {
-    replicaRole.limitFullResyncs(memory, files);
-  }
-
   /**
    * Makes this copy the master, or keeps it so. If the role or epoch changes, replicas are
    * disconnected; they reconnect at once and learn the replication ID and the epoch. A copy that
@@ -392,11 +383,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     return released.isReleased();
   }
 
-  /** Returns whether released data is being reloaded from the files, or waits for the memory. */
-  public boolean isReloadPending() {
-    return released.isReloadPending();
-  }
-
   /**
    * Disconnects from the master, if any, and does not reconnect until {@link #follow} is called.
    * Released data is reloaded from the files, because a failover may need the writes in them.
@@ -431,20 +417,8 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Returns the epoch information that is sent to replicas. */
   private MasterEpoch masterEpoch() {
     return isReplica()
-        ? replicaRole.masterEpoch(epoch())
+        ? replicaRole.catchUp().masterEpoch(epoch())
         : new MasterEpoch(epoch(), epochBeganAt, offset());
-  }
-
-  /** Handles {@code PSYNC id offset FAILOVER}, which promotes this replica. */
-  Optional<Refusal> takeOver(String id) {
-    if (!isReplica()) {
-      return Optional.of(Refusal.of(ErrorCode.ERR, "PSYNC FAILOVER can't be sent to a master."));
-    }
-    if (!id.equals(history.id())) {
-      return Optional.of(Refusal.of(ErrorCode.ERR, "PSYNC FAILOVER replid must match my replid."));
-    }
-    becomeMaster(epoch());
-    return Optional.empty();
   }
 
   public ManualFailover failover() {
@@ -502,11 +476,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Returns the state of the master that this copy follows; empty if this copy is the master. */
   public Optional<MasterView> master() {
     return Optional.ofNullable(state.master());
-  }
-
-  /** Returns whether this replica is making progress on its link, however slowly. */
-  public boolean isReplicating(long nowMs) {
-    return replicaRole.isReplicating(nowMs);
   }
 
   /** Sets the master to follow after loading; empty if there is none, or loading has finished. */

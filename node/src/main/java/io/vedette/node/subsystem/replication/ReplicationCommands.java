@@ -95,7 +95,13 @@ public final class ReplicationCommands {
       if (!x.is(3, "FAILOVER")) {
         throw CommandError.SYNTAX;
       }
-      fail(replication.takeOver(id));
+      if (!replication.isReplica()) {
+        throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
+      }
+      if (!id.equals(replication.history().id())) {
+        throw new CommandError("ERR PSYNC FAILOVER replid must match my replid.");
+      }
+      replication.becomeMaster(replication.epoch());
     }
     Session session = x.session();
     fail(

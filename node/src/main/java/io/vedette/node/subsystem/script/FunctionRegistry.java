@@ -95,12 +95,12 @@ final class FunctionRegistry {
 
   /** Returns the source of every library, including those that do not compile. */
   List<byte[]> sources() {
-    keyspace.accessListener().onLibrariesRead();
+    keyspace.listeners().accessListener().onLibrariesRead();
     return data.names().stream().map(data::source).toList();
   }
 
   private void beginRead() {
-    keyspace.accessListener().onLibrariesRead();
+    keyspace.listeners().accessListener().onLibrariesRead();
     refresh();
   }
 
@@ -233,7 +233,7 @@ final class FunctionRegistry {
     }
     boolean existed = data.remove(name);
     if (existed) {
-      keyspace.accessListener().onLibrariesChange();
+      keyspace.listeners().accessListener().onLibrariesChange();
     }
     counted();
     return existed;
@@ -248,7 +248,7 @@ final class FunctionRegistry {
   }
 
   private void onChanged() {
-    keyspace.accessListener().onLibrariesChange();
+    keyspace.listeners().accessListener().onLibrariesChange();
     counted();
   }
 }

@@ -133,7 +133,7 @@ final class HiddenKeys {
 
   /** Starts a search for stale keys after a full resynchronization or a promotion. */
   private void checkForStaleData() {
-    long current = copy.keyspace().exchanges();
+    long current = copy.keyspace().listeners().exchanges();
     mayHaveStaleKeys |= wasReplica && (current != exchanges || !replication.isReplica());
     exchanges = current;
     wasReplica = replication.isReplica();

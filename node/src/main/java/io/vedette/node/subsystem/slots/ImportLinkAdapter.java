@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects a {@link SlotImport} with the master that it copies from; on the shard's thread. */
-final class ImportLinkAdapter implements SlotImport.Surroundings {
+final class ImportLinkAdapter implements SlotImportContext {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   /** How far the import may run ahead of the replicas; a fraction of their buffer limit. */

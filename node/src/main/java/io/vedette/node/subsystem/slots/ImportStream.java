@@ -20,7 +20,7 @@ final class ImportStream {
   private static final String REPLCONF = "replconf";
   private static final String FUNCTION = "function";
   private final SlotImport target;
-  private final SlotImport.Surroundings importContext;
+  private final SlotImportContext importContext;
   private final ImportedKeys keys;
   private final Commands commands;
   private final SlotStreamFilter stream;
@@ -28,10 +28,7 @@ final class ImportStream {
   private SourcePersistence sourcePersistence = SourcePersistence.UNKNOWN;
 
   ImportStream(
-      SlotImport target,
-      SlotImport.Surroundings importContext,
-      ImportedKeys keys,
-      Commands commands) {
+      SlotImport target, SlotImportContext importContext, ImportedKeys keys, Commands commands) {
     this.target = target;
     this.importContext = importContext;
     this.keys = keys;

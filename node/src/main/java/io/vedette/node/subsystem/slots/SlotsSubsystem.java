@@ -219,7 +219,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   }
 
   private void detectDataReplacement() {
-    long current = copy.keyspace().exchanges();
+    long current = copy.keyspace().listeners().exchanges();
     if (current != exchanges) {
       exchanges = current;
       if (arriving != null) {

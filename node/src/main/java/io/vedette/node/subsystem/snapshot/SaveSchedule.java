@@ -130,10 +130,6 @@ public final class SaveSchedule {
     return inProgress && isBackground;
   }
 
-  public boolean isScheduled() {
-    return scheduled;
-  }
-
   /** False from a failed background save until the next successful save. */
   public boolean lastWasOk() {
     return lastOk;

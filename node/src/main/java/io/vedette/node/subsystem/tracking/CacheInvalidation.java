@@ -102,7 +102,7 @@ public final class CacheInvalidation implements ChangeListener {
 
   void startTracking(Tracker tracker) {
     if (trackers.put(tracker.id(), tracker) == null && trackers.size() == 1) {
-      keyspace.addChangeListener(this);
+      keyspace.listeners().addChangeListener(this);
     }
     if (!tracker.isProxied()) {
       tracker.session().tracker(tracker);
@@ -136,7 +136,7 @@ public final class CacheInvalidation implements ChangeListener {
     broadcasts.leave(tracker);
     if (trackers.isEmpty()) {
       keys.clear();
-      keyspace.removeChangeListener(this);
+      keyspace.listeners().removeChangeListener(this);
     }
   }
 

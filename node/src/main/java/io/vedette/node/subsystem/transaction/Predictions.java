@@ -38,10 +38,6 @@ final class Predictions {
   private final Map<String, ArrayDeque<Prediction>> byKey = new HashMap<>();
   private int usedCount;
 
-  boolean has(String key) {
-    return !byKey.isEmpty() && byKey.containsKey(key);
-  }
-
   /** Returns the keys that have predictions. */
   Set<String> keys() {
     return byKey.keySet();

@@ -144,7 +144,7 @@ class KeyspaceEventsTest {
   private void select(String letters) {
     EventSelection selection = EventSelection.parse(letters);
     rig.events.select(selection);
-    rig.keyspace.keyListener(selection.watchesKeys() ? rig.events : null);
+    rig.keyspace.listeners().keyListener(selection.watchesKeys() ? rig.events : null);
     subscriber.send("PSUBSCRIBE __key*");
   }
 

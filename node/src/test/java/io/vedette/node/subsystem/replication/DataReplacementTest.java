@@ -131,8 +131,10 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
     }
     ReplicaRole role = rig.replication.replicaRole();
     if (cause == Cause.RELEASE) {
-      rig.replication.limitFullResyncs(
-          _ -> new SnapshotMemory.Room(600, 400, 100, 0, false), ReloadableFiles.NONE);
+      rig.replication
+          .replicaRole()
+          .limitFullResyncs(
+              _ -> new SnapshotMemory.Room(600, 400, 100, 0, false), ReloadableFiles.NONE);
       SnapshotSize size = new SnapshotSize(600, 0, 0, false);
       role.onLink(new LinkEvent.Receiving(1, 1, size, ORIGIN), rig.nowMs);
       assertThat(rig.replication.isDataReleased()).isTrue();

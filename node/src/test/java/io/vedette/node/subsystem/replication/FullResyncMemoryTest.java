@@ -65,7 +65,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
   @BeforeEach
   void follow() {
     rig.connect().send("SET key " + "v".repeat(1000));
-    replication.limitFullResyncs(this::reserve, this);
+    replication.replicaRole().limitFullResyncs(this::reserve, this);
     replication.follow(new Endpoint("master", 6379), 0, nowMs);
   }
 
@@ -131,7 +131,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
     pass(100);
     assertThat(load).isNull();
     assertThat(reservedBytes).isZero();
-    assertThat(replication.isReloadPending()).isTrue();
+    assertThat(replication.replicaRole().released().isReloadPending()).isTrue();
     otherDataBytes = 0;
     pass(100);
     assertThat(reservedBytes).isGreaterThanOrEqualTo(DATA_BYTES);

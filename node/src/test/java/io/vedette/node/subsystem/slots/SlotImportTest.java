@@ -44,8 +44,8 @@ class SlotImportTest {
   private boolean isReading = true;
   private SlotImport copying;
 
-  private final SlotImport.Surroundings importContext =
-      new SlotImport.Surroundings() {
+  private final SlotImportContext importContext =
+      new SlotImportContext() {
         @Override
         public void connect(int number, SlotMove move, Endpoint master, String id, long nextByte) {
           link = number;

@@ -63,7 +63,7 @@ class RemoteKeyAccessTest {
   private ShardRig.Connection subscribe(int shard) {
     for (ShardRig each : rig.shards) {
       each.events.select(EventSelection.parse("EAn"));
-      each.keyspace.keyListener(each.events);
+      each.keyspace.listeners().keyListener(each.events);
     }
     ShardRig.Connection subscriber = rig.shards.get(shard).connect();
     subscriber.send("PSUBSCRIBE *");

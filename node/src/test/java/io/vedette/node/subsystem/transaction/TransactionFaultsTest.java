@@ -423,7 +423,7 @@ class TransactionFaultsTest {
     rig.call(client, "SET a 1");
     for (ShardRig shard : rig.shards) {
       shard.events.select(EventSelection.parse("KAn"));
-      shard.keyspace.keyListener(shard.events);
+      shard.keyspace.listeners().keyListener(shard.events);
     }
     ShardRig.Connection onA = shardA.connect();
     ShardRig.Connection onB = shardB.connect();

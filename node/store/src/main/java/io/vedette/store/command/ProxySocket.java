@@ -51,10 +51,6 @@ public final class ProxySocket {
         && (spec.name().equals("vedette|as") || spec.name().equals("vedette|block"));
   }
 
-  public String proxyName() {
-    return proxyName;
-  }
-
   /**
    * Lets the next command block without blocking the connection. Its result will carry this ID,
    * which must not be negative.

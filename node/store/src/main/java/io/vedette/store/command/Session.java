@@ -148,11 +148,6 @@ public final class Session extends ClientState {
     caller = client;
   }
 
-  /** The client's last command, or null before its first. */
-  public CommandSpec lastCommand() {
-    return lastCommand;
-  }
-
   public void onCommandStart(CommandSpec command, long atMs) {
     lastCommand = command;
     markActive(atMs);

@@ -86,7 +86,7 @@ public final class KeyCommands {
         && !x.keyspace().migration().countIncrementally()) {
       throw new CommandError(ProxyCommands.COUNTING);
     }
-    x.keyspace().accessListener().onReadAll();
+    x.keyspace().listeners().accessListener().onReadAll();
     x.reply().integer(x.db().visibleSize());
   }
 

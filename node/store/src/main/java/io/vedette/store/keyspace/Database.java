@@ -14,8 +14,7 @@ import java.util.function.Consumer;
  * caller must then call {@link #changed} before anything else happens to the key.
  */
 public final class Database {
-  /** The expiry of an entry that does not expire. */
-  public static final long NO_EXPIRY = -1;
+  public static final long NO_EXPIRY = Entry.NO_EXPIRY;
 
   /** An expiry argument that keeps the key's current expiry. */
   public static final long KEEP_EXPIRY = -2;
@@ -130,7 +129,7 @@ public final class Database {
 
   private Object counted(Object entry, byte[] key, int offset, int length) {
     if (entry == null) {
-      keyspace.onKeyMissed(index, key, offset, length);
+      keyspace.listeners().onKeyMissed(index, key, offset, length);
     } else {
       keyspace.stats().hits++;
     }
@@ -165,7 +164,7 @@ public final class Database {
 
   private Object lookUp(byte[] key, int offset, int length, int options) {
     keyspace.beforeAccess(this, key, offset, length, (options & WRITE) != 0);
-    keyspace.accessListener().onRead(key, offset, length);
+    keyspace.listeners().accessListener().onRead(key, offset, length);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -202,7 +201,7 @@ public final class Database {
     boolean isReported = FieldExpiryPolicy.deletes(keyspace, table.get(key, 0, key.length));
     putBack(key, 0, key.length, value);
     if (isReported) {
-      keyspace.onFieldsExpired(index, key, fields, false);
+      keyspace.listeners().onFieldsExpired(index, key, fields, false);
     }
   }
 
@@ -317,7 +316,7 @@ public final class Database {
    */
   public void putBackSilently(byte[] key, int offset, int length) {
     changedSilently(table.get(key, offset, length));
-    keyspace.accessListener().onSilentChange(key, offset, length);
+    keyspace.listeners().accessListener().onSilentChange(key, offset, length);
   }
 
   /** Sets a key to a copy of another entry's value. */
@@ -348,7 +347,7 @@ public final class Database {
     if (slot < 0) {
       Entry.setAccessClock(entry, clock == ACCESSED ? current.fresh() : clock);
       table.add(hash, entry);
-      keyspace.onKeyCreated(index, entry);
+      keyspace.listeners().onKeyCreated(index, entry);
     } else {
       Entry.setAccessClock(
           entry, clock == ACCESSED ? current.used(segment.accessClock(slot)) : clock);
@@ -377,7 +376,7 @@ public final class Database {
 
   private Object remove(byte[] key, int offset, int length, int options) {
     keyspace.beforeAccess(this, key, offset, length, true);
-    keyspace.accessListener().onRead(key, offset, length);
+    keyspace.listeners().accessListener().onRead(key, offset, length);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -408,7 +407,7 @@ public final class Database {
 
   /** Returns the entry of a live key, chosen about uniformly at random; null if there is none. */
   public Object randomEntry() {
-    keyspace.accessListener().onReadAll();
+    keyspace.listeners().accessListener().onReadAll();
     return RandomEntry.pick(this, keyspace);
   }
 
@@ -422,7 +421,7 @@ public final class Database {
    * @return the next cursor, or 0 at the end; never negative and at most 44 bits long
    */
   public long scan(long cursor, long count, Consumer<Object> visitor) {
-    keyspace.accessListener().onReadAll();
+    keyspace.listeners().accessListener().onReadAll();
     return TableScan.scan(table, cursor, count, visitor);
   }
 
@@ -431,7 +430,7 @@ public final class Database {
    * the database.
    */
   public void forEach(Consumer<Object> visitor) {
-    keyspace.accessListener().onReadAll();
+    keyspace.listeners().accessListener().onReadAll();
     table.forEach(visitor);
   }
 
@@ -460,7 +459,7 @@ public final class Database {
   public void clear() {
     keyspace.beforeReplacing(index);
     empty();
-    keyspace.onDatabasesReplaced();
+    keyspace.listeners().onDatabasesReplaced();
   }
 
   /** Like {@link #clear}, but the caller must notify the change listeners. */

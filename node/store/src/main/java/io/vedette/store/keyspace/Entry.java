@@ -8,6 +8,9 @@ import java.util.Arrays;
  * single array.
  */
 public final class Entry {
+  /** The expiry of an entry that does not expire. */
+  public static final long NO_EXPIRY = -1;
+
   /** The longest string for which Redis uses the {@code embstr} encoding. */
   private static final int EMBEDDED_BYTES = 44;
 
@@ -71,7 +74,7 @@ public final class Entry {
     };
   }
 
-  /** Unix milliseconds, or {@link Database#NO_EXPIRY}. */
+  /** Unix milliseconds, or {@link #NO_EXPIRY}. */
   public static long expiresAtMs(Object entry) {
     return entry instanceof byte[] packed
         ? PackedEntry.expiresAtMs(packed, 0)
@@ -79,8 +82,8 @@ public final class Entry {
   }
 
   /**
-   * Returns a time before which no hash field of the entry expires, or {@link Database#NO_EXPIRY}
-   * if the value has no expiring fields.
+   * Returns a time before which no hash field of the entry expires, or {@link #NO_EXPIRY} if the
+   * value has no expiring fields.
    */
   static long earliestFieldExpiryMs(Object entry) {
     if (entry instanceof byte[] packed) {
@@ -88,7 +91,7 @@ public final class Entry {
     }
     return ((ObjectEntry) entry).value() instanceof PartlyExpiring value
         ? value.earliestExpiryMs()
-        : Database.NO_EXPIRY;
+        : NO_EXPIRY;
   }
 
   /** Changes the expiry in place if the entry has room for it. */

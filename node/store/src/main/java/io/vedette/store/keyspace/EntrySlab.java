@@ -3,15 +3,12 @@ package io.vedette.store.keyspace;
 import java.util.Arrays;
 
 /**
- * A growable array of equally sized cells, stored in chunks of bytes. It stays dense: when a few
- * cells are free, the last cells move into the holes and empty chunks are dropped.
+ * The cells of one size in a keyspace's table. The slab stays dense: when a few cells are free, the
+ * last cells move into the holes and empty chunks are dropped.
  */
-final class EntrySlab {
+final class EntrySlab extends CellArray {
   /** The number of free cells that triggers a compaction. Fewer holes are left for reuse. */
   static final int MAX_HOLES = 16;
-
-  /** Small chunks limit the unused space of a table with entries of many sizes. */
-  static final int MAX_CHUNK_BYTES = 16 * 1024;
 
   private static final int OBJECT_BYTES = 256;
 
@@ -21,36 +18,16 @@ final class EntrySlab {
     void onMoved(EntrySlab slab, long from, long to);
   }
 
-  private final int cellBytes;
-
-  /** The log2 of the number of cells per chunk. */
-  private final int chunkShift;
-
   private final MoveListener listener;
   private final long[] holes = new long[MAX_HOLES];
   private int holeCount;
-  private SplitArray<byte[]> chunks;
-  private long capacity = 1;
 
   /** The cells below this index are in use or are holes. */
   private long end;
 
   EntrySlab(int cellBytes, MoveListener listener) {
-    this.cellBytes = cellBytes;
-    this.chunkShift = 31 - Integer.numberOfLeadingZeros(MAX_CHUNK_BYTES / cellBytes);
+    super(cellBytes);
     this.listener = listener;
-    this.chunks = new SplitArray<>(1);
-    chunks.set(0, new byte[cellBytes]);
-  }
-
-  /** Returns the array that holds a cell. It is valid until the next allocation or release. */
-  byte[] chunk(long cell) {
-    return chunks.get((int) (cell >>> chunkShift));
-  }
-
-  /** Returns the position of a cell in its chunk. */
-  int offset(long cell) {
-    return ((int) cell & (1 << chunkShift) - 1) * cellBytes;
   }
 
   long capacityBytes() {
@@ -71,20 +48,6 @@ final class EntrySlab {
       grow();
     }
     return end++;
-  }
-
-  private void grow() {
-    int next = (int) (capacity >>> chunkShift);
-    if (next == 0) {
-      chunks.set(0, Arrays.copyOf(chunks.get(0), 2 * chunks.get(0).length));
-      capacity *= 2;
-      return;
-    }
-    if (next == chunks.length()) {
-      chunks = chunks.copyOf(2 * next);
-    }
-    chunks.set(next, new byte[cellBytes << chunkShift]);
-    capacity += 1 << chunkShift;
   }
 
   /** Frees a cell. Other cells may move, so the listener must be able to find all of them. */
@@ -111,8 +74,7 @@ final class EntrySlab {
     holeCount = 0;
     // One empty chunk stays, so that a slab whose size hovers at a boundary does not allocate.
     while (capacity - end >= 2 << chunkShift) {
-      capacity -= 1 << chunkShift;
-      chunks.set((int) (capacity >>> chunkShift), null);
+      dropLastChunk();
     }
   }
 }

@@ -128,7 +128,7 @@ abstract class EntrySlots {
   final long accountedBytes(int slot) {
     long address = address(slot);
     if (isInSlab(address)) {
-      return PackedEntry.arrayBytes(SlabAllocator.length(address));
+      return HeapLayout.arrayBytes(SlabAllocator.length(address));
     }
     Object entry = objectAt(address);
     return entry instanceof ObjectEntry object ? object.accountedBytes : Entry.memoryBytes(entry);

@@ -61,7 +61,7 @@ final class EntryTable {
   private boolean isReleased;
 
   /** The snapshot that still reads this table; null if none. */
-  private SnapshotCursor snapshot;
+  private TableSnapshot snapshot;
 
   private int snapshotDatabase;
 
@@ -312,8 +312,8 @@ final class EntryTable {
       moving.changed(segment.hash(seed, slot), segment.entry(slot), -1);
     }
     Object object = segment.object(slot);
-    onExpiryChange(segment, segment.expiresAtMs(slot), Database.NO_EXPIRY);
-    updateFieldExpiryCounts(segment, slot, Database.NO_EXPIRY);
+    onExpiryChange(segment, segment.expiresAtMs(slot), Entry.NO_EXPIRY);
+    updateFieldExpiryCounts(segment, slot, Entry.NO_EXPIRY);
     entryBytes -= segment.accountedBytes(slot);
     if (object instanceof ObjectEntry removed) {
       reportChange(removed, removed.accountedBytes, 0);
@@ -479,7 +479,7 @@ final class EntryTable {
   }
 
   /** Begins a point-in-time snapshot of this table. */
-  void freeze(SnapshotCursor cursor, int database, long number) {
+  void freeze(TableSnapshot cursor, int database, long number) {
     snapshot = cursor;
     snapshotDatabase = database;
     snapshotNumber = number;

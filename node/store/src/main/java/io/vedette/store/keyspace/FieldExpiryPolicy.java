@@ -81,7 +81,9 @@ final class FieldExpiryPolicy {
     }
     if (isGone) {
       database.drop(segment, slot);
-      keyspace.onFieldsExpired(database.index(), key, isEmpty ? fields : List.of(), true);
+      keyspace
+          .listeners()
+          .onFieldsExpired(database.index(), key, isEmpty ? fields : List.of(), true);
       return 1;
     }
     if (fields.isEmpty()) {
@@ -93,7 +95,7 @@ final class FieldExpiryPolicy {
     } else {
       database.putBack(key, 0, key.length, largeValue(entry));
     }
-    keyspace.onFieldsExpired(database.index(), key, fields, false);
+    keyspace.listeners().onFieldsExpired(database.index(), key, fields, false);
     return fields.size();
   }
 

@@ -8,7 +8,8 @@ import java.lang.management.ManagementFactory;
  *
  * @param maxSharedBytes the size of the largest object that shares its page with others
  */
-record HeapLayout(long maxSharedBytes) {
+public record HeapLayout(long maxSharedBytes) {
+  private static final int ARRAY_HEADER_BYTES = 12;
   private static final long SMALL_PAGE_BYTES = 2L << 20;
   private static final long MAX_MEDIUM_PAGE_BYTES = 32L << 20;
   private static final int MIN_MEDIUM_PAGES = 32;
@@ -47,5 +48,14 @@ record HeapLayout(long maxSharedBytes) {
     return objectBytes <= maxSharedBytes
         ? objectBytes
         : objectBytes + SMALL_PAGE_BYTES - 1 & -SMALL_PAGE_BYTES;
+  }
+
+  /**
+   * Returns the heap size of a byte array with compact object headers, including the unused
+   * remainder of pages that a large array does not share.
+   */
+  public static long arrayBytes(int length) {
+    long bytes = ARRAY_HEADER_BYTES + 7L + length & ~7L;
+    return bytes <= ALWAYS_SHARED_BYTES ? bytes : ofThisProcess().occupiedBytes(bytes);
   }
 }

@@ -52,6 +52,6 @@ final class KeyExpiry {
 
   /** Removes an expired entry and reports it. */
   void expire(Segment segment, int slot) {
-    keyspace.onKeyExpired(database.index(), database.drop(segment, slot));
+    keyspace.listeners().onKeyExpired(database.index(), database.drop(segment, slot));
   }
 }

@@ -26,6 +26,7 @@ public final class Keyspace {
   private final LazyFree lazyFree;
   private long maxStringBytes = RespLimits.AUTHENTICATED.maxBulkBytes();
   private final KeyspaceStats stats;
+  private final KeyspaceListeners listeners;
   private final PackedLimits limits;
   private final FunctionLibraries libraries = new FunctionLibraries();
   private final ScriptCache scripts = new ScriptCache();
@@ -38,11 +39,6 @@ public final class Keyspace {
   /** Null unless the running command's key accesses must be checked. */
   private KeyGuard guard;
 
-  private ExpiryListener expiryListener;
-  private KeyListener keyListener;
-  private AccessListener accessListener = AccessListener.NONE;
-  private final List<ChangeListener> changeListeners = new ArrayList<>(2);
-  private ChangeListener changeListener;
   private ExpiryPolicy expiryPolicy = ExpiryPolicy.DELETE;
   private long expirySuspendedUntilMs;
   private long nowMs;
@@ -50,7 +46,6 @@ public final class Keyspace {
   /** One more than the highest database number that was ever used. */
   int usedDatabases;
 
-  private long exchanges;
   private Consumer<int[]> replacementListener = _ -> {};
   private boolean recordsAccess = true;
   private boolean activeExpiryEnabled = true;
@@ -111,7 +106,7 @@ public final class Keyspace {
     this.random = random;
     this.accessClock = new AccessClock(random);
     this.hashSeed = hashSeed;
-    this.expiryListener = expiryListener;
+    this.listeners = new KeyspaceListeners(this.databases, migration, stats, expiryListener);
   }
 
   /** Returns the number of databases, which are numbered from 0. */
@@ -124,7 +119,7 @@ public final class Keyspace {
     Database database = databases[index];
     if (database == null) {
       database = new Database(this, index, newTable());
-      database.watchedKeys().listener(changeListener);
+      database.watchedKeys().listener(listeners.changeListener);
       databases[index] = database;
       usedDatabases = Math.max(usedDatabases, index + 1);
     }
@@ -182,14 +177,9 @@ public final class Keyspace {
         database.watchedKeys().touch(slots);
       }
     }
-    if (changeListener != null) {
-      changeListener.onExchange();
+    if (listeners.changeListener != null) {
+      listeners.changeListener.onExchange();
     }
-  }
-
-  /** Returns how many times the contents of whole databases have been replaced. */
-  public long exchanges() {
-    return exchanges;
   }
 
   /** Sets the time used for expiry, in Unix milliseconds. It is constant during a command. */
@@ -314,6 +304,10 @@ public final class Keyspace {
     return scripts;
   }
 
+  public KeyspaceListeners listeners() {
+    return listeners;
+  }
+
   public KeyspaceStats stats() {
     return stats;
   }
@@ -357,74 +351,6 @@ public final class Keyspace {
     return before;
   }
 
-  public void expiryListener(ExpiryListener listener) {
-    expiryListener = listener;
-  }
-
-  /** Sets the listener for new keys and key misses; null for none, which has no overhead. */
-  public void keyListener(KeyListener listener) {
-    keyListener = listener;
-  }
-
-  public AccessListener accessListener() {
-    return accessListener;
-  }
-
-  public void setAccessListener(AccessListener listener) {
-    accessListener = listener;
-  }
-
-  /** Adds a listener for all changes. Without listeners, there is no overhead. */
-  public void addChangeListener(ChangeListener listener) {
-    changeListeners.add(listener);
-    installChangeListeners();
-  }
-
-  public void removeChangeListener(ChangeListener listener) {
-    changeListeners.remove(listener);
-    installChangeListeners();
-  }
-
-  private void installChangeListeners() {
-    changeListener = ChangeListeners.of(changeListeners);
-    for (Database database : databases) {
-      if (database != null) {
-        database.watchedKeys().listener(changeListener);
-      }
-    }
-  }
-
-  /** Called when the contents of whole databases have been replaced. */
-  void onDatabasesReplaced() {
-    exchanges++;
-    if (changeListener != null) {
-      changeListener.onExchange();
-    }
-  }
-
-  void onKeyCreated(int database, Object entry) {
-    if (keyListener != null && !migration.hides(entry)) {
-      byte[] bytes = Entry.keyBytes(entry);
-      keyListener.onNew(database, bytes, Entry.keyOffset(entry), Entry.keyLength(entry));
-    }
-  }
-
-  void onKeyMissed(int database, byte[] key, int offset, int length) {
-    stats.misses++;
-    if (keyListener != null) {
-      keyListener.onMiss(database, key, offset, length);
-    }
-  }
-
-  void onKeyExpired(int database, byte[] key) {
-    stats.expiredKeys++;
-    expiryListener.onExpired(database, key);
-  }
-
-  void onFieldsExpired(int database, byte[] key, List<byte[]> parts, boolean all) {
-    expiryListener.onPartsExpired(database, key, parts, all);
-  }
-
   /** Whether any value has fields with an expiry of their own. */
   public boolean isPartlyExpiring() {
     for (int i = 0; i < usedDatabases; i++) {
@@ -464,7 +390,7 @@ public final class Keyspace {
     if (first != second) {
       beforeReplacing(first, second);
       database(first).swapWith(database(second));
-      onDatabasesReplaced();
+      listeners.onDatabasesReplaced();
     }
   }
 
@@ -476,7 +402,7 @@ public final class Keyspace {
         database.empty();
       }
     }
-    onDatabasesReplaced();
+    listeners.onDatabasesReplaced();
   }
 
   /**
@@ -499,12 +425,12 @@ public final class Keyspace {
       }
     }
     migration.recount();
-    onDatabasesReplaced();
+    listeners.onDatabasesReplaced();
   }
 
   /** Removes all keys, functions and scripts. */
   public void reset() {
-    adopt(new Keyspace(1, random, expiryListener));
+    adopt(new Keyspace(1, random, (_, _) -> {}));
   }
 
   /**

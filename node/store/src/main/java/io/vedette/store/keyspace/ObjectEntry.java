@@ -30,6 +30,6 @@ public final class ObjectEntry {
   }
 
   long memoryBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(key.length) + value.memoryBytes();
+    return OBJECT_BYTES + HeapLayout.arrayBytes(key.length) + value.memoryBytes();
   }
 }

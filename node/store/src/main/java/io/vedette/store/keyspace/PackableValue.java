@@ -69,6 +69,6 @@ public abstract class PackableValue implements Value {
 
   @Override
   public final long memoryBytes() {
-    return isPacked() ? PackedEntry.arrayBytes(bytes.length) : largeMemoryBytes();
+    return isPacked() ? HeapLayout.arrayBytes(bytes.length) : largeMemoryBytes();
   }
 }

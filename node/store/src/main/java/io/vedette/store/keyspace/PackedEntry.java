@@ -25,7 +25,6 @@ public final class PackedEntry {
   private static final int EXPIRING_HASH = PackedForm.EXPIRING_HASH.ordinal() << FORM_SHIFT;
   private static final int HEADER_BYTES = 4;
   private static final int EXPIRY_BYTES = 8;
-  private static final int ARRAY_HEADER_BYTES = 12;
 
   private PackedEntry() {}
 
@@ -210,18 +209,18 @@ public final class PackedEntry {
     Bytes.putLong(entry, entry.length - Long.BYTES, value);
   }
 
-  /** Unix milliseconds, or {@link Database#NO_EXPIRY}. */
+  /** Unix milliseconds, or {@link Entry#NO_EXPIRY}. */
   static long expiresAtMs(byte[] bytes, int start) {
     return (bytes[start] & HAS_EXPIRY) == 0
-        ? Database.NO_EXPIRY
+        ? Entry.NO_EXPIRY
         : Bytes.getLong(bytes, start + HEADER_BYTES);
   }
 
-  /** Returns the earliest expiry of a hash field, or {@link Database#NO_EXPIRY}. */
+  /** Returns the earliest expiry of a hash field, or {@link Entry#NO_EXPIRY}. */
   static long earliestFieldExpiryMs(byte[] bytes, int start) {
     return (bytes[start] & FORM_MASK) == EXPIRING_HASH
         ? ExpiringListpack.earliestMs(bytes, keyOffset(bytes, start) + keyLength(bytes, start))
-        : Database.NO_EXPIRY;
+        : Entry.NO_EXPIRY;
   }
 
   /** Overwrites the expiry in place if the entry has room for it. */
@@ -279,17 +278,6 @@ public final class PackedEntry {
   }
 
   static long memoryBytes(byte[] entry) {
-    return arrayBytes(entry.length);
-  }
-
-  /**
-   * Returns the heap size of a byte array with compact object headers, including the unused
-   * remainder of pages that a large array does not share.
-   */
-  public static long arrayBytes(int length) {
-    long bytes = ARRAY_HEADER_BYTES + 7L + length & ~7L;
-    return bytes <= HeapLayout.ALWAYS_SHARED_BYTES
-        ? bytes
-        : HeapLayout.ofThisProcess().occupiedBytes(bytes);
+    return HeapLayout.arrayBytes(entry.length);
   }
 }

@@ -181,11 +181,6 @@ public final class ScriptCache {
     return (long) SCRIPT_BYTES * size() + COMPILED_FACTOR * sourceBytes;
   }
 
-  /** Returns the number of evicted scripts. */
-  public long evicted() {
-    return evicted;
-  }
-
   private static byte[] ascii(String sha) {
     return sha.getBytes(StandardCharsets.US_ASCII);
   }

@@ -106,7 +106,7 @@ final class SlabAllocator {
     }
     if (buffers[length] == null) {
       buffers[length] = new byte[length];
-      bufferBytes += PackedEntry.arrayBytes(length);
+      bufferBytes += HeapLayout.arrayBytes(length);
     }
     return buffers[length];
   }

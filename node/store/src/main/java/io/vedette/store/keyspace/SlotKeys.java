@@ -42,7 +42,7 @@ public final class SlotKeys {
    * @return whether the scan is complete
    */
   public boolean run(LongSupplier nanoTime, long budgetNs) {
-    keyspace.accessListener().onReadAll();
+    keyspace.listeners().accessListener().onReadAll();
     Database database = keyspace.existing(0);
     if (database == null || database.size() == 0 || keys.size() >= maximum) {
       return true;

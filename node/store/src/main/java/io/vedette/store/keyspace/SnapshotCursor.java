@@ -11,7 +11,7 @@ import java.util.List;
  * copied, and a write pays only for the entry that it changes. If a database is flushed or swapped,
  * the snapshot keeps its previous content.
  */
-public final class SnapshotCursor {
+public final class SnapshotCursor implements TableSnapshot {
   private record Source(int database, EntryTable table) {}
 
   private final Keyspace keyspace;
@@ -116,22 +116,26 @@ public final class SnapshotCursor {
     return flushedBytes;
   }
 
-  void onFlushed(EntryTable table) {
+  @Override
+  public void onFlushed(EntryTable table) {
     flushedBytes += table.memoryBytes();
   }
 
   /** See {@link SnapshotConsumer#onValueChanged}. */
-  void onValueChanged(Value value, long oldBytes, long newBytes) {
+  @Override
+  public void onValueChanged(Value value, long oldBytes, long newBytes) {
     consumer.onValueChanged(value, oldBytes, newBytes);
   }
 
   /** See {@link SnapshotConsumer#onValueConverted}. */
-  void onValueConverted(Value before, Value after) {
+  @Override
+  public void onValueConverted(Value before, Value after) {
     consumer.onValueConverted(before, after);
   }
 
   /** Passes an entry to the consumer before it is modified. */
-  void take(int database, Object entry) {
+  @Override
+  public void take(int database, Object entry) {
     consumer.entry(database, entry);
     handedOver++;
   }
@@ -141,7 +145,8 @@ public final class SnapshotCursor {
    *
    * @return whether the segment is done; otherwise the segment records the progress
    */
-  boolean take(int database, Segment segment, long number) {
+  @Override
+  public boolean take(int database, Segment segment, long number) {
     touch(segment);
     for (int slot = 0; slot < Segment.SLOTS; slot++) {
       if (segment.isUsed(slot) && !segment.isTaken(slot, number)) {

@@ -76,12 +76,12 @@ public final class SplitBytes {
   /** Estimate of the heap in use, as if no piece were shared. */
   public long memoryBytes() {
     int last = piecesFor(length) - 1;
-    long bytes = OBJECT_BYTES + PackedEntry.arrayBytes(Long.BYTES * pieces.length);
+    long bytes = OBJECT_BYTES + HeapLayout.arrayBytes(Long.BYTES * pieces.length);
     return last < 0
         ? bytes
         : bytes
-            + last * PackedEntry.arrayBytes(PIECE_BYTES)
-            + PackedEntry.arrayBytes(pieces[last].length);
+            + last * HeapLayout.arrayBytes(PIECE_BYTES)
+            + HeapLayout.arrayBytes(pieces[last].length);
   }
 
   /** Returns an independent copy in constant time. */

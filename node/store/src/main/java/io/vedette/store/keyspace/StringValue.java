@@ -158,7 +158,7 @@ public final class StringValue implements Value {
   @Override
   public long memoryBytes() {
     if (content instanceof byte[] bytes) {
-      return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
+      return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);
     }
     return OBJECT_BYTES
         + (content instanceof PagedBytes pages ? pages.memoryBytes() : split().memoryBytes());

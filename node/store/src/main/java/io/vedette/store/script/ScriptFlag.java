@@ -1,6 +1,5 @@
 package io.vedette.store.script;
 
-import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -32,9 +31,5 @@ public enum ScriptFlag {
 
   public static Set<ScriptFlag> none() {
     return EnumSet.noneOf(ScriptFlag.class);
-  }
-
-  byte[] bytes() {
-    return text.getBytes(StandardCharsets.US_ASCII);
   }
 }

@@ -50,10 +50,6 @@ public record ReplicationProgress(
     this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, syncedEpoch, NO_PREDECESSOR);
   }
 
-  public ReplicationProgress withPredecessor(long incarnation) {
-    return withSync(syncedEpoch, incarnation);
-  }
-
   ReplicationProgress withSync(long epoch, long incarnation) {
     return new ReplicationProgress(
         replId, dataEpoch, appliedOffset, fsyncedOffset, intact, epoch, incarnation);

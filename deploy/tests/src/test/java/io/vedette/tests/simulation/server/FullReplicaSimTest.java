@@ -107,7 +107,7 @@ class FullReplicaSimTest {
     await(this::isReleased);
     MemoryShareAccess.addData(resyncing.memory(), HEAP_BYTES);
     network.heal();
-    await(resyncing.replication(shard().name())::isReloadPending);
+    await(resyncing.replication(shard().name()).replicaRole().released()::isReloadPending);
     MemoryShareAccess.addData(resyncing.memory(), -HEAP_BYTES);
     await(() -> !isReleased());
     assertThat(call(resyncing, "GET confirmed")).isEqualTo("yes");

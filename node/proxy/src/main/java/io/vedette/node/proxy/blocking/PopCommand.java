@@ -58,11 +58,6 @@ final class PopCommand {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Whether the command is a blocking pop or move. */
-  static boolean is(CommandSpec spec) {
-    return OF_LISTS.contains(spec.name()) || OF_SORTED_SETS.contains(spec.name());
-  }
-
   /**
    * Parses and validates a command as a shard would, so that no shard rejects it later.
    *

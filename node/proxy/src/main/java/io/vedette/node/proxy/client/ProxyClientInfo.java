@@ -54,7 +54,6 @@ public final class ProxyClientInfo extends ClientState {
   /** Whether the client is in MONITOR mode. */
   volatile boolean monitors;
 
-  long inputBytes;
   public long commands;
 
   /**

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.ShardConnection;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.node.proxy.upstream.UpstreamState;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
@@ -19,7 +20,7 @@ import java.util.List;
  * only moves forward while the socket is open, so reads on it are monotonic. After any failure the
  * connection closes for good, and its reads fall back to the master.
  */
-final class ReplicaUpstream extends ShardConnection {
+final class ReplicaUpstream extends ShardConnection<UpstreamContext, ShardState> {
   /** After this much silence with reads in flight, the replica is not chosen until it replies. */
   private static final long STALL_MS = 200;
 

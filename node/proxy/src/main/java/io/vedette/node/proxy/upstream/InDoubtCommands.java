@@ -35,8 +35,8 @@ final class InDoubtCommands {
     static final Outcomes NONE = new Outcomes(false, 0, Map.of());
   }
 
-  private final UpstreamContext core;
-  private final UpstreamConnection upstream;
+  private final QueueContext core;
+  private final CommandOwner upstream;
   private final WriteNumbering numbering;
 
   /** The random ID of this connection's write sequence; 0 until it is first needed. */
@@ -62,7 +62,7 @@ final class InDoubtCommands {
 
   private long nextRetryAtMs = Long.MIN_VALUE;
 
-  InDoubtCommands(UpstreamContext core, UpstreamConnection upstream, WriteNumbering numbering) {
+  InDoubtCommands(QueueContext core, CommandOwner upstream, WriteNumbering numbering) {
     this.core = core;
     this.upstream = upstream;
     this.numbering = numbering;
@@ -267,7 +267,7 @@ final class InDoubtCommands {
     return hasMasterChanged
         && (pending.kind == Kind.TRANSACTION
             ? pending.sinceMs <= slotsLeftAtMs
-            : !core.isRoutedCorrectly(upstream, pending.commands()));
+            : !upstream.ownsKeysOf(pending.commands()));
   }
 
   private void fail(PendingCommand pending, String error) {

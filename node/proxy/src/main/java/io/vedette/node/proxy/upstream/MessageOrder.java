@@ -23,7 +23,7 @@ public final class MessageOrder {
 
   private record HeldMarker(EpochMarker marker) implements Held {}
 
-  private final UpstreamContext core;
+  private final SubscriptionContext core;
 
   /**
    * The queues, oldest first. A removed shard's queue is kept, because a late epoch marker can
@@ -37,7 +37,7 @@ public final class MessageOrder {
   private long heldBytes;
   private int loopId;
 
-  public MessageOrder(UpstreamContext core) {
+  public MessageOrder(SubscriptionContext core) {
     this.core = core;
   }
 

@@ -235,7 +235,7 @@ public final class PendingCommand {
   }
 
   /** Whether this is a client's WAIT that continues on the next master after a lost socket. */
-  boolean followsHandover(ShardState shard) {
+  boolean followsHandover(KnownMaster shard) {
     return waitsForReplicas && client.written().followsHandover(shard);
   }
 

@@ -5,9 +5,13 @@ package io.vedette.node.proxy.upstream;
  * repeating the handshake, timeouts and backoff, as {@link UpstreamState} describes them. A
  * subclass decides when a connection is needed and what is sent on it. Confined to its event loop.
  */
-public abstract class ShardConnection implements SocketOwner {
+public abstract class ShardConnection<C extends LinkContext, S extends KnownMaster>
+    implements SocketOwner {
   /** Timeout for connecting and completing the handshake. */
   public static final long CONNECT_TIMEOUT_MS = 1000;
+
+  /** How long the old master has to answer the commands in flight after a failover. */
+  public static final long DRAIN_TIMEOUT_MS = 200;
 
   /** Why a socket is no longer used. */
   protected enum Disconnect {
@@ -19,8 +23,8 @@ public abstract class ShardConnection implements SocketOwner {
     LOST
   }
 
-  protected final UpstreamContext core;
-  protected final ShardState shard;
+  protected final C core;
+  protected final S shard;
   protected final ReconnectBackoff backoff;
 
   private UpstreamState state = UpstreamState.DISCONNECTED;
@@ -32,7 +36,7 @@ public abstract class ShardConnection implements SocketOwner {
   /** The copy and epoch of the last handshake, or null before the first one. */
   private ShardTarget handshakeTarget;
 
-  protected ShardConnection(UpstreamContext core, ShardState shard, ReconnectBackoff backoff) {
+  protected ShardConnection(C core, S shard, ReconnectBackoff backoff) {
     this.core = core;
     this.shard = shard;
     this.backoff = backoff;
@@ -48,7 +52,7 @@ public abstract class ShardConnection implements SocketOwner {
   protected abstract void requestFlush();
 
   @Override
-  public final ShardState shard() {
+  public final S shard() {
     return shard;
   }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** One event loop's state for one shard: the current master and the upstream connections to it. */
-public final class ShardState {
+public final class ShardState extends KnownMaster {
   /** The maximum number of dedicated WATCH connections per shard and event loop. */
   static final int MAX_WATCH_CONNECTIONS = 4096;
 
@@ -32,8 +32,6 @@ public final class ShardState {
   public static final String UNREACHED = "-UNREACHED ";
 
   private final UpstreamContext core;
-  private final String name;
-  private final int index;
   private final UpstreamConnection[] usual = new UpstreamConnection[2];
 
   /** All shared connections: one per RESP version and confirmation policy in use. */
@@ -47,7 +45,6 @@ public final class ShardState {
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
   private final List<DirectRequest> directRequests = new ArrayList<>();
-  private ShardTarget target;
 
   /** Probes the current master; null while it is unknown. */
   private MasterProbe masterProbe;
@@ -62,36 +59,13 @@ public final class ShardState {
   /** The per-user write confirmation policies, as reported by the master. */
   private Map<String, ConfirmPolicy> users = Map.of();
 
-  /**
-   * Incremented when the master changes or a connection is lost. WAIT cannot confirm writes of an
-   * earlier generation, unless {@link HandoverCheck} covers them.
-   */
-  long generation = 1;
-
-  final HandoverCheck handovers = new HandoverCheck();
-
   public ShardState(UpstreamContext core, String name, int index) {
+    super(name, index);
     this.core = core;
-    this.name = name;
-    this.index = index;
     usual[0] = new UpstreamConnection(core, this, 2, null);
     usual[1] = new UpstreamConnection(core, this, 3, null);
     shared = usual;
     subscriptions = new SubscriptionConnection(core, this);
-  }
-
-  public String name() {
-    return name;
-  }
-
-  /** Returns the shard's index in the topology. */
-  public int index() {
-    return index;
-  }
-
-  /** Returns the current master; null while it is unknown. */
-  public ShardTarget target() {
-    return target;
   }
 
   public void target(ShardTarget newTarget) {
@@ -99,7 +73,7 @@ public final class ShardState {
       return;
     }
     long previousEpoch = target == null ? 0 : target.epoch();
-    Shard shard = core.topology().shard(name).orElseThrow();
+    Shard shard = core.topology().shard(name()).orElseThrow();
     // The same process can be master again after a failover that this proxy has missed.
     boolean isReappointed =
         newTarget.isProcessOf(target) && shard.losslessSinceEpoch() <= previousEpoch;
@@ -124,11 +98,6 @@ public final class ShardState {
       // Connect now, because a master reports its next handover only on an open connection.
       usual[0].connect();
     }
-  }
-
-  /** Whether a planned change of master has begun and the next master is not connected yet. */
-  public boolean isHandingOver() {
-    return target != null && handovers.isInProgress(target.epoch());
   }
 
   /** Whether the replaced master has reported the handover that ended its last epoch. */
@@ -277,19 +246,7 @@ public final class ShardState {
   /** Closes a WATCH connection, which clears its watched keys on the shard. */
   public void dropWatchUpstream(UpstreamConnection upstream) {
     watchUpstreams.remove(upstream);
-    upstream.close(UpstreamErrors.parkedTooLong(name, 0));
-  }
-
-  /** Commands in flight or parked, over all upstream connections. */
-  int load() {
-    int load = 0;
-    for (UpstreamConnection upstream : shared) {
-      load += upstream.inFlightCount() + upstream.unsentCount();
-    }
-    for (UpstreamConnection upstream : watchUpstreams) {
-      load += upstream.inFlightCount() + upstream.unsentCount();
-    }
-    return load;
+    upstream.close(UpstreamErrors.parkedTooLong(name(), 0));
   }
 
   /** Whether commands are waiting because no master accepts them. */

@@ -8,7 +8,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
  * socket's replies and connection events.
  */
 public interface SocketOwner {
-  ShardState shard();
+  KnownMaster shard();
 
   /** Returns the copy to connect to. */
   default ShardTarget target() {

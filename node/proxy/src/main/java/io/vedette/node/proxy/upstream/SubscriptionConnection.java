@@ -23,7 +23,8 @@ import java.util.Set;
  * <p>The connection uses RESP3, so that messages arrive as push frames and can be distinguished
  * from errors.
  */
-public final class SubscriptionConnection extends ShardConnection {
+public final class SubscriptionConnection
+    extends ShardConnection<SubscriptionContext, KnownMaster> {
   /** A full shard refuses a subscription. It is retried, and the existing ones stay. */
   private static final byte[] OUT_OF_MEMORY = ReplyBytes.ascii("-OOM ");
 
@@ -76,7 +77,7 @@ public final class SubscriptionConnection extends ShardConnection {
 
   private boolean isRemoved;
 
-  SubscriptionConnection(UpstreamContext core, ShardState shard) {
+  SubscriptionConnection(SubscriptionContext core, KnownMaster shard) {
     super(core, shard, new ReconnectBackoff());
     this.handover = new SubscriptionHandover(core, shard);
   }

@@ -29,8 +29,8 @@ final class SubscriptionHandover {
     AFTER_GAP
   }
 
-  private final UpstreamContext core;
-  private final ShardState shard;
+  private final SubscriptionContext core;
+  private final KnownMaster shard;
   private final LoopStopwatch silence = new LoopStopwatch();
   private final LoopStopwatch replayWait = new LoopStopwatch();
 
@@ -53,7 +53,7 @@ final class SubscriptionHandover {
   private long drainTimeoutMs;
   private boolean isRemoved;
 
-  SubscriptionHandover(UpstreamContext core, ShardState shard) {
+  SubscriptionHandover(SubscriptionContext core, KnownMaster shard) {
     this.core = core;
     this.shard = shard;
   }
@@ -193,7 +193,7 @@ final class SubscriptionHandover {
    * new master keeps their messages for the replay.
    */
   boolean isDrainSlow() {
-    return isDraining() && silence.elapsedMs() >= UpstreamConnection.DRAIN_TIMEOUT_MS;
+    return isDraining() && silence.elapsedMs() >= ShardConnection.DRAIN_TIMEOUT_MS;
   }
 
   void onProgress() {

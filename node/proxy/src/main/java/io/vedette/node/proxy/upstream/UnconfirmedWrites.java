@@ -18,7 +18,7 @@ public final class UnconfirmedWrites {
   private long count;
 
   /** Records a write that is queued for the shard. */
-  void add(ShardState shard) {
+  void add(KnownMaster shard) {
     count++;
     int index = shard.index();
     if (oldest.length <= index) {
@@ -32,14 +32,14 @@ public final class UnconfirmedWrites {
   }
 
   /** Records that a write has been sent to the shard. */
-  void sent(ShardState shard) {
+  void sent(KnownMaster shard) {
     if (oldest[shard.index()] == CONFIRMED) {
       oldest[shard.index()] = shard.generation;
     }
   }
 
   /** Records that a cross-shard transaction of the client has written to the shard. */
-  public void addSent(ShardState shard) {
+  public void addSent(KnownMaster shard) {
     add(shard);
     sent(shard);
   }
@@ -49,7 +49,7 @@ public final class UnconfirmedWrites {
    *
    * @param lost whether they can no longer be confirmed
    */
-  public void inherit(ShardState shard, boolean lost) {
+  public void inherit(KnownMaster shard, boolean lost) {
     add(shard);
     oldest[shard.index()] = lost ? FORMER : shard.generation;
   }
@@ -60,7 +60,7 @@ public final class UnconfirmedWrites {
   }
 
   /** Whether anything was written to the shard that no WAIT has confirmed. */
-  public boolean hasUnconfirmed(ShardState shard) {
+  public boolean hasUnconfirmed(KnownMaster shard) {
     return shard.index() < oldest.length && oldest[shard.index()] > CONFIRMED;
   }
 
@@ -68,7 +68,7 @@ public final class UnconfirmedWrites {
    * Whether an unconfirmed write was sent on a connection that has since been lost. A complete
    * handover does not count as a loss.
    */
-  public boolean hasLost(ShardState shard) {
+  public boolean hasLost(KnownMaster shard) {
     return hasUnconfirmed(shard)
         && oldest[shard.index()] != shard.generation
         && !shard.handovers.covers(oldest[shard.index()], shard.generation);
@@ -78,17 +78,17 @@ public final class UnconfirmedWrites {
    * Whether a WAIT that has lost its connection may continue on the next master. Its reply counts
    * only if {@link #hasLost} is false by then.
    */
-  boolean followsHandover(ShardState shard) {
+  boolean followsHandover(KnownMaster shard) {
     return shard.isHandingOver()
         || hasUnconfirmed(shard) && oldest[shard.index()] != shard.generation && !hasLost(shard);
   }
 
   /** Whether anything was ever written to the shard. */
-  public boolean wroteTo(ShardState shard) {
+  public boolean wroteTo(KnownMaster shard) {
     return shard.index() < oldest.length && oldest[shard.index()] != NEVER_WROTE;
   }
 
-  public void confirmed(ShardState shard) {
+  public void confirmed(KnownMaster shard) {
     if (hasUnconfirmed(shard)) {
       oldest[shard.index()] = CONFIRMED;
     }

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 
@@ -25,12 +26,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
  * connection. A method that has answered a command must therefore read the state again before it
  * makes a transition.
  */
-public final class UpstreamConnection extends ShardConnection implements WaitLocation {
+public final class UpstreamConnection extends ShardConnection<UpstreamContext, ShardState>
+    implements CommandOwner {
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
-
-  /** How long the old master has to answer the commands in flight after a failover. */
-  static final long DRAIN_TIMEOUT_MS = 200;
 
   private final int protocol;
 
@@ -111,7 +110,8 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     return pipeline.unsentCount();
   }
 
-  boolean isExactlyOnce() {
+  @Override
+  public boolean isExactlyOnce() {
     return numbering.isEnabled() || numbering.isResumed();
   }
 
@@ -140,12 +140,12 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     pipeline.transfer(pending, to.pipeline);
   }
 
-  /** Queues a command that was accepted earlier. The parking size limit does not apply. */
-  void requeue(PendingCommand pending) {
+  @Override
+  public void requeue(PendingCommand pending) {
     pipeline.requeue(pending);
   }
 
-  /** Frees the stored request of a command that will not be sent from this connection again. */
+  @Override
   public void release(PendingCommand pending) {
     resendBuffer.release(pending);
   }
@@ -205,7 +205,7 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     return state().hasValidHandshake();
   }
 
-  /** Queues a request from the proxy itself. Its reply is discarded. */
+  @Override
   public void addInternal(Kind kind, byte[] request) {
     pipeline.addInternal(kind, request);
   }
@@ -423,8 +423,8 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     }
   }
 
-  /** Closes the socket and schedules an immediate reconnect, unless the shard was removed. */
-  void abandonSocket() {
+  @Override
+  public void abandonSocket() {
     if (shardRemovedError != null) {
       close(shardRemovedError);
       return;
@@ -482,12 +482,22 @@ public final class UpstreamConnection extends ShardConnection implements WaitLoc
     }
   }
 
-  /** Invalidates all client-side caches if keys were tracked on this connection. */
-  void invalidateClientCaches() {
+  @Override
+  public void invalidateClientCaches() {
     pipeline.invalidateClientCaches();
   }
 
   public WatchStatus watch() {
     return watch;
+  }
+
+  @Override
+  public boolean ownsKeysOf(CommandBatch request) {
+    return core.isRoutedCorrectly(this, request);
+  }
+
+  @Override
+  public void reroute(PendingCommand pending) {
+    core.reroute(this, pending);
   }
 }

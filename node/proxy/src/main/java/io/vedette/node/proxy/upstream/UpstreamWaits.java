@@ -29,8 +29,8 @@ public final class UpstreamWaits {
       (">3\r\n$" + ProxyCommands.WAIT_PUSH.length() + "\r\n" + ProxyCommands.WAIT_PUSH + "\r\n:")
           .getBytes(StandardCharsets.US_ASCII);
 
-  private final UpstreamContext core;
-  private final UpstreamConnection upstream;
+  private final QueueContext core;
+  private final CommandOwner upstream;
   private final ResendBuffer resendBuffer;
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
@@ -46,7 +46,7 @@ public final class UpstreamWaits {
   /** Whether the master has reported any handover on this socket, even of an earlier epoch. */
   private boolean hasHandoverReport;
 
-  UpstreamWaits(UpstreamContext core, UpstreamConnection upstream, ResendBuffer resendBuffer) {
+  UpstreamWaits(QueueContext core, CommandOwner upstream, ResendBuffer resendBuffer) {
     this.core = core;
     this.upstream = upstream;
     this.resendBuffer = resendBuffer;
@@ -167,8 +167,7 @@ public final class UpstreamWaits {
         (id, wait) -> {
           byte[] request = wait.request;
           if (begun.get(id).mayWaitForKeys()
-              && !core.isRoutedCorrectly(
-                  upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+              && !upstream.ownsKeysOf(BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
             upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
@@ -217,10 +216,10 @@ public final class UpstreamWaits {
   /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
   private void resend(PendingCommand blocked, MovableWait wait) {
     PendingCommand resent = repetitionOf(blocked, wait);
-    if (core.isRoutedCorrectly(upstream, resent.commands())) {
+    if (upstream.ownsKeysOf(resent.commands())) {
       upstream.requeue(resent);
     } else {
-      core.reroute(upstream, resent);
+      upstream.reroute(resent);
     }
   }
 

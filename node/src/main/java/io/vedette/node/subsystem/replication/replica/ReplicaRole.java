@@ -19,7 +19,6 @@ import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.node.subsystem.replication.common.Takeover;
-import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.state.ProtocolState;
@@ -86,6 +85,7 @@ public final class ReplicaRole {
   private final ResyncMemory memory;
   private final AckSender acks;
   private final StreamApplier applier;
+  private final EpochCatchUp catchUp;
   private final ReplicationLog log;
   private final ReplicationHistory history;
 
@@ -100,9 +100,6 @@ public final class ReplicaRole {
 
   /** The shard's reasons to stop reading the master's stream. */
   private final Set<HoldReason> holds = EnumSet.noneOf(HoldReason.class);
-
-  /** The master's epoch at the handshake; null once this replica has caught up with it. */
-  private MasterEpoch behind;
 
   /** The connection attempts since the link was last up. */
   private int tries;
@@ -129,6 +126,7 @@ public final class ReplicaRole {
     this.log = copy.log();
     this.history = copy.history();
     this.applier = new StreamApplier(log, executor);
+    this.catchUp = new EpochCatchUp(copy, port, applier);
     this.replacement = new DataReplacement(copy, port, replicas, applier, keyspace, random);
     this.released = replacement.released();
     this.memory = new ResyncMemory(this, keyspace, replacement);
@@ -139,6 +137,10 @@ public final class ReplicaRole {
   public void limitFullResyncs(SnapshotMemory limit, ReloadableFiles files) {
     released.connect(limit, files);
     memory.setMemory(limit);
+  }
+
+  public EpochCatchUp catchUp() {
+    return catchUp;
   }
 
   public ReleasedData released() {
@@ -231,7 +233,7 @@ public final class ReplicaRole {
     transitionTo(State.LINKED);
     isPaused = false;
     acks.reset();
-    stopCatchingUp();
+    catchUp.stop();
     linkNumber++;
     port.connectToMaster(
         new MasterTarget(
@@ -252,7 +254,7 @@ public final class ReplicaRole {
     transitionTo(State.DISCONNECTED);
     linkNumber++;
     acks.reset();
-    stopCatchingUp();
+    catchUp.stop();
     applier.dropUnfinished();
     applier.from(null);
 
@@ -379,7 +381,7 @@ public final class ReplicaRole {
     }
     countInput(log.offset() - reachedBefore);
     replicas.notifyLinks();
-    caughtUp();
+    catchUp.onApplied();
     boolean isMasterWaiting = acks.answerRequests(applier, nowMs);
     port.onStreamApplied(commands, isMasterWaiting);
     long saveOffset = applier.takeSaveWantedOffset();
@@ -467,7 +469,7 @@ public final class ReplicaRole {
 
   private void linkUp(LinkEvent.Origin origin, long nowMs) {
     copy.setHasHistory(true);
-    catchUp(origin.epoch());
+    catchUp.start(origin.epoch());
     tries = 0;
     memory.resetBackoff();
     errorLogFilter.forget();
@@ -476,45 +478,6 @@ public final class ReplicaRole {
     applier.from(session);
     takeover.onLinkUp();
     acks.onLinkUp(nowMs);
-  }
-
-  /**
-   * Starts to catch up with a master. The data counts as belonging to the master's epoch once this
-   * replica reaches the offset at which that epoch began.
-   */
-  private void catchUp(MasterEpoch epoch) {
-    behind = epoch;
-    if (epoch.epoch() > history.epoch()) {
-      applier.whenReached(epoch.sinceBytes(), () -> enter(epoch.epoch()));
-    }
-    caughtUp();
-  }
-
-  private void enter(long epoch) {
-    history.epoch(epoch);
-    copy.disk().historyChanged();
-  }
-
-  private void caughtUp() {
-    if (behind != null && log.offset() >= behind.reachedBytes()) {
-      behind = null;
-      port.synced();
-    }
-  }
-
-  /**
-   * Returns the epoch information for sub-replicas. Until this replica has caught up, they lack the
-   * same data as it does, so they get the epoch information of this replica's master.
-   */
-  public MasterEpoch masterEpoch(long ofRole) {
-    return behind != null
-        ? behind
-        : new MasterEpoch(Math.min(ofRole, history.epoch()), log.offset(), log.offset());
-  }
-
-  private void stopCatchingUp() {
-    behind = null;
-    applier.cancelOffsetCallback();
   }
 
   private HandshakeSettings handshakeSettings() {

@@ -99,13 +99,8 @@ public final class PrivateExecutor {
     this.replayer =
         new ReplicationStreamExecutor(
             scratch.keyspace(), copy.commands(), copy.server(), copy.clock());
-    scratch.keyspace().keyListener(copy.events());
-    scratch.keyspace().setAccessListener(recorder);
-  }
-
-  /** Returns an executor whose committed data is another keyspace. */
-  public PrivateExecutor on(Keyspace other) {
-    return new PrivateExecutor(copy, internal, withoutMessages, other);
+    scratch.keyspace().listeners().keyListener(copy.events());
+    scratch.keyspace().listeners().setAccessListener(recorder);
   }
 
   /** Performs an action at the transaction's Unix time. */

@@ -1,7 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.store.keyspace.Bytes;
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
@@ -273,7 +273,7 @@ final class FieldTimes {
       return bytes + table.memoryBytes();
     }
     for (int i = 0; i < size; i++) {
-      bytes += PackedEntry.arrayBytes(heap[i].length);
+      bytes += HeapLayout.arrayBytes(heap[i].length);
     }
     return bytes;
   }

@@ -75,10 +75,6 @@ final class HyperLogLog {
     return bytes;
   }
 
-  int offset() {
-    return offset;
-  }
-
   int length() {
     return length;
   }

@@ -1,7 +1,7 @@
 package io.vedette.store.type.list;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
@@ -54,7 +54,7 @@ sealed class ListChunk permits LargeElementChunk {
   }
 
   long memoryBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
+    return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);
   }
 
   /** Replies with the element at a position. */

@@ -1,6 +1,6 @@
 package io.vedette.store.type.list;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import io.vedette.store.keyspace.SplitArray;
 import io.vedette.store.keyspace.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
@@ -29,7 +29,7 @@ final class ListChunks {
   private int size;
   private int epoch;
   private long elements;
-  private long bytes = OBJECT_BYTES + PackedEntry.arrayBytes(4 * Integer.BYTES);
+  private long bytes = OBJECT_BYTES + HeapLayout.arrayBytes(4 * Integer.BYTES);
 
   int size() {
     return size;
@@ -46,7 +46,7 @@ final class ListChunks {
 
   /** Recomputes {@link #memoryBytes} by visiting every chunk. */
   long countedMemoryBytes() {
-    long counted = OBJECT_BYTES + PackedEntry.arrayBytes(4 * Integer.BYTES);
+    long counted = OBJECT_BYTES + HeapLayout.arrayBytes(4 * Integer.BYTES);
     counted += (long) (ring.length() - 4) * Integer.BYTES;
     for (int i = 0; i < size; i++) {
       counted += get(i).memoryBytes();

@@ -50,11 +50,6 @@ public final class PackedList {
     return bytes[base + COUNT_AT] & 0xFF | (bytes[base + COUNT_AT + 1] & 0xFF) << 8;
   }
 
-  /** Bytes that an element of this string takes in a list. */
-  public static int elementBytes(byte[] source, int offset, int length) {
-    return PackedElement.bytesFor(source, offset, length);
-  }
-
   // ---- positions
 
   public static int first(byte[] bytes, int base) {

@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import java.util.Arrays;
 
 /**
@@ -88,7 +88,7 @@ final class PendingNode {
 
   long heapBytes() {
     return OBJECT_BYTES
-        + PackedEntry.arrayBytes(Long.BYTES * words.length)
+        + HeapLayout.arrayBytes(Long.BYTES * words.length)
         + (isLeaf() ? 0 : 16 + 8L * MAX_SLOTS);
   }
 

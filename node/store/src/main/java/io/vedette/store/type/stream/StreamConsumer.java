@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 
 /** A consumer in a group, with its activity times and pending IDs. */
 final class StreamConsumer implements SortedNames.Named {
@@ -41,7 +41,7 @@ final class StreamConsumer implements SortedNames.Named {
   }
 
   private long ownBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(name.length);
+    return OBJECT_BYTES + HeapLayout.arrayBytes(name.length);
   }
 
   /** Estimate of the heap that it occupies. */

@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ final class StreamGroup implements SortedNames.Named {
   }
 
   private long ownBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(name.length);
+    return OBJECT_BYTES + HeapLayout.arrayBytes(name.length);
   }
 
   /** Estimates the heap usage by visiting every consumer. */

@@ -1,7 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
 import java.util.Arrays;
@@ -112,7 +112,7 @@ sealed class StreamNode permits LargeEntryNode {
   }
 
   long memoryBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(bytes.length);
+    return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);
   }
 
   // ---- reading

@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import io.vedette.store.keyspace.SplitArray;
 
 /**
@@ -39,12 +39,12 @@ final class StreamNodes {
 
   /** Estimate of the heap in use. */
   long memoryBytes() {
-    return OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length() * Integer.BYTES) + nodeBytes;
+    return OBJECT_BYTES + HeapLayout.arrayBytes(nodes.length() * Integer.BYTES) + nodeBytes;
   }
 
   /** Recomputes {@link #memoryBytes} by visiting every node. */
   long countedMemoryBytes() {
-    long counted = OBJECT_BYTES + PackedEntry.arrayBytes(nodes.length() * Integer.BYTES);
+    long counted = OBJECT_BYTES + HeapLayout.arrayBytes(nodes.length() * Integer.BYTES);
     for (int i = from; i < to; i++) {
       counted += nodes.get(i).memoryBytes();
     }

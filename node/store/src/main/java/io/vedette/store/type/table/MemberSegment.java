@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -64,7 +64,7 @@ final class MemberSegment {
 
   long heapBytes() {
     return OBJECT_BYTES
-        + PackedEntry.arrayBytes(2 * capacity())
+        + HeapLayout.arrayBytes(2 * capacity())
         + (arrays == null ? 0 : 16 + 8L * capacity())
         + (addresses == null ? 0 : 16 + 4L * capacity());
   }

@@ -2,7 +2,6 @@ package io.vedette.store.type.table;
 
 import io.vedette.store.keyspace.HashSeed;
 import io.vedette.store.keyspace.KeyHash;
-import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.SplitArray;
 import io.vedette.store.keyspace.SplitBytes;
 import java.util.function.Consumer;
@@ -28,20 +27,14 @@ public final class MemberTable {
   private static final long TARGET_SEGMENT_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 20;
-  private static final int OBJECT_BYTES = 104 + SplitArray.OBJECT_BYTES;
-
-  /**
-   * The segment depth from which entries are stored in slabs: about 7,000 entries. In a smaller
-   * table, partly empty chunks can cost more than slabs save.
-   */
-  private static final int MIN_SLAB_DEPTH = 5;
+  private static final int OBJECT_BYTES = 136 + SplitArray.OBJECT_BYTES;
 
   /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
   private final MemberLayout layout;
-  private final boolean allowsSlabs;
   private final long seed;
+  private final MemberStorage storage;
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private SplitArray<MemberSegment> directory;
@@ -52,16 +45,7 @@ public final class MemberTable {
   private int size;
   private int segments;
 
-  /** The size of the entries that are arrays. */
-  private long entryBytes;
-
   private long segmentBytes;
-
-  /** Null unless an entry has an attachment. */
-  private Attachments attachments;
-
-  /** Null until the table is large enough. */
-  private MemberSlabs slabs;
 
   /** What {@link #locate} found, for {@link #putLocated} and {@link #removeLocated}. */
   private long locatedHash;
@@ -90,7 +74,7 @@ public final class MemberTable {
 
   private MemberTable(MemberLayout layout, long expected, boolean allowsSlabs) {
     this.layout = layout;
-    this.allowsSlabs = allowsSlabs;
+    this.storage = new MemberStorage(this, allowsSlabs);
     this.seed = HashSeed.current();
     int depth = 0;
     while (depth < MAX_INITIAL_DEPTH && (TARGET_SEGMENT_ENTRIES << depth) < expected) {
@@ -109,7 +93,6 @@ public final class MemberTable {
 
   private MemberTable(MemberTable shared) {
     layout = shared.layout;
-    allowsSlabs = shared.allowsSlabs;
     seed = shared.seed;
     directory = shared.directory;
     shift = shared.shift;
@@ -117,13 +100,11 @@ public final class MemberTable {
     directoryEpoch = shared.directoryEpoch;
     size = shared.size;
     segments = shared.segments;
-    entryBytes = shared.entryBytes;
     segmentBytes = shared.segmentBytes;
-    attachments = shared.attachments;
-    slabs = shared.slabs;
+    storage = new MemberStorage(this, shared.storage);
   }
 
-  public MemberLayout layout() {
+  MemberLayout layout() {
     return layout;
   }
 
@@ -133,19 +114,12 @@ public final class MemberTable {
 
   /** Estimate of the heap that table and entries occupy. */
   public long memoryBytes() {
-    long attachedBytes = attachments == null ? 0 : attachments.memoryBytes();
-    long slabBytes = slabs == null ? 0 : slabs.memoryBytes();
-    return OBJECT_BYTES
-        + entryBytes
-        + slabBytes
-        + segmentBytes
-        + 8L * directory.length()
-        + attachedBytes;
+    return OBJECT_BYTES + storage.memoryBytes() + segmentBytes + 8L * directory.length();
   }
 
   /** Returns a running total of the bytes in slabs that writes have cloned. */
   public long clonedBytes() {
-    return slabs == null ? 0 : slabs.clonedBytes();
+    return storage.clonedBytes();
   }
 
   long hash(byte[] entry) {
@@ -153,14 +127,22 @@ public final class MemberTable {
   }
 
   long hash(int address) {
-    byte[] chunk = slabs.chunk(address);
-    int from = slabs.offset(address);
+    byte[] chunk = storage.slabs.chunk(address);
+    int from = storage.slabs.offset(address);
     int length = layout.memberLength(chunk, from, MemberSlabs.length(address));
     return KeyHash.hash(seed, chunk, layout.memberOffset(chunk, from), length);
   }
 
+  void onSegmentResized(long addedBytes) {
+    segmentBytes += addedBytes;
+  }
+
+  int epoch() {
+    return epoch;
+  }
+
   byte[] entry(MemberSegment segment, int slot) {
-    return segment.entry(slot, slabs);
+    return segment.entry(slot, storage.slabs);
   }
 
   // ---- access
@@ -169,13 +151,13 @@ public final class MemberTable {
   public byte[] get(byte[] member, int offset, int length) {
     long hash = KeyHash.hash(seed, member, offset, length);
     MemberSegment segment = segmentOf(hash);
-    int slot = segment.find(hash, layout, slabs, member, offset, length);
+    int slot = segment.find(hash, layout, storage.slabs, member, offset, length);
     return slot < 0 ? null : entry(segment, slot);
   }
 
   public boolean contains(byte[] member, int offset, int length) {
     long hash = KeyHash.hash(seed, member, offset, length);
-    return segmentOf(hash).find(hash, layout, slabs, member, offset, length) >= 0;
+    return segmentOf(hash).find(hash, layout, storage.slabs, member, offset, length) >= 0;
   }
 
   /**
@@ -185,7 +167,7 @@ public final class MemberTable {
   public boolean tryLocate(byte[] member, int offset, int length) {
     locatedHash = KeyHash.hash(seed, member, offset, length);
     locatedSegment = segmentOf(locatedHash);
-    locatedSlot = locatedSegment.find(locatedHash, layout, slabs, member, offset, length);
+    locatedSlot = locatedSegment.find(locatedHash, layout, storage.slabs, member, offset, length);
     return locatedSlot >= 0;
   }
 
@@ -206,15 +188,16 @@ public final class MemberTable {
    */
   public void putLocated(byte[] entry, SplitBytes attachment) {
     makeRoomForLocated();
-    if (attachment == null && belongsInSlab(locatedSegment, entry.length)) {
-      int address = addressForLocated(entry.length);
-      System.arraycopy(entry, 0, slabs.ownChunk(address), slabs.offset(address), entry.length);
+    if (attachment == null && storage.belongsInSlab(locatedSegment, entry.length)) {
+      int address = storage.addressFor(locatedSegment, locatedSlot, entry.length);
+      System.arraycopy(
+          entry, 0, storage.slabs.ownChunk(address), storage.slabs.offset(address), entry.length);
       storeLocated(null, address);
       return;
     }
     storeLocated(entry, 0);
     if (attachment != null) {
-      ownAttachments().add(entry, attachment);
+      storage.attach(entry, attachment);
     }
   }
 
@@ -226,10 +209,12 @@ public final class MemberTable {
       byte[] member, int offset, int length, byte[] value, int valueOffset, int valueLength) {
     makeRoomForLocated();
     int entryLength = layout.entryLength(length, valueLength);
-    boolean isInSlab = belongsInSlab(locatedSegment, entryLength);
-    int address = isInSlab ? addressForLocated(entryLength) : 0;
-    byte[] into = isInSlab ? slabs.ownChunk(address) : new byte[entryLength];
-    int at = layout.writeMember(into, isInSlab ? slabs.offset(address) : 0, member, offset, length);
+    boolean isInSlab = storage.belongsInSlab(locatedSegment, entryLength);
+    int address = isInSlab ? storage.addressFor(locatedSegment, locatedSlot, entryLength) : 0;
+    byte[] into = isInSlab ? storage.slabs.ownChunk(address) : new byte[entryLength];
+    int at =
+        layout.writeMember(
+            into, isInSlab ? storage.slabs.offset(address) : 0, member, offset, length);
     System.arraycopy(value, valueOffset, into, at, valueLength);
     storeLocated(isInSlab ? null : into, address);
   }
@@ -254,7 +239,7 @@ public final class MemberTable {
     char tag = MemberSegment.tag(locatedHash);
     if (locatedSlot < 0) {
       int slot = segment.freeSlot(tag);
-      set(segment, slot, array, address);
+      storage.set(segment, slot, array, address);
       segment.occupy(slot, tag);
       size++;
       return;
@@ -262,47 +247,14 @@ public final class MemberTable {
     byte[] oldArray = segment.array(locatedSlot);
     int oldAddress = oldArray == null ? segment.address(locatedSlot) : 0;
     if (array != null || oldArray != null || address != oldAddress) {
-      set(segment, locatedSlot, array, address);
-      release(oldArray, oldAddress);
+      storage.set(segment, locatedSlot, array, address);
+      storage.release(oldArray, oldAddress);
     }
-  }
-
-  private void set(MemberSegment segment, int slot, byte[] array, int address) {
-    long before = segment.heapBytes();
-    if (array != null) {
-      segment.setArray(slot, array);
-      entryBytes += PackedEntry.arrayBytes(array.length);
-    } else {
-      segment.setAddress(slot, address);
-    }
-    segmentBytes += segment.heapBytes() - before;
   }
 
   /** Returns the attachment of an entry in this table, or null; read-only. */
   public SplitBytes attachment(byte[] entry) {
-    return attachments == null ? null : attachments.get(entry);
-  }
-
-  /** Frees an entry that has left its slot: an array, or an address if the array is null. */
-  private void release(byte[] array, int address) {
-    if (array == null) {
-      releaseCell(address);
-      return;
-    }
-    entryBytes -= PackedEntry.arrayBytes(array.length);
-    if (attachment(array) != null) {
-      ownAttachments().remove(array);
-      attachments = attachments.isEmpty() ? null : attachments;
-    }
-  }
-
-  private Attachments ownAttachments() {
-    if (attachments == null) {
-      attachments = new Attachments(epoch);
-    } else if (attachments.epoch != epoch) {
-      attachments = attachments.copy(epoch);
-    }
-    return attachments;
+    return storage.attachment(entry);
   }
 
   /** Removes the entry that the last {@link #locate} found. */
@@ -313,7 +265,7 @@ public final class MemberTable {
     int address = array == null ? segment.address(locatedSlot) : 0;
     segment.removeAt(locatedSlot);
     size--;
-    release(array, address);
+    storage.release(array, address);
     if (segment.depth > 0) {
       mergeIfSparse(segment);
     } else if (segment.count <= segment.capacity() / 8
@@ -394,69 +346,13 @@ public final class MemberTable {
 
   /** Returns an iterator that is invalid once the table changes. */
   public MemberWalk walk() {
-    return new MemberWalk(directory, shift, slabs);
+    return new MemberWalk(directory, shift, storage.slabs);
   }
 
   /** Returns a copy-on-write copy in constant time. */
   public MemberTable copy() {
     epoch++;
     return new MemberTable(this);
-  }
-
-  // ---- slabs
-
-  private boolean belongsInSlab(MemberSegment segment, int entryLength) {
-    return allowsSlabs && segment.depth >= MIN_SLAB_DEPTH && ownSlabs().hasRoomFor(entryLength);
-  }
-
-  private MemberSlabs ownSlabs() {
-    if (slabs == null) {
-      slabs = new MemberSlabs(epoch);
-    } else if (slabs.epoch != epoch) {
-      slabs = slabs.copy(epoch);
-    }
-    return slabs;
-  }
-
-  /** Returns the located entry's own cell if it has this length, and otherwise a new cell. */
-  private int addressForLocated(int length) {
-    boolean fitsInPlace =
-        locatedSlot >= 0
-            && locatedSegment.array(locatedSlot) == null
-            && MemberSlabs.length(locatedSegment.address(locatedSlot)) == length;
-    return fitsInPlace ? locatedSegment.address(locatedSlot) : slabs.allocate(length);
-  }
-
-  /** Frees a cell. The slab's last entry moves into it, so that the slab stays dense. */
-  private void releaseCell(int address) {
-    int last = ownSlabs().last(address);
-    if (last != address) {
-      long hash = hash(last);
-      MemberSegment segment = own(segmentOf(hash));
-      slabs.copyLastTo(address);
-      int slot = segment.findAddress(hash, last);
-      // A write that ran out of memory can leave a cell without a slot.
-      if (slot >= 0) {
-        segment.setAddress(slot, address);
-      }
-    }
-    slabs.releaseLast(MemberSlabs.length(address));
-  }
-
-  /** Moves the entries of a writable segment into slabs, as far as they belong there. */
-  private void moveToSlabs(MemberSegment segment) {
-    for (int slot = 0; slot < segment.capacity(); slot++) {
-      byte[] array = segment.array(slot);
-      if (array != null && belongsInSlab(segment, array.length) && attachment(array) == null) {
-        int address = slabs.allocate(array.length);
-        System.arraycopy(array, 0, slabs.ownChunk(address), slabs.offset(address), array.length);
-        set(segment, slot, null, address);
-        release(array, 0);
-      }
-    }
-    long before = segment.heapBytes();
-    segment.dropUnusedArrays();
-    segmentBytes += segment.heapBytes() - before;
   }
 
   // ---- structure
@@ -476,7 +372,7 @@ public final class MemberTable {
   }
 
   /** Returns the segment for writing, cloning it first if a copy shares it. */
-  private MemberSegment own(MemberSegment segment) {
+  MemberSegment own(MemberSegment segment) {
     if (segment.epoch == epoch) {
       return segment;
     }
@@ -528,10 +424,8 @@ public final class MemberTable {
     drop(segment);
     adopt(low);
     adopt(high);
-    if (allowsSlabs && depth == MIN_SLAB_DEPTH) {
-      moveToSlabs(low);
-      moveToSlabs(high);
-    }
+    storage.onSplit(low);
+    storage.onSplit(high);
   }
 
   private void mergeIfSparse(MemberSegment segment) {

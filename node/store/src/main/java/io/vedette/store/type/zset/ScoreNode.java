@@ -1,6 +1,6 @@
 package io.vedette.store.type.zset;
 
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.HeapLayout;
 import java.util.Arrays;
 
 /**
@@ -118,7 +118,7 @@ final class ScoreNode {
     long slotBytes = 2 * (8L * scores.length + 16);
     return OBJECT_BYTES
         + slotBytes
-        + (isLeaf() ? 0 : 16 + 8L * MAX_SLOTS + PackedEntry.arrayBytes(4 * MAX_SLOTS));
+        + (isLeaf() ? 0 : 16 + 8L * MAX_SLOTS + HeapLayout.arrayBytes(4 * MAX_SLOTS));
   }
 
   // ---- search

@@ -1,0 +1,37 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
+
+/** The errors for writes that cannot be confirmed. */
+final class ConfirmErrors {
+  static final Refusal DEMOTED =
+      new Refusal.Unconfirmed(
+          "The command was executed, but not confirmed before this copy stopped being the master."
+              + " Its writes may be lost.");
+
+  private ConfirmErrors() {}
+
+  static Refusal noAof(ConfirmPolicy policy) {
+    return misconfigured(policy, "there is no append-only file: set appendonly to yes.");
+  }
+
+  static Refusal noCluster(ConfirmPolicy policy) {
+    return misconfigured(
+        policy,
+        "the number of shard copies is unknown. This policy requires a cluster;"
+            + " on a standalone server use 'replica' or 'disk'.");
+  }
+
+  private static Refusal misconfigured(ConfirmPolicy policy, String reason) {
+    return Refusal.of(
+        ErrorCode.MISCONF, "confirm-writes is '" + policy.word() + "', but " + reason);
+  }
+
+  /** Returns the end of the error for a reply that has waited too long. */
+  static String late(ConfirmPolicy policy, long timeoutMs) {
+    return "confirm-writes (%s) was not met within %s ms. Its writes may be lost."
+        .formatted(policy.word(), timeoutMs);
+  }
+}
