@@ -11,7 +11,7 @@ class LayerTest {
     List<String> classes =
         List.of(
             "java.util.Arrays",
-            "io.vedette.store.keyspace.Segment",
+            "io.vedette.store.keyspace.table.Segment",
             "io.vedette.store.type.string.GetCommands",
             "io.vedette.node.engine.execution.CommandInvoker");
     assertThat(Layer.of(classes, false)).isEqualTo(Layer.KEY_SPACE);

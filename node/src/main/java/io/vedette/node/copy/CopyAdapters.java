@@ -5,7 +5,7 @@ import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
-import io.vedette.node.subsystem.transaction.PeerConnector;
+import io.vedette.node.subsystem.transaction.peer.PeerConnector;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 

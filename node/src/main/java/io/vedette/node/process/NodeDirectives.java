@@ -3,7 +3,7 @@ package io.vedette.node.process;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.ShutdownGate;
-import io.vedette.node.proxy.ProxyDirectives;
+import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.SiteGuard;
 import io.vedette.node.subsystem.drill.DrillSubsystem;

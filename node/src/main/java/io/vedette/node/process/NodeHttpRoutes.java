@@ -15,7 +15,7 @@ import io.vedette.node.copy.CopySubsystems;
 import io.vedette.node.metrics.CopyMetrics;
 import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.metrics.NodeStatsJson;
-import io.vedette.node.proxy.ProxyPort;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;

@@ -4,7 +4,7 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
-import io.vedette.store.keyspace.HashSeed;
+import io.vedette.store.keyspace.layout.HashSeed;
 
 /** Gives all nodes of a database the same {@link HashSeed}, so that scans survive a failover. */
 final class SharedHashSeed {

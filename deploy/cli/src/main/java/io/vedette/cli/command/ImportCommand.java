@@ -3,7 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.cli.importer.ImportOptions;
 import io.vedette.cli.importer.ImportOptions.End;
 import io.vedette.cli.importer.Importer;
-import io.vedette.cli.importer.SourceUrl;
+import io.vedette.cli.importer.source.SourceUrl;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;

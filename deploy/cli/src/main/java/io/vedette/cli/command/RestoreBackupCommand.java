@@ -3,7 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.archive.catalog.RecoveryCatalog.Inclusion;
 import io.vedette.backup.storage.BackupStorage;
-import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.recovery.PointInTimeRecovery;
 import io.vedette.cli.restore.Restore;
 import io.vedette.cli.restore.RestoreOptions;

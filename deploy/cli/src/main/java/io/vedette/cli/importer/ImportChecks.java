@@ -1,5 +1,8 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.cli.importer.replication.Spool;
+import io.vedette.cli.importer.source.SourceMaster;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.resp.ErrorCode;

@@ -1,5 +1,6 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.connection.RetryTimer;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 

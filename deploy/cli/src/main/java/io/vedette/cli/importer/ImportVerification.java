@@ -1,5 +1,9 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.source.SourceMaster;
+import io.vedette.cli.importer.value.KeyScanner;
+import io.vedette.cli.importer.value.ValueDigest;
 import io.vedette.cluster.PollSleep;
 import java.util.ArrayList;
 import java.util.List;

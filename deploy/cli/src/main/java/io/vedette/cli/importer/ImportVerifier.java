@@ -1,6 +1,11 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.value.DumpedKey;
+import io.vedette.cli.importer.value.KeyReader;
+import io.vedette.cli.importer.value.ModuleData;
+import io.vedette.cli.importer.value.ValueDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,16 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.ImportOptions.End;
+import io.vedette.cli.importer.connection.ImportEndpoint;
+import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.cli.importer.replication.MasterFeed;
+import io.vedette.cli.importer.source.Cutover;
+import io.vedette.cli.importer.source.ImportSource;
+import io.vedette.cli.importer.source.SourceUrl;
+import io.vedette.cli.importer.target.ImportConfirmation;
+import io.vedette.cli.importer.target.TargetLimits;
+import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.PollSleep;

@@ -1,5 +1,9 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.cli.importer.replication.MasterFeed;
+import io.vedette.cli.importer.source.SourceMaster;
+import io.vedette.cli.importer.target.ExpiryPause;
 import io.vedette.cluster.PollSleep;
 import java.util.ArrayList;
 import java.util.List;

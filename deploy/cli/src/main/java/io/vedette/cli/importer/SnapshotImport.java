@@ -1,5 +1,9 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.value.DumpedKey;
+import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbPayloadVisitor;

@@ -1,5 +1,7 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.value.DumpedKey;
+import io.vedette.cli.importer.value.KeyScanner;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vedette.cli.restore;
 
 import io.vedette.backup.cut.ArchivedConfiguration;
-import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cluster.ClusterException;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.InvalidValueException;

@@ -1,10 +1,10 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.DumpedKey;
-import io.vedette.cli.importer.KeyScanner;
-import io.vedette.cli.importer.Latin1;
-import io.vedette.cli.importer.ParallelKeyWriter;
-import io.vedette.cli.importer.ReconnectingClient;
+import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.value.DumpedKey;
+import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.slot.Slots;

@@ -1,6 +1,6 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.Latin1;
+import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.runtime.glob.Glob;

@@ -1,7 +1,7 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.ImportEndpoint;
-import io.vedette.cli.importer.ReconnectingClient;
+import io.vedette.cli.importer.connection.ImportEndpoint;
+import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;

@@ -1,8 +1,8 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.Latin1;
-import io.vedette.cli.importer.ParallelKeyWriter;
-import io.vedette.cli.importer.ReconnectingClient;
+import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.cli.importer.target.ParallelKeyWriter;
 import io.vedette.client.Reply;
 import io.vedette.protocol.rdb.CutFields;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.ModuleData;
+import io.vedette.cli.importer.value.ModuleData;
 import java.util.Optional;
 import java.util.Set;
 

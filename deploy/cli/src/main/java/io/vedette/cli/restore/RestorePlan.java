@@ -1,7 +1,7 @@
 package io.vedette.cli.restore;
 
-import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.importer.SnapshotImport;
+import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.slot.Slots;

@@ -3,6 +3,8 @@ package io.vedette.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.cli.importer.value.ModuleData;
+import io.vedette.cli.importer.value.ValueDigest;
 import io.vedette.client.Reply;
 import java.util.HashMap;
 import java.util.List;

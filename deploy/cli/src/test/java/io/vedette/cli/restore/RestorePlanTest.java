@@ -3,8 +3,8 @@ package io.vedette.cli.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.cli.importer.Latin1;
 import io.vedette.cli.importer.SnapshotImport;
+import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.ByteArrayInputStream;

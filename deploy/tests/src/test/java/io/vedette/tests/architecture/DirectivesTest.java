@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
-import io.vedette.node.proxy.ProxyDirectives;
+import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;

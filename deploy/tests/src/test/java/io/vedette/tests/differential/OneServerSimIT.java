@@ -2,7 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyDirectives;
+import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.world.Scheduler;

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * variation, free nodes taken from the end), because scripts see the order in which {@code next}
  * visits them.
  */
-abstract class TableNodes {
+public abstract class TableNodes {
   private static final Object[] NO_NODES = new Object[2];
   private static final int[] NO_CHAIN = {-1};
 

@@ -16,6 +16,8 @@ import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.BindAddress;

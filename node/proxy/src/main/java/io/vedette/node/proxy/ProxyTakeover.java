@@ -2,6 +2,9 @@ package io.vedette.node.proxy;
 
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.TakeoverClient;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.socket.HandoffReceiver;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.SocketHandoffChannel.Listener;

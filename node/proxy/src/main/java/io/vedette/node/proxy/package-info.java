@@ -1,19 +1,10 @@
 /**
  * The RESP proxy, which presents a sharded database to clients as a single Redis server. The
  * clients of an event loop share pipelined upstream connections: normally one per shard master and
- * RESP version.
+ * RESP version. The state of an event loop is confined to its thread.
  *
- * <p>This package holds the process, the sockets and command routing. {@link
- * io.vedette.node.proxy.ProxyGuardian} starts the process, and {@link
- * io.vedette.node.proxy.ProxyPort} creates one {@link io.vedette.node.proxy.ProxyLoop} per event
- * loop. The state of an event loop is confined to its thread. To follow a command, start at {@link
- * io.vedette.node.proxy.ProxyConnection} (the client's socket), continue with {@link
- * io.vedette.node.proxy.CommandRouter}, and end at {@link
- * io.vedette.node.proxy.UpstreamChannelHandler} (the socket to a shard).
- *
- * <p>The subpackages do no I/O. {@code gather} (scatter-gather commands), {@code blocking}
- * (blocking commands on several shards) and {@code transaction} (cross-shard transactions) depend
- * on {@code client} (client sessions), which depends on {@code upstream} (connections to the
- * shards).
+ * <p>This package holds the process, and only it and {@code socket} do I/O. A command passes
+ * through {@code socket}, {@code routing}, {@code client} (sessions) and {@code upstream}. Commands
+ * for several shards use {@code gather}, {@code blocking} or {@code transaction}.
  */
 package io.vedette.node.proxy;

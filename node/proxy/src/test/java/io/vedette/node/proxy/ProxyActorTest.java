@@ -9,6 +9,8 @@ import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;

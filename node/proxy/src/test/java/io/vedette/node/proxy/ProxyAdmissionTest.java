@@ -7,6 +7,8 @@ import io.vedette.auth.acl.Users;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.node.proxy.client.InFlightWindow;
+import io.vedette.node.proxy.socket.ProxyPort;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.proxy.socket.ProxyPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.vedette.node.proxy;
 
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -29,7 +31,7 @@ public final class ProxyPorts {
    * Returns a free port below the ephemeral range. Otherwise a client that connects before the
    * proxy starts could get it as its local port, and the proxy could not bind it.
    */
-  static int free() throws IOException {
+  public static int free() throws IOException {
     for (int port = ThreadLocalRandom.current().nextInt(FIRST, LAST); ; port++) {
       try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return free.getLocalPort();
@@ -54,7 +56,7 @@ public final class ProxyPorts {
   }
 
   /** Creates a proxy that does not listen yet. */
-  static ProxyPort create(int port, int eventLoops, String password) {
+  public static ProxyPort create(int port, int eventLoops, String password) {
     return ProxyPort.create(config(port, eventLoops, password), Map.of(), "0".repeat(40), true);
   }
 

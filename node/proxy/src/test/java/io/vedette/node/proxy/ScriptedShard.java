@@ -28,7 +28,7 @@ public final class ScriptedShard implements AutoCloseable {
   public final List<String> received = new CopyOnWriteArrayList<>();
 
   /** Whether to leave all commands except handshakes unanswered. */
-  volatile boolean silent;
+  public volatile boolean silent;
 
   public ScriptedShard() throws IOException {
     server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -39,7 +39,7 @@ public final class ScriptedShard implements AutoCloseable {
     return server.getLocalPort();
   }
 
-  void put(String key, String value) {
+  public void put(String key, String value) {
     values.put(key, value);
   }
 
@@ -48,7 +48,7 @@ public final class ScriptedShard implements AutoCloseable {
   }
 
   /** Breaks all connections; new ones are accepted. */
-  void breakConnections() throws IOException {
+  public void breakConnections() throws IOException {
     for (Socket connection : connections) {
       connections.remove(connection);
       connection.close();

@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;

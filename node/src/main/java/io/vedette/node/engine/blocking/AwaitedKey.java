@@ -1,7 +1,7 @@
 package io.vedette.node.engine.blocking;
 
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.WatchListener;
+import io.vedette.store.keyspace.listener.WatchListener;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -4,8 +4,8 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.HeapLayout;
+import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.List;
 
 /** A client that is blocked on keys, and the command to execute when one becomes ready. */

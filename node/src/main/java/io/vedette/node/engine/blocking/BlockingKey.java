@@ -1,6 +1,6 @@
 package io.vedette.node.engine.blocking;
 
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 
 /** A database number and a key, usable as a map key. */
 record BlockingKey(int database, HashedBytes key) implements Comparable<BlockingKey> {

@@ -2,8 +2,8 @@ package io.vedette.node.engine.blocking;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.type.list.ListValue;
 import io.vedette.store.type.zset.ZSetValue;
 import java.util.ArrayList;

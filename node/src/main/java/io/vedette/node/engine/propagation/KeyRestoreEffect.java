@@ -1,6 +1,6 @@
 package io.vedette.node.engine.propagation;
 
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
 import java.nio.charset.StandardCharsets;

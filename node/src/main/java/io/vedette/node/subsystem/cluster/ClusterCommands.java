@@ -15,7 +15,7 @@ import io.vedette.store.command.CommandHandler;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.SlotKeys;
+import io.vedette.store.keyspace.slot.SlotKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.cluster;
 
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.store.keyspace.Sha1;
+import io.vedette.store.keyspace.scripts.Sha1;
 import java.nio.charset.StandardCharsets;
 
 /**

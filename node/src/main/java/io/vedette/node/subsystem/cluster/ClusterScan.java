@@ -8,7 +8,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keys.IterationCommands;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -7,7 +7,7 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.SlotKeys;
+import io.vedette.store.keyspace.slot.SlotKeys;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BiConsumer;

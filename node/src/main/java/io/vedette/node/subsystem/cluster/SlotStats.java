@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.SlotKeys;
+import io.vedette.store.keyspace.slot.SlotKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;

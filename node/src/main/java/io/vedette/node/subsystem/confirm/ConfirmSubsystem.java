@@ -19,7 +19,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.AccessListener;
+import io.vedette.store.keyspace.listener.AccessListener;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.confirm;
 
-import io.vedette.store.keyspace.AccessListener;
-import io.vedette.store.keyspace.ChangeListener;
+import io.vedette.store.keyspace.listener.AccessListener;
+import io.vedette.store.keyspace.listener.ChangeListener;
 import java.util.Arrays;
 
 /**

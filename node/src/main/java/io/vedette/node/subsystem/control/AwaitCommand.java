@@ -8,8 +8,8 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.value.ValueType;
 
 /**
  * Implements {@code VEDETTE AWAIT}, which a proxy sends for a client that blocks on keys in several

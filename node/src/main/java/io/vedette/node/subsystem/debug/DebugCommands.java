@@ -10,7 +10,7 @@ import io.vedette.store.command.HelpText;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.LoadMergePolicy;
-import io.vedette.store.keyspace.ValueViews;
+import io.vedette.store.keyspace.value.ValueViews;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.keyspace;
 
 import io.vedette.runtime.config.ConfigSet;
-import io.vedette.store.keyspace.HashSeed;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.layout.HashSeed;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.keyspace;
 
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 import java.util.ArrayList;
 import java.util.List;
 

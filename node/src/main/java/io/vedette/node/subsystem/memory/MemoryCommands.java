@@ -7,7 +7,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -13,9 +13,9 @@ import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.config.Directive;
-import io.vedette.store.keyspace.AccessClock;
-import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.LazyFree;
+import io.vedette.store.keyspace.eviction.EvictionPolicy;
+import io.vedette.store.keyspace.table.AccessClock;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

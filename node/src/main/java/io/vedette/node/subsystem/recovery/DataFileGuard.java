@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.MigratingKeys;
+import io.vedette.store.keyspace.table.MigratingKeys;
 import io.vedette.store.snapshot.ShardOrigin;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.FunctionLibraries;
+import io.vedette.store.keyspace.scripts.FunctionLibraries;
 import io.vedette.store.script.LibraryHeader;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.script;
 
-import io.vedette.node.subsystem.transaction.TransactionScripts;
+import io.vedette.node.subsystem.transaction.isolation.TransactionScripts;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;

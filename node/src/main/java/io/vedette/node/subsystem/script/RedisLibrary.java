@@ -8,7 +8,7 @@ import io.vedette.lua.runtime.LuaNumber;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.runtime.RedisVersion;
-import io.vedette.store.keyspace.Sha1;
+import io.vedette.store.keyspace.scripts.Sha1;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

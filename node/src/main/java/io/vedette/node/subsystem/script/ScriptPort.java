@@ -6,7 +6,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.scripts.CachedScript;
 
 /**
  * The interface through which scripts execute commands on their shard copy. Confined to the shard's

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.LuaEnvironment;
 import io.vedette.node.engine.admission.CopyState;
-import io.vedette.node.subsystem.transaction.ScriptHost;
+import io.vedette.node.subsystem.transaction.isolation.ScriptHost;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;

@@ -8,7 +8,7 @@ import io.vedette.node.engine.dispatch.RunningScripts;
 import io.vedette.node.engine.execution.CommandInvoker;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.ShardClock;
-import io.vedette.node.subsystem.transaction.KeyIsolation;
+import io.vedette.node.subsystem.transaction.isolation.KeyIsolation;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.Execution;

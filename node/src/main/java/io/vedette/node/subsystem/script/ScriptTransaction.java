@@ -6,15 +6,15 @@ import io.vedette.node.engine.execution.CommandInvoker;
 import io.vedette.node.engine.propagation.PartialWriteError;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.stats.CopyStats;
-import io.vedette.node.subsystem.transaction.KeyAccessGuard;
-import io.vedette.node.subsystem.transaction.SpeculativeExecution;
+import io.vedette.node.subsystem.transaction.isolation.KeyAccessGuard;
+import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.scripts.CachedScript;
 import io.vedette.store.script.ScriptReplication;
 
 /**

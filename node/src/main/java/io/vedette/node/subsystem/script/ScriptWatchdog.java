@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.node.subsystem.transaction.SpeculativeExecution;
+import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

@@ -7,7 +7,7 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.SlotMemoryEstimator;
+import io.vedette.store.keyspace.slot.SlotMemoryEstimator;
 
 /**
  * Estimates the memory use and command rate of each slot for rebalancing, with a small amount of

@@ -4,7 +4,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.SlotSweep;
+import io.vedette.store.keyspace.slot.SlotSweep;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.tracking;
 
 import io.vedette.store.command.Tracker;
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;

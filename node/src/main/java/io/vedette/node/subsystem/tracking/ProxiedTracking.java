@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Tracker;
 import io.vedette.store.command.TrackingMode.Mode;
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 
 /**
  * Implements the commands with which a proxy enables tracking for its clients: they name the client

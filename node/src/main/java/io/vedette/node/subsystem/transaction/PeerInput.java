@@ -1,7 +1,9 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.subsystem.transaction.common.TransactionContext;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.node.subsystem.transaction.peer.PeerLinks;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;

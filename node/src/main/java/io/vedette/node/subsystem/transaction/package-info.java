@@ -7,7 +7,8 @@
  * describes the protocol, and the state machines {@code TransactionCoordinator} and {@code
  * TransactionParticipant}.
  *
- * <p>{@link io.vedette.node.subsystem.transaction.KeyIsolation} keeps ordinary commands away from
- * locked keys. The engine calls it through {@link io.vedette.node.engine.TransactionHooks}.
+ * <p>{@link io.vedette.node.subsystem.transaction.isolation.KeyIsolation} keeps ordinary commands
+ * away from locked keys. The engine calls it through {@link
+ * io.vedette.node.engine.TransactionHooks}.
  */
 package io.vedette.node.subsystem.transaction;

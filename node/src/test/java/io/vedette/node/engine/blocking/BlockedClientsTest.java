@@ -9,7 +9,7 @@ import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.value.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

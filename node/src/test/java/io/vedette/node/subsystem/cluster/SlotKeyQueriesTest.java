@@ -6,7 +6,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
-import io.vedette.store.keyspace.SlotKeys;
+import io.vedette.store.keyspace.slot.SlotKeys;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,14 +3,14 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.MigratingKeys;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.table.MigratingKeys;
+import io.vedette.store.keyspace.value.StringValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.dispatch.InternalCommands;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

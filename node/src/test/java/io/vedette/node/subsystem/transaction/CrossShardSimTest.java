@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.testkit.Seeds;
 import java.nio.charset.StandardCharsets;

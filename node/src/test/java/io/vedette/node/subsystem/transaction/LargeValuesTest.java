@@ -3,8 +3,9 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
+import io.vedette.node.subsystem.transaction.execution.CommandSplitter;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.type.string.StringBytes;
 import io.vedette.store.type.string.StringPieces;

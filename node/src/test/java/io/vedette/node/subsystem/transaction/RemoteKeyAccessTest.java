@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.store.event.EventSelection;
 import java.util.List;
 import java.util.Random;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeLink;
-import io.vedette.node.proxy.upstream.BufferedRequest;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeLink;
+import io.vedette.node.proxy.upstream.codec.BufferedRequest;
+import io.vedette.node.subsystem.transaction.peer.PeerConnector;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProtocolException;
@@ -28,12 +29,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Real proxy cores and shards without replicas. Messages arrive in a seeded random order. */
-final class ShardsRig {
-  final List<ShardRig> shards = new ArrayList<>();
-  final List<ProxyHarness> proxies = new ArrayList<>();
+public final class ShardsRig {
+  public final List<ShardRig> shards = new ArrayList<>();
+  public final List<ProxyHarness> proxies = new ArrayList<>();
 
   /** The shards that receive nothing from other shards for now. */
-  final Set<Integer> deaf = new HashSet<>();
+  public final Set<Integer> deaf = new HashSet<>();
 
   /** The requests that coordinators have sent to participants. */
   long peerRequests;
@@ -105,7 +106,7 @@ final class ShardsRig {
     }
   }
 
-  ShardsRig(Random random, int shardCount, int proxyCount) {
+  public ShardsRig(Random random, int shardCount, int proxyCount) {
     this.random = random;
     for (int i = 0; i < shardCount; i++) {
       int from = i;
@@ -135,7 +136,7 @@ final class ShardsRig {
   // ---- time
 
   /** Advances the simulation by delivering on randomly chosen connections. */
-  void step() {
+  public void step() {
     if (++steps % STEPS_PER_TICK == 0) {
       shards.forEach(shard -> shard.nowMs += 100);
       shards.forEach(ShardRig::tick);
@@ -264,7 +265,7 @@ final class ShardsRig {
   }
 
   /** Runs until the condition holds. */
-  void runUntil(BooleanSupplier condition) {
+  public void runUntil(BooleanSupplier condition) {
     boolean isMet = condition.getAsBoolean();
     for (int i = 0; i < 100_000 && !isMet; i++) {
       step();
@@ -274,7 +275,7 @@ final class ShardsRig {
   }
 
   /** Runs until no shard has a lock or a commit record. */
-  void awaitRest() {
+  public void awaitRest() {
     runUntil(
         () ->
             shards.stream()
@@ -294,7 +295,7 @@ final class ShardsRig {
   // ---- clients
 
   /** Sends a command to a shard on a new connection and returns the reply. */
-  String ask(int shard, String... words) {
+  public String ask(int shard, String... words) {
     ShardRig.Connection end = shards.get(shard).connect();
     end.offer(CommandText.of(words));
     String reply = end.take();
@@ -303,7 +304,7 @@ final class ShardsRig {
   }
 
   /** Sends a client's commands and returns the complete replies. */
-  String call(ProxyHarness.FakeClient client, String... lines) {
+  public String call(ProxyHarness.FakeClient client, String... lines) {
     client.send(lines);
     StringBuilder all = new StringBuilder();
     int replies = 0;

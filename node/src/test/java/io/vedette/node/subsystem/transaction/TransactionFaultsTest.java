@@ -3,14 +3,14 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.event.EventSelection;
-import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.vedette.store.channel;
 
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 import java.util.Arrays;
 
 /** Name of a channel or a pattern: any bytes. Immutable. */

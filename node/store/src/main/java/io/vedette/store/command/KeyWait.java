@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.value.ValueType;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.vedette.store.command;
 
-import io.vedette.store.keyspace.AccessListener;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.WatchListener;
+import io.vedette.store.keyspace.listener.AccessListener;
+import io.vedette.store.keyspace.listener.WatchListener;
 import java.util.ArrayList;
 import java.util.List;
 

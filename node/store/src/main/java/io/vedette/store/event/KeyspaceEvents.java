@@ -1,6 +1,6 @@
 package io.vedette.store.event;
 
-import io.vedette.store.keyspace.KeyListener;
+import io.vedette.store.keyspace.listener.KeyListener;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -4,8 +4,8 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.table.Entry;
 
 /**
  * Implements EXPIRE and its variants. Every variant is replicated as an absolute time, or as a

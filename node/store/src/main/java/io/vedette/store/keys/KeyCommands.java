@@ -6,7 +6,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 
 /** Registers the generic key commands, and implements those that only query or delete keys. */
 public final class KeyCommands {

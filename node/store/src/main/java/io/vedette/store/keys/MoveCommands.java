@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.Arrays;
 
 /** Implements the commands that move or copy a value to another key or database. */

@@ -4,8 +4,8 @@ import io.vedette.protocol.resp.HelpReply;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.AccessClock;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.AccessClock;
+import io.vedette.store.keyspace.table.Entry;
 
 /** Implements OBJECT, which inspects how a value is stored. */
 final class ObjectCommands {

@@ -4,7 +4,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 
 /** Implements the commands that read or remove the expiry of a key, such as TTL and PERSIST. */
 final class TtlCommands {

@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.Segment;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.vedette.store.keyspace;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.table.Segment;
+import io.vedette.store.keyspace.value.PackableValue;
 import java.util.Arrays;
 
 /**

@@ -2,6 +2,17 @@ package io.vedette.store.keyspace;
 
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.keyspace.table.AccessClock;
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.table.Segment;
+import io.vedette.store.keyspace.table.TableScan;
+import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.PartlyExpiring;
+import io.vedette.store.keyspace.value.StringValue;
+import io.vedette.store.keyspace.value.Value;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -10,7 +21,7 @@ import java.util.function.Consumer;
  *
  * <p>A key is passed as a range of the caller's array and is copied only when it is stored. Every
  * write notifies the key's watchers. A small entry is returned as a copy, because the table keeps
- * it in an {@link EntrySlab}. An entry from {@link #findForWrite} may be modified in place; the
+ * it in an {@code EntrySlab}. An entry from {@link #findForWrite} may be modified in place; the
  * caller must then call {@link #changed} before anything else happens to the key.
  */
 public final class Database {
@@ -206,7 +217,7 @@ public final class Database {
   }
 
   /** Removes an entry on the server's own initiative, as in an eviction, and returns its key. */
-  byte[] drop(Segment segment, int slot) {
+  public byte[] drop(Segment segment, int slot) {
     byte[] key = segment.copyKey(slot);
     Object object = table.remove(segment, slot);
     touch(key, 0, key.length, true);
@@ -488,7 +499,7 @@ public final class Database {
     return watched;
   }
 
-  EntryTable table() {
+  public EntryTable table() {
     return table;
   }
 }

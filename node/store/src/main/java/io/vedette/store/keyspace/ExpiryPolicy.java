@@ -2,7 +2,7 @@ package io.vedette.store.keyspace;
 
 /** Specifies how a shard copy treats expired keys. */
 public enum ExpiryPolicy {
-  /** Deletes expired keys and notifies the {@link ExpiryListener}. Used by a master. */
+  /** Deletes expired keys and notifies the {@code ExpiryListener}. Used by a master. */
   DELETE,
   /** Hides expired keys until the master deletes them. Used for the clients of a replica. */
   HIDE,

@@ -1,5 +1,11 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.table.Segment;
+import io.vedette.store.keyspace.value.PackedForm;
+import io.vedette.store.keyspace.value.PartlyExpiring;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
 import java.util.List;

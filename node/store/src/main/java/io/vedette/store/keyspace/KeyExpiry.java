@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Segment;
+
 /** Deletes and reports the expired keys of one database, as far as the expiry policy allows. */
 final class KeyExpiry {
   private final Keyspace keyspace;

@@ -2,6 +2,14 @@ package io.vedette.store.keyspace;
 
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.keyspace.listener.ExpiryListener;
+import io.vedette.store.keyspace.scripts.FunctionLibraries;
+import io.vedette.store.keyspace.scripts.ScriptCache;
+import io.vedette.store.keyspace.table.AccessClock;
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.ValueViews;
 import io.vedette.store.reply.ReplyTable;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.LockTable;
@@ -62,7 +70,7 @@ public final class Keyspace {
     this(databases, random.nextLong(), random, expiryListener);
   }
 
-  /** Creates a keyspace with a given {@link HashSeed}. */
+  /** Creates a keyspace with a given {@code HashSeed}. */
   public Keyspace(
       int databases, long hashSeed, RandomGenerator random, ExpiryListener expiryListener) {
     this(
@@ -157,11 +165,11 @@ public final class Keyspace {
   /**
    * Whether expiry and eviction must skip an entry, because it is locked or another shard owns it.
    */
-  boolean isPinned(Object entry) {
+  public boolean isPinned(Object entry) {
     return migration.hides(entry) || isLocked(entry);
   }
 
-  boolean isLocked(Object entry) {
+  public boolean isLocked(Object entry) {
     return !locks.isEmpty()
         && locks.isLocked(
             Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);

@@ -1,5 +1,9 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.ValueViews;
 import java.nio.charset.StandardCharsets;
 
 /** Digest of the whole keyspace, equal to what Redis's DEBUG DIGEST returns for the same data. */

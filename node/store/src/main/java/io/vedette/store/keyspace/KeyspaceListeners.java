@@ -1,5 +1,11 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.listener.AccessListener;
+import io.vedette.store.keyspace.listener.ChangeListener;
+import io.vedette.store.keyspace.listener.ChangeListeners;
+import io.vedette.store.keyspace.listener.ExpiryListener;
+import io.vedette.store.keyspace.listener.KeyListener;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,9 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.MigratingKeys;
+import io.vedette.store.keyspace.table.SlotCount;
 import java.util.function.LongSupplier;
 
 /** Counts the keys of migrating slots, and hides them while another shard owns them. */
@@ -106,7 +110,7 @@ public final class KeyspaceMigration {
    * Whether an entry is left over from a slot that has moved away, so that deleting it is invisible
    * to clients.
    */
-  boolean isLeftOver(Object entry) {
+  public boolean isLeftOver(Object entry) {
     return hides(entry) && hidden.fate() != MigratingKeys.Fate.ARRIVING;
   }
 

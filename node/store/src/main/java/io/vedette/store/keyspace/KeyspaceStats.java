@@ -8,7 +8,7 @@ public final class KeyspaceStats {
   long hits;
   long misses;
   long expiredKeys;
-  long evictedKeys;
+  public long evictedKeys;
   private double staleShare;
   private long expiryTimeouts;
 

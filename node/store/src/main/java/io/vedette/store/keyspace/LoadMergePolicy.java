@@ -1,5 +1,8 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.scripts.CachedScript;
+import io.vedette.store.keyspace.table.Entry;
+
 /** Specifies how loaded data is combined with the existing data of a keyspace. */
 public enum LoadMergePolicy {
   /** Replaces the existing data. */

@@ -1,5 +1,8 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.Segment;
 import java.util.random.RandomGenerator;
 
 /**

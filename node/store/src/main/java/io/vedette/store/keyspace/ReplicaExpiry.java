@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.layout.HashedBytes;
+import io.vedette.store.keyspace.table.Entry;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,5 +1,11 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.listener.ExpiryListener;
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.table.Segment;
+
 /**
  * A keyspace in which commands run on private versions of keys. No watcher, snapshot or replica
  * sees it. The caller moves the versions in for one command, and takes them out afterwards.

@@ -1,5 +1,7 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.value.Value;
+
 /** Gets the entries of a snapshot, each exactly once. */
 @FunctionalInterface
 public interface SnapshotConsumer {
@@ -8,7 +10,7 @@ public interface SnapshotConsumer {
    * Databases may interleave, because an entry is passed early if it is about to be modified.
    *
    * @param database the database number when the snapshot began
-   * @param entry see {@link Entry}
+   * @param entry see {@code Entry}
    */
   void entry(int database, Object entry);
 

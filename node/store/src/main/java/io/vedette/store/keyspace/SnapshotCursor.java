@@ -1,5 +1,9 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.EntryTable;
+import io.vedette.store.keyspace.table.Segment;
+import io.vedette.store.keyspace.table.TableSnapshot;
+import io.vedette.store.keyspace.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,10 @@ package io.vedette.store.keyspace;
 
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.keyspace.layout.HashedBytes;
+import io.vedette.store.keyspace.listener.ChangeListener;
+import io.vedette.store.keyspace.listener.WatchListener;
+import io.vedette.store.keyspace.table.EntryTable;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;

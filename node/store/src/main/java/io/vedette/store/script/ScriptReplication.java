@@ -2,9 +2,9 @@ package io.vedette.store.script;
 
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.ScriptCache;
+import io.vedette.store.keyspace.scripts.CachedScript;
+import io.vedette.store.keyspace.scripts.ScriptCache;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;

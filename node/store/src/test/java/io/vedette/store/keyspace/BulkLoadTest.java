@@ -2,6 +2,7 @@ package io.vedette.store.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.table.PackedEntry;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;

@@ -9,6 +9,8 @@ import static io.vedette.store.keyspace.Keys.set;
 import static io.vedette.store.keyspace.Keys.setExpiry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.ObjectEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.vedette.store.keyspace;
 import static io.vedette.store.keyspace.Keys.START_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.table.Entry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

@@ -4,6 +4,9 @@ import static io.vedette.store.keyspace.Keys.delete;
 import static io.vedette.store.keyspace.Keys.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.table.Segment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

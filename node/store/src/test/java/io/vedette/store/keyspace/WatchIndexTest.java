@@ -7,6 +7,7 @@ import static io.vedette.store.keyspace.Keys.get;
 import static io.vedette.store.keyspace.Keys.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.listener.WatchListener;
 import org.junit.jupiter.api.Test;
 
 class WatchIndexTest {

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.subsystem.transaction.PeerConnector;
+import io.vedette.node.subsystem.transaction.peer.PeerConnector;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.world.SimSocket;
 

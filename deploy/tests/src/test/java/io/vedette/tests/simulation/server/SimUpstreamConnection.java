@@ -1,10 +1,10 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.proxy.upstream.ShardError;
-import io.vedette.node.proxy.upstream.ShardTarget;
-import io.vedette.node.proxy.upstream.SocketOwner;
-import io.vedette.node.proxy.upstream.UpstreamHandshake;
-import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.link.SocketOwner;
+import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
+import io.vedette.node.proxy.upstream.link.UpstreamSocket;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.tests.simulation.world.ReplyReader;
 import io.vedette.tests.simulation.world.SimSocket;

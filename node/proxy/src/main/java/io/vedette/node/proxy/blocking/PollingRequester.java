@@ -3,12 +3,12 @@ package io.vedette.node.proxy.blocking;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.ReplyBytes;
-import io.vedette.node.proxy.upstream.ShardError;
-import io.vedette.node.proxy.upstream.UpstreamWaits;
-import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.WaitLocation;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.store.command.ClientUnblocker;
 import java.util.Arrays;
 

@@ -1,15 +1,15 @@
 package io.vedette.node.proxy.blocking;
 
-import io.vedette.node.proxy.upstream.LastEntryId;
-import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.wait.LastEntryId;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.type.stream.ReadBudget;
-import io.vedette.store.type.stream.ReadOptions;
+import io.vedette.store.type.stream.command.ReadBudget;
+import io.vedette.store.type.stream.command.ReadOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.vedette.node.proxy.blocking;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.Requester;
-import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.queue.WaitLocation;
 import io.vedette.offheap.PagedBytes;
 import java.util.List;
 

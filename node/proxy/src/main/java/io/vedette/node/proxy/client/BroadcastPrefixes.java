@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.node.proxy.upstream.queue.WaitLocation;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 
 /** Executes commands atomically when their keys belong to several shards. */
 public interface CrossShardExecutor {

@@ -2,7 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.layout.HashedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;

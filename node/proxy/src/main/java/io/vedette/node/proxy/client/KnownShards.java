@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.ShardTarget;
-import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamContext;
+import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.RedisVersion;

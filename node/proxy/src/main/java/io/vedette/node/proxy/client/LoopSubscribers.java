@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.SubscriptionConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;

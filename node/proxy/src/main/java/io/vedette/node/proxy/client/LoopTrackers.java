@@ -1,10 +1,10 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.ReplyBytes;
-import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 

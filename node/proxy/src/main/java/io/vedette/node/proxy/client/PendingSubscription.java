@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.SubscriptionWaiter;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.subscription.SubscriptionWaiter;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.replica.ReplicaPool;
-import io.vedette.node.proxy.upstream.FailoverBufferLimit;
-import io.vedette.node.proxy.upstream.MessageOrder;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.SocketOwner;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamContext;
-import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.node.proxy.upstream.link.SocketOwner;
+import io.vedette.node.proxy.upstream.link.UpstreamSocket;
+import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
+import io.vedette.node.proxy.upstream.subscription.MessageOrder;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;

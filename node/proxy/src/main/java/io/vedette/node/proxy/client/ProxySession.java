@@ -1,13 +1,13 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.replica.SessionReads;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.ReplyCollector;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.queue.WaitLocation;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;

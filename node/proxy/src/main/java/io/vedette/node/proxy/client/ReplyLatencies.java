@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.http.metrics.FamilyLatencies;
-import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import java.util.HashMap;

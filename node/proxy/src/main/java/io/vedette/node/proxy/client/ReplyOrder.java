@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
 

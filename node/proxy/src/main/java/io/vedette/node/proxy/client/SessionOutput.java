@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
-import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ReplyMode;

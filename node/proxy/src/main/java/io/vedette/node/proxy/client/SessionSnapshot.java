@@ -4,7 +4,7 @@ import io.vedette.auth.acl.Account;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import java.util.List;

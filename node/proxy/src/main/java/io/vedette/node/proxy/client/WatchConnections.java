@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;

@@ -1,12 +1,12 @@
 package io.vedette.node.proxy.gather;
 
-import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
-import static io.vedette.node.proxy.upstream.ReplyBytes.numberOf;
+import static io.vedette.node.proxy.upstream.codec.ReplyBytes.afterLine;
+import static io.vedette.node.proxy.upstream.codec.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.vedette.node.proxy.gather;
 
-import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
-import static io.vedette.node.proxy.upstream.ReplyBytes.numberOf;
+import static io.vedette.node.proxy.upstream.codec.ReplyBytes.afterLine;
+import static io.vedette.node.proxy.upstream.codec.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProtocolException;

@@ -1,10 +1,10 @@
 package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyCollector;
-import io.vedette.node.proxy.upstream.Requester;
-import io.vedette.node.proxy.upstream.ShardError;
+import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
+import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 

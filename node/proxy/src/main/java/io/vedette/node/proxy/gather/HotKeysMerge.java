@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.Arrays;

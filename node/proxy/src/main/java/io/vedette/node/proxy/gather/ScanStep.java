@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.gather;
 
-import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
+import static io.vedette.node.proxy.upstream.codec.ReplyBytes.afterLine;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.keyspace.ClusterCursor;
+import io.vedette.store.keyspace.table.ClusterCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

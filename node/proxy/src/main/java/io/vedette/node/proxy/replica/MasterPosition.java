@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyBytes;
-import io.vedette.node.proxy.upstream.Requester;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
+import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;

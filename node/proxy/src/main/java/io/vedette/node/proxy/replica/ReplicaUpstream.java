@@ -1,13 +1,13 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.ReconnectBackoff;
-import io.vedette.node.proxy.upstream.ReplyBytes;
-import io.vedette.node.proxy.upstream.ReplyCollector;
-import io.vedette.node.proxy.upstream.ShardConnection;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.ShardTarget;
 import io.vedette.node.proxy.upstream.UpstreamContext;
-import io.vedette.node.proxy.upstream.UpstreamState;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
+import io.vedette.node.proxy.upstream.link.ShardConnection;
+import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.link.UpstreamState;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.Requester;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.reads.ReadSettings;

@@ -1,10 +1,10 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.ReplyCollector;
-import io.vedette.node.proxy.upstream.ShardError;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.reads.ReadSettings;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.replica;
 
-import io.vedette.node.proxy.upstream.InternalRequester;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 
 /**
  * Turns a limit on staleness into an offset, for one shard in one epoch. While clients read, it

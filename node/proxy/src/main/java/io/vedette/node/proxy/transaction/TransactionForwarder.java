@@ -4,9 +4,9 @@ import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.CrossShardExecutor;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.upstream.PendingCommand;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 
 /**
  * Starts the cross-shard commands of one event loop. The proxy holds no lock and no decision, so

@@ -1,6 +1,13 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingQueue;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.queue.ResendBuffer;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.reads.ReadSettings;

@@ -1,5 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.link.SocketOwner;
+import io.vedette.node.proxy.upstream.link.UpstreamSocket;
 import io.vedette.protocol.topology.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,6 +1,11 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingQueue;
+import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +13,7 @@ import java.util.List;
 /**
  * Decides what happens to the commands of an upstream connection when its socket is lost. Refused
  * and unsent commands stay queued, and reads in flight are retried. Numbered commands stay queued
- * for {@link InDoubtCommands}. Other writes in flight have an unknown outcome. Their error is
+ * for {@code InDoubtCommands}. Other writes in flight have an unknown outcome. Their error is
  * delayed until a master is known again, so that a client that retries immediately finds one.
  *
  * <p>No command is answered while these decisions are made, because a client that receives its last

@@ -1,6 +1,11 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import java.nio.charset.StandardCharsets;
 
 /**

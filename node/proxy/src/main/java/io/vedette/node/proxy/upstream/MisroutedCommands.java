@@ -1,6 +1,10 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingQueue;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

@@ -1,5 +1,10 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.link.KnownMaster;
+import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.topology.Endpoint;

@@ -1,6 +1,16 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
+import io.vedette.node.proxy.upstream.link.ShardConnection;
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.link.UpstreamState;
+import io.vedette.node.proxy.upstream.once.WriteNumbering;
+import io.vedette.node.proxy.upstream.queue.CommandOwner;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
@@ -15,11 +25,11 @@ import io.vedette.protocol.resp.ReplyBuffer;
  *
  * <p>Commands are sent in batches, at the end of a loop iteration or when the previous batch is
  * answered. While the master is unavailable they are parked, that is, queued within the size and
- * time limits of {@link FailoverBufferLimit}. Queued commands whose slots have moved are rerouted
+ * time limits of {@code FailoverBufferLimit}. Queued commands whose slots have moved are rerouted
  * by {@link MisroutedCommands}.
  *
  * <p>When the socket is lost, unsent commands, refused commands and reads in flight are retried.
- * With exactly-once writes, {@link InDoubtCommands} asks the master about the writes in flight.
+ * With exactly-once writes, {@code InDoubtCommands} asks the master about the writes in flight.
  * Otherwise they fail as soon as a master is known again; see {@link InFlightCommands}.
  *
  * <p>Answering a command runs client code, which may add commands or {@link #close} this

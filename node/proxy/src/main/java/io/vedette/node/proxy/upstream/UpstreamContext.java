@@ -1,5 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.QueueContext;
+import io.vedette.node.proxy.upstream.subscription.SubscriptionContext;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Topology;
 

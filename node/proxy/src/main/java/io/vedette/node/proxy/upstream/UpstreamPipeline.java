@@ -1,6 +1,16 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.once.InDoubtCommands;
+import io.vedette.node.proxy.upstream.once.WriteNumbering;
+import io.vedette.node.proxy.upstream.queue.FailoverBufferQuota;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.PendingQueue;
+import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;

@@ -1,5 +1,11 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.SelectRequest;
+import io.vedette.node.proxy.upstream.link.UpstreamSocket;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingQueue;
+import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+
 /** Writes the queued commands of an upstream connection to its socket, adding SELECT as needed. */
 final class UpstreamWriter {
   private UpstreamWriter() {}

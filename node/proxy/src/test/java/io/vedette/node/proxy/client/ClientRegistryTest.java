@@ -2,8 +2,8 @@ package io.vedette.node.proxy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import org.junit.jupiter.api.Test;
 
 class ClientRegistryTest {

@@ -2,7 +2,7 @@ package io.vedette.node.proxy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

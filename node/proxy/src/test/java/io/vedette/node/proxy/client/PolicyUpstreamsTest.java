@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
-import static io.vedette.node.proxy.ProxyHarness.topology;
+import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;

@@ -3,10 +3,10 @@ package io.vedette.node.proxy.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.node.proxy.ProxyPort;
 import io.vedette.node.proxy.ProxyPorts;
 import io.vedette.node.proxy.ScriptedShard;
 import io.vedette.node.proxy.SocketClient;
+import io.vedette.node.proxy.socket.ProxyPort;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

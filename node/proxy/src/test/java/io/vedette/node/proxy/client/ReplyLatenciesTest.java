@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.http.metrics.MetricSet;
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

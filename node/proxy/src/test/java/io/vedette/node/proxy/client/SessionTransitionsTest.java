@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.client;
 
-import static io.vedette.node.proxy.ProxyHarness.topology;
+import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
-import io.vedette.node.proxy.ProxyHarness.FakeLink;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeLink;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

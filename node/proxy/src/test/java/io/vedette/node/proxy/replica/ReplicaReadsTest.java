@@ -2,10 +2,10 @@ package io.vedette.node.proxy.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
-import io.vedette.node.proxy.ProxyHarness.FakeLink;
 import io.vedette.node.proxy.client.SessionSnapshot;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeLink;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;

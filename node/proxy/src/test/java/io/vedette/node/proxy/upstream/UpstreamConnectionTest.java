@@ -1,9 +1,10 @@
 package io.vedette.node.proxy.upstream;
 
-import static io.vedette.node.proxy.ProxyHarness.topology;
+import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,15 @@
 package io.vedette.node.proxy.upstream;
 
-import static io.vedette.node.proxy.ProxyHarness.topology;
+import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.ProxyHarness.FakeClient;
-import io.vedette.node.proxy.ProxyHarness.FakeLink;
-import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.local.ProxyHarness.FakeLink;
+import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
+import io.vedette.node.proxy.upstream.link.ShardConnection;
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.topology.Topology;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
-import static io.vedette.node.proxy.ProxyHarness.topology;
+import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.local.ProxyHarness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,8 +6,8 @@ import io.vedette.node.subsystem.replication.common.PersistenceReport.Mode;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.node.subsystem.snapshot.SnapshotSaver;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.scripts.CachedScript;
 import io.vedette.store.script.ScriptReplication;
 import java.util.Optional;
 

@@ -3,10 +3,10 @@ package io.vedette.node.subsystem.transaction.workspace;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
-import io.vedette.store.type.stream.StreamPlaceholder;
+import io.vedette.store.type.stream.command.StreamPlaceholder;
 
 /** Builds the stubs that stand for large values where only their existence and type matter. */
 public final class ValueStubs {

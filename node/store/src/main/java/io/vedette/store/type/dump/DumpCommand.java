@@ -4,9 +4,9 @@ import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.Value;
-import io.vedette.store.keyspace.ValueViews;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.Value;
+import io.vedette.store.keyspace.value.ValueViews;
 import io.vedette.store.type.string.StringBytes;
 
 /** DUMP: a value as RDB, with version and checksum. */

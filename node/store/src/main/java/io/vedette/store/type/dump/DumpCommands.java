@@ -2,9 +2,9 @@ package io.vedette.store.type.dump;
 
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.store.command.Commands;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.Value;
-import io.vedette.store.keyspace.ValueViews;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.Value;
+import io.vedette.store.keyspace.value.ValueViews;
 import java.util.function.BiFunction;
 
 /** Registers DUMP and RESTORE, and serializes values in their format. */

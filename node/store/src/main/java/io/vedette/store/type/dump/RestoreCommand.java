@@ -9,12 +9,12 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.ExpiryPolicy;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.Value;
+import io.vedette.store.keyspace.table.AccessClock;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.Value;
 
 /** Implements RESTORE, which sets a key from a DUMP payload of Vedette or Redis. */
 final class RestoreCommand {

@@ -1,10 +1,10 @@
 package io.vedette.store.type.hash;
 
-import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.PackedForm;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.PartlyExpiring;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackedForm;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.PartlyExpiring;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;

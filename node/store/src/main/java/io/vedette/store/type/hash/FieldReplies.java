@@ -1,7 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
 
 /**
  * Writes visited fields to a reply. It reads a large value only if the reply includes it.

@@ -1,7 +1,7 @@
 package io.vedette.store.type.hash;
 
-import io.vedette.store.keyspace.Bytes;
-import io.vedette.store.keyspace.HeapLayout;
+import io.vedette.store.keyspace.layout.Bytes;
+import io.vedette.store.keyspace.layout.HeapLayout;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;

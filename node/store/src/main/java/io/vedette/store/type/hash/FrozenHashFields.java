@@ -2,7 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.value.FrozenValue;
 
 /**
  * A point-in-time view of a hash with expiring fields. Its RDB encoding stores the earliest expiry

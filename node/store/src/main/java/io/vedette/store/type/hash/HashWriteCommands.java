@@ -4,7 +4,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 
 /** Implements the commands that set and delete hash fields. */
 final class HashWriteCommands {

@@ -2,8 +2,8 @@ package io.vedette.store.type.hyperloglog;
 
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.ObjectEntry;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.value.StringValue;
 import io.vedette.store.type.string.StringBytes;
 
 /**

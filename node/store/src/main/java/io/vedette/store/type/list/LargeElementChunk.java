@@ -1,7 +1,7 @@
 package io.vedette.store.type.list;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 
 /**

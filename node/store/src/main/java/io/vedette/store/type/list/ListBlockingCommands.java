@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.PopRequest;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.value.ValueType;
 
 /** Implements the blocking list commands, which are replicated as their non-blocking variants. */
 final class ListBlockingCommands {

@@ -1,8 +1,8 @@
 package io.vedette.store.type.list;
 
-import io.vedette.store.keyspace.HeapLayout;
-import io.vedette.store.keyspace.SplitArray;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.keyspace.layout.SplitArray;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.store.type.list;
 
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 
 /**
  * The limit set by {@code list-max-listpack-size}. A positive value counts elements, and -1 to -5

@@ -6,7 +6,7 @@ import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 

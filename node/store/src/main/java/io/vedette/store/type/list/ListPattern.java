@@ -2,7 +2,7 @@ package io.vedette.store.type.list;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 

@@ -9,10 +9,10 @@ import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.SplitArray;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitArray;
+import io.vedette.store.keyspace.layout.SplitBytes;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackedLimits;
 
 /** Reads and writes the RDB encodings of lists. It also reads those of older Redis versions. */
 public final class ListRdb {

@@ -1,12 +1,12 @@
 package io.vedette.store.type.list;
 
-import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.PackableValue;
-import io.vedette.store.keyspace.PackedForm;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.ValueKind;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.PackedForm;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.packed.PackedElement;
 import io.vedette.store.type.packed.PackedList;
 import java.util.Arrays;

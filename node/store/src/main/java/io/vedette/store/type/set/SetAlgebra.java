@@ -1,6 +1,6 @@
 package io.vedette.store.type.set;
 
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

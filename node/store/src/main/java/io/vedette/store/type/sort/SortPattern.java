@@ -1,8 +1,8 @@
 package io.vedette.store.type.sort;
 
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.hash.HashValue;
 import io.vedette.store.type.string.StringBytes;
 import java.util.Arrays;

@@ -2,6 +2,8 @@ package io.vedette.store.type.stream;
 
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.group.StreamGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.Map;
  * One command's deletions under a {@link ReferencePolicy}. Its effects are XACK, XDEL and XTRIM
  * without a policy, which every replica knows.
  */
-final class EntryRemoval {
+public final class EntryRemoval {
   private static final int KEY = 1;
 
   private final StreamValue stream;
@@ -20,13 +22,13 @@ final class EntryRemoval {
   private final List<StreamId> deleted = new ArrayList<>();
   private long trimmed;
 
-  EntryRemoval(StreamValue stream, ReferencePolicy policy) {
+  public EntryRemoval(StreamValue stream, ReferencePolicy policy) {
     this.stream = stream;
     this.policy = policy;
   }
 
   /** Acknowledges an entry; returns whether it was pending in the group. */
-  boolean acknowledge(StreamGroup group, StreamId id) {
+  public boolean acknowledge(StreamGroup group, StreamId id) {
     boolean wasPending = group.acknowledge(id);
     if (wasPending) {
       acknowledged.computeIfAbsent(group, _ -> new ArrayList<>()).add(id);
@@ -35,7 +37,7 @@ final class EntryRemoval {
   }
 
   /** Applies the policy to the groups; returns whether the entry may be deleted. */
-  boolean release(StreamId id) {
+  public boolean release(StreamId id) {
     for (StreamGroup group : stream.groups().all()) {
       if (policy == ReferencePolicy.DELREF) {
         acknowledge(group, id);
@@ -49,7 +51,7 @@ final class EntryRemoval {
   /**
    * Deletes an entry for which {@link #release} returned true. Returns false if it does not exist.
    */
-  boolean delete(StreamId id) {
+  public boolean delete(StreamId id) {
     return stream.delete(id) && deleted.add(id);
   }
 
@@ -67,17 +69,17 @@ final class EntryRemoval {
   }
 
   /** Returns the number of trimmed and deleted entries. */
-  long removed() {
+  public long removed() {
     return trimmed + deleted.size();
   }
 
   /** Whether any pending entry was acknowledged. */
-  boolean hasAcknowledged() {
+  public boolean hasAcknowledged() {
     return !acknowledged.isEmpty();
   }
 
   /** Writes the acknowledgements, deletions and trims as the command's effects. */
-  void replicate(Execution x) {
+  public void replicate(Execution x) {
     Effects effects = x.effects().together();
     acknowledged.forEach(
         (group, ids) -> {

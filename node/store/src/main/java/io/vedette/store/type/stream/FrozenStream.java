@@ -2,8 +2,12 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.stream.StreamReader;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.SplitArray;
+import io.vedette.store.keyspace.layout.SplitArray;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.entry.StreamNode;
+import io.vedette.store.type.stream.group.FrozenGroups;
+import io.vedette.store.type.stream.producer.FrozenProducers;
 
 /**
  * A point-in-time view of a stream.

@@ -1,18 +1,20 @@
 package io.vedette.store.type.stream;
 
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.group.StreamGroup;
 import java.util.OptionalLong;
 
 /**
  * Computes the entries-read counter and the lag of a consumer group, where they can be determined.
  * Deleted entries still count as added, and their positions between two IDs are unknown.
  */
-final class ReadCount {
+public final class ReadCount {
   private ReadCount() {}
 
   /**
    * Advances the group's entries-read counter and last delivered ID when a new entry is delivered.
    */
-  static void delivered(StreamValue stream, StreamGroup group, StreamId id) {
+  public static void delivered(StreamValue stream, StreamGroup group, StreamId id) {
     if (group.entriesRead != StreamGroup.UNKNOWN
         && group.lastDeliveredId.compareTo(stream.firstId()) >= 0
         && !isDeletedFrom(stream, group.lastDeliveredId)) {
@@ -27,7 +29,7 @@ final class ReadCount {
    * Returns the number of unread entries, if it can be determined. It is negative if a client set
    * the entries-read counter too high.
    */
-  static OptionalLong lag(StreamValue stream, StreamGroup group) {
+  public static OptionalLong lag(StreamValue stream, StreamGroup group) {
     if (stream.length() == 0) {
       return OptionalLong.of(0);
     }

@@ -3,7 +3,7 @@ package io.vedette.store.type.stream;
 import io.vedette.store.command.Execution;
 
 /** Specifies how the deletion of an entry treats the consumer groups that refer to it. */
-enum ReferencePolicy {
+public enum ReferencePolicy {
   /** Keeps the entry in the groups' pending lists. */
   KEEPREF,
   /** Removes the entry from all pending lists. */
@@ -14,7 +14,7 @@ enum ReferencePolicy {
   private static final ReferencePolicy[] ALL = values();
 
   /** The policy that an option names, or null if there is none. */
-  static ReferencePolicy named(Execution x, int argument) {
+  public static ReferencePolicy named(Execution x, int argument) {
     for (ReferencePolicy policy : ALL) {
       if (x.is(argument, policy.name())) {
         return policy;

@@ -5,6 +5,12 @@ import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.rdb.stream.StreamVisitor;
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.group.PendingCursor;
+import io.vedette.store.type.stream.group.PendingTree;
+import io.vedette.store.type.stream.group.StreamConsumer;
+import io.vedette.store.type.stream.group.StreamGroup;
+import io.vedette.store.type.stream.producer.StreamProducers;
 import java.util.OptionalLong;
 
 /** Builds a stream from its RDB encoding. */

@@ -1,11 +1,19 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.Value;
-import io.vedette.store.keyspace.ValueKind;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.Value;
+import io.vedette.store.keyspace.value.ValueType;
+import io.vedette.store.type.stream.entry.EntryFields;
+import io.vedette.store.type.stream.entry.LargeEntryNode;
+import io.vedette.store.type.stream.entry.StreamCursor;
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.entry.StreamNode;
+import io.vedette.store.type.stream.entry.StreamNodes;
+import io.vedette.store.type.stream.group.StreamGroups;
+import io.vedette.store.type.stream.producer.StreamProducers;
 
 /** A stream value: its entries in ID order, its ID metadata, and its consumer groups. */
 public final class StreamValue implements Value {
@@ -19,7 +27,7 @@ public final class StreamValue implements Value {
           StreamValue::new);
 
   /** Redis's size limit for a node, and for an entry's fields and values. */
-  static final long MAX_NODE_BYTES = 1L << 30;
+  public static final long MAX_NODE_BYTES = 1L << 30;
 
   /** The heap size of this object and of up to three IDs. */
   private static final int OBJECT_BYTES = 56 + 3 * 24;
@@ -36,7 +44,7 @@ public final class StreamValue implements Value {
   private StreamId maxDeletedId = StreamId.MIN;
   private long entriesAdded;
 
-  StreamValue() {
+  public StreamValue() {
     this(new StreamNodes(), new StreamGroups());
   }
 
@@ -127,54 +135,54 @@ public final class StreamValue implements Value {
     return entriesAdded;
   }
 
-  StreamGroups groups() {
+  public StreamGroups groups() {
     return groups;
   }
 
   /** Returns null if the stream has never had idempotent producers. */
-  StreamProducers producers() {
+  public StreamProducers producers() {
     return producers;
   }
 
-  void producers(StreamProducers newProducers) {
+  public void producers(StreamProducers newProducers) {
     producers = newProducers;
   }
 
-  StreamNodes nodes() {
+  public StreamNodes nodes() {
     return nodes;
   }
 
   // ---- entries
 
   /** Returns a cursor over an inclusive ID range, in ascending order. */
-  StreamCursor range(StreamId first, StreamId last) {
+  public StreamCursor range(StreamId first, StreamId last) {
     return new StreamCursor(nodes, first, last, false);
   }
 
   /** Like {@link #range}, in descending order. */
-  StreamCursor rangeBackwards(StreamId first, StreamId last) {
+  public StreamCursor rangeBackwards(StreamId first, StreamId last) {
     return new StreamCursor(nodes, first, last, true);
   }
 
   /** Returns a cursor at the entry with this ID; null if there is none. */
-  StreamCursor find(StreamId id) {
+  public StreamCursor find(StreamId id) {
     StreamCursor entry = range(id, id);
     return entry.next() ? entry : null;
   }
 
   /** Whether there is an entry of a higher id. */
-  boolean hasEntryAfter(StreamId id) {
+  public boolean hasEntryAfter(StreamId id) {
     return length > 0 && lastId.compareTo(id) > 0 && lastEntryId().compareTo(id) > 0;
   }
 
   /** The id of the last entry; zero if there is none. */
-  StreamId lastEntryId() {
+  public StreamId lastEntryId() {
     StreamCursor entries = rangeBackwards(StreamId.MIN, StreamId.MAX);
     return entries.next() ? entries.id() : StreamId.MIN;
   }
 
   /** Returns the next generated ID; null if the IDs are exhausted. */
-  StreamId nextId(long nowMs) {
+  public StreamId nextId(long nowMs) {
     if (nowMs > lastId.ms() && lastId.ms() >= 0) {
       return new StreamId(nowMs, 0);
     }
@@ -182,7 +190,7 @@ public final class StreamValue implements Value {
   }
 
   /** Adds an entry, whose id must be above {@link #lastId}. */
-  void append(StreamId id, EntryFields fields, PackedLimits limits) {
+  public void append(StreamId id, EntryFields fields, PackedLimits limits) {
     StreamNode tail = nodes.last();
     byte[] spare = null;
     if (tail != null && isFull(tail, fields, limits)) {
@@ -222,7 +230,7 @@ public final class StreamValue implements Value {
   }
 
   /** Bytes of all fields and values. */
-  static long textBytes(EntryFields fields) {
+  public static long textBytes(EntryFields fields) {
     long bytes = 0;
     for (int i = 0; i < 2 * fields.count(); i++) {
       bytes += fields.length(i);
@@ -231,7 +239,7 @@ public final class StreamValue implements Value {
   }
 
   /** Deletes an entry; false if there is none of this id. */
-  boolean delete(StreamId id) {
+  public boolean delete(StreamId id) {
     boolean removed = remove(id);
     if (removed && id.compareTo(maxDeletedId) > 0) {
       maxDeletedId = id;
@@ -306,7 +314,8 @@ public final class StreamValue implements Value {
   // ---- restoring
 
   /** Sets the ID metadata from XSETID or a snapshot. */
-  void restoreIds(StreamId lastId, StreamId firstId, StreamId maxDeletedId, long entriesAdded) {
+  public void restoreIds(
+      StreamId lastId, StreamId firstId, StreamId maxDeletedId, long entriesAdded) {
     this.lastId = lastId;
     this.firstId = firstId;
     this.maxDeletedId = maxDeletedId;

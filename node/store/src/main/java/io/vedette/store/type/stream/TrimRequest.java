@@ -1,6 +1,9 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.command.Effects;
+import io.vedette.store.type.stream.entry.StreamCursor;
+import io.vedette.store.type.stream.entry.StreamId;
+import io.vedette.store.type.stream.entry.StreamNode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,11 +16,11 @@ import java.util.List;
  * @param limit the maximum number of entries to remove; 0 for no limit
  * @param thresholdArgument the argument index of the threshold
  */
-record TrimRequest(
+public record TrimRequest(
     StreamId minId, long maxLength, boolean approximate, long limit, int thresholdArgument) {
 
   /** Trims the stream; returns the number of removed entries. */
-  long apply(StreamValue stream) {
+  public long apply(StreamValue stream) {
     long trimmed = removeEntries(stream);
     if (trimmed > 0) {
       stream.findFirstId();
@@ -26,7 +29,7 @@ record TrimRequest(
   }
 
   /** Trims entry by entry, for a policy that depends on the consumer groups. */
-  long apply(StreamValue stream, EntryRemoval removal) {
+  public long apply(StreamValue stream, EntryRemoval removal) {
     int index = 0;
     while (index < stream.nodes().size()) {
       StreamNode node = stream.nodes().get(index);
@@ -87,12 +90,12 @@ record TrimRequest(
    * Whether an argument is rewritten for replication. An approximate trim becomes exact, so that
    * its result does not depend on the node layout.
    */
-  boolean rewrites(int argument) {
+  public boolean rewrites(int argument) {
     return approximate && (argument == thresholdArgument || argument == thresholdArgument - 1);
   }
 
   /** Appends a rewritten argument. Call it after the stream is trimmed. */
-  void rewrite(Effects effects, int argument, StreamValue stream) {
+  public void rewrite(Effects effects, int argument, StreamValue stream) {
     if (argument < thresholdArgument) {
       effects.arg("=");
     } else if (minId == null) {

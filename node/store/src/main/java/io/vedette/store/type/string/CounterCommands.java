@@ -5,7 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.PackedEntry;
+import io.vedette.store.keyspace.table.PackedEntry;
 import io.vedette.store.number.LongDouble;
 import java.nio.charset.StandardCharsets;
 

@@ -6,8 +6,8 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.table.Entry;
 
 /** Implements the commands that read whole strings, including GETDEL and GETEX. */
 final class GetCommands {

@@ -9,8 +9,8 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.number.LongDouble;
 
 /**

@@ -5,8 +5,8 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.PackedEntry;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.value.StringValue;
 
 /** The commands that read and write ranges of strings. */
 final class RangeCommands {

@@ -7,7 +7,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.value.StringValue;
 
 /** SET with all its options, and the older commands that are special cases of it. */
 final class SetCommand {

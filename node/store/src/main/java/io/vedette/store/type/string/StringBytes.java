@@ -1,8 +1,8 @@
 package io.vedette.store.type.string;
 
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.PackedEntry;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.value.StringValue;
 
 /**
  * A read-only view of a string's bytes, valid until the keyspace next changes. A large string is

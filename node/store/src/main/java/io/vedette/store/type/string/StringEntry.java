@@ -5,10 +5,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.Bytes;
-import io.vedette.store.keyspace.ObjectEntry;
-import io.vedette.store.keyspace.PackedEntry;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.layout.Bytes;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.value.StringValue;
 import java.util.Arrays;
 
 /** Accesses string entries in any representation: packed bytes, integer or value object. */

@@ -1,8 +1,8 @@
 package io.vedette.store.type.string;
 
-import io.vedette.store.keyspace.ObjectEntry;
-import io.vedette.store.keyspace.SplitBytes;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.layout.SplitBytes;
+import io.vedette.store.keyspace.table.ObjectEntry;
+import io.vedette.store.keyspace.value.StringValue;
 
 /**
  * A read-only view with random access to a string of any size, valid until the keyspace next

@@ -2,9 +2,9 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.PackedEntry;
-import io.vedette.store.keyspace.SplitBytes;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.layout.SplitBytes;
+import io.vedette.store.keyspace.table.PackedEntry;
+import io.vedette.store.keyspace.value.StringValue;
 
 /**
  * A string opened for modification in place. It is valid for one command, which must report its

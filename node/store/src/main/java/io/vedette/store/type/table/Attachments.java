@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import java.util.IdentityHashMap;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.vedette.store.type.table;
 
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
+import io.vedette.store.keyspace.value.FrozenValue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.Bytes;
+import io.vedette.store.keyspace.layout.Bytes;
 import java.util.Arrays;
 
 /** Describes where the member lies in a {@link MemberTable} entry. */

@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.HeapLayout;
+import io.vedette.store.keyspace.layout.HeapLayout;
 import java.util.Arrays;
 import java.util.Objects;
 

@@ -1,8 +1,8 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.CellArray;
-import io.vedette.store.keyspace.HeapLayout;
-import io.vedette.store.keyspace.SplitArray;
+import io.vedette.store.keyspace.layout.CellArray;
+import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.keyspace.layout.SplitArray;
 import java.util.BitSet;
 
 /**

@@ -1,7 +1,7 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.HeapLayout;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.keyspace.layout.SplitBytes;
 
 /**
  * Decides where the entries of one {@link MemberTable} are stored: in arrays, in {@link

@@ -1,9 +1,9 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.HashSeed;
-import io.vedette.store.keyspace.KeyHash;
-import io.vedette.store.keyspace.SplitArray;
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.HashSeed;
+import io.vedette.store.keyspace.layout.KeyHash;
+import io.vedette.store.keyspace.layout.SplitArray;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 

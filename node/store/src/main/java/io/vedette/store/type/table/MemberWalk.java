@@ -1,6 +1,6 @@
 package io.vedette.store.type.table;
 
-import io.vedette.store.keyspace.SplitArray;
+import io.vedette.store.keyspace.layout.SplitArray;
 
 /** Iterates over a {@link MemberTable}. */
 public final class MemberWalk {

@@ -1,7 +1,7 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.command.CommandError;
-import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.type.set.SetValue;
 
 /** A key's value as members with scores, to be combined with others; the key may be missing. */

@@ -1,6 +1,6 @@
 package io.vedette.store.type.zset;
 
-import io.vedette.store.keyspace.Bytes;
+import io.vedette.store.keyspace.layout.Bytes;
 import io.vedette.store.type.table.MemberTable;
 import io.vedette.store.type.table.MemberWalk;
 import java.util.Arrays;

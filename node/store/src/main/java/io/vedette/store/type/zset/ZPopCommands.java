@@ -8,7 +8,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.PopRequest;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.value.ValueType;
 
 /** Implements the commands that pop the lowest or highest elements of a sorted set. */
 final class ZPopCommands {

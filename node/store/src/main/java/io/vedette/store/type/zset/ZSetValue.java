@@ -1,13 +1,13 @@
 package io.vedette.store.type.zset;
 
-import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenBytes;
-import io.vedette.store.keyspace.FrozenValue;
-import io.vedette.store.keyspace.PackableValue;
-import io.vedette.store.keyspace.PackedForm;
-import io.vedette.store.keyspace.PackedLimits;
-import io.vedette.store.keyspace.ValueKind;
-import io.vedette.store.keyspace.ValueType;
+import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.FrozenBytes;
+import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.PackedForm;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;

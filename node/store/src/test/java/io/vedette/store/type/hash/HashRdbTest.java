@@ -10,7 +10,7 @@ import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.CommandRunner;
-import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Value;
+import io.vedette.store.keyspace.value.EntryDigest;
+import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.type.Types;
 import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;

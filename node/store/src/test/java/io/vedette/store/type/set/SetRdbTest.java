@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.error.RdbException;
-import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.type.OneValueRdb;
 import java.util.HexFormat;
 import java.util.Random;

@@ -3,6 +3,7 @@ package io.vedette.store.type.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.command.CommandRunner;
+import io.vedette.store.type.stream.command.StreamCommands;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

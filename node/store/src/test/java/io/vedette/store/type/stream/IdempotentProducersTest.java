@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.type.Types;
+import io.vedette.store.type.stream.command.ContentId;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

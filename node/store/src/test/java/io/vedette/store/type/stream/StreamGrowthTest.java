@@ -3,7 +3,9 @@ package io.vedette.store.type.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.type.stream.entry.EntryFields;
+import io.vedette.store.type.stream.entry.StreamId;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 

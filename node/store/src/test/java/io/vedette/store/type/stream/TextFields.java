@@ -2,8 +2,10 @@ package io.vedette.store.type.stream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.vedette.store.type.stream.entry.EntryFields;
+
 /** The fields and values of an entry, given as strings. */
-final class TextFields implements EntryFields {
+public final class TextFields implements EntryFields {
   private final String[] words;
   private final byte[] bytes;
 
@@ -12,7 +14,7 @@ final class TextFields implements EntryFields {
     this.bytes = String.join("", words).getBytes(ISO_8859_1);
   }
 
-  static TextFields of(String... words) {
+  public static TextFields of(String... words) {
     return new TextFields(words);
   }
 

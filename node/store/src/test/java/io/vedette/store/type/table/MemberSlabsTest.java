@@ -3,7 +3,7 @@ package io.vedette.store.type.table;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.store.keyspace.SplitBytes;
+import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.PackedLimits;
+import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.type.OneValueRdb;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,0 +1,43 @@
+package io.vedette.cli.importer.connection;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollSleep;
+
+/** Paces the retries of one operation with exponential backoff, and ends them after a timeout. */
+public final class RetryTimer {
+  public static final int DEFAULT_TIMEOUT_MS = 300_000;
+
+  private static final int MAX_DELAY_MS = 500;
+
+  private final int timeoutMs;
+  private long firstFailureMs;
+  private int delayMs;
+
+  public RetryTimer() {
+    this(DEFAULT_TIMEOUT_MS);
+  }
+
+  public RetryTimer(int timeoutMs) {
+    this.timeoutMs = timeoutMs;
+  }
+
+  /** Returns the time of a monotonic clock. */
+  public static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  /**
+   * Waits before the next attempt.
+   *
+   * @throws ClusterException with the description of the failure, once the timeout has passed
+   */
+  public void backOff(String failure) {
+    if (delayMs == 0) {
+      firstFailureMs = nowMs();
+    } else if (nowMs() - firstFailureMs > timeoutMs) {
+      throw new ClusterException(failure + " (retried for " + timeoutMs / 1000 + " s)");
+    }
+    delayMs = Math.clamp(2L * delayMs, 1, MAX_DELAY_MS);
+    PollSleep.ms(delayMs);
+  }
+}

@@ -1,0 +1,2 @@
+/** Reads, compares and rebuilds the value of one key. */
+package io.vedette.cli.importer.value;

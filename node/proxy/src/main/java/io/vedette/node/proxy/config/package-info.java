@@ -1,0 +1,2 @@
+/** The proxy's directives and their values. */
+package io.vedette.node.proxy.config;

@@ -1,0 +1,288 @@
+package io.vedette.node.proxy.local;
+
+import io.vedette.auth.login.AclReplies;
+import io.vedette.auth.login.Login;
+import io.vedette.auth.login.Request;
+import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.LocalCall;
+import io.vedette.node.proxy.client.ProxyClientCommands;
+import io.vedette.node.proxy.client.ProxyClientInfo;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxyMonitors;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ErrorReply;
+import io.vedette.protocol.resp.HelpReply;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.channel.PubSubHelp;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.ReplyMode;
+import io.vedette.store.script.ScriptHelp;
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+/**
+ * Executes the commands that concern the client's connection or the proxy itself, such as PING,
+ * SELECT, AUTH and CLIENT. There is one instance per event loop.
+ */
+public final class LocalCommands {
+  private static final Set<String> CHANGES = Set.of("acl|setuser", "acl|deluser", "config|set");
+
+  private final ProxyCore core;
+  private final ProxyUsers users;
+  private final Login login;
+  private final AclReplies acl;
+  private final ProxyClientCommands clients;
+  private final ProxyInfo info;
+  private final ProxyConfigCommands config;
+  private final ProxyMonitors monitors;
+  private final ProxyConfig atStart;
+
+  public LocalCommands(ProxyCore core, ProxyProcessInfo processInfo, Executor loop) {
+    this.core = core;
+    this.users = new ProxyUsers(processInfo.config(), processInfo.clients(), core);
+    this.login = users.login();
+    this.acl = users.acl();
+    this.clients = new ProxyClientCommands(core, processInfo.clients(), users.users());
+    core.trackers().setBroadcastPrefixes(processInfo.clients().broadcastPrefixes());
+    this.monitors = processInfo.clients().monitors();
+    this.atStart = processInfo.config();
+    core.replicas().configure(atStart.zone(), processInfo.clients().replicaReads());
+    this.info = new ProxyInfo(core, processInfo);
+    this.config =
+        new ProxyConfigCommands(
+            core,
+            processInfo.settings(),
+            processInfo.config().databaseDirectives(),
+            processInfo.commands(),
+            new ClusterSizeCommands(core, processInfo.settings(), loop));
+  }
+
+  public ProxyUsers users() {
+    return users;
+  }
+
+  public ProxyMonitors monitors() {
+    return monitors;
+  }
+
+  public ProxyConfig config() {
+    return atStart;
+  }
+
+  /**
+   * Answers a command.
+   *
+   * @return false if it has to wait until everything before it is answered
+   */
+  public boolean run(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    ReplyBuffer out = core.scratch();
+    out.clear();
+    out.protocol(session.protocol());
+    LocalCall call = new LocalCall(session, batch, command, spec, out);
+    String family = spec.container() == null ? spec.name() : spec.container().name();
+    // These may switch the client to other upstream connections, where later commands could
+    // overtake earlier ones.
+    boolean needsQuiet =
+        switch (spec.name()) {
+          case "hello", "reset", "client|confirm", "client|read-from" -> true;
+          case "auth" -> core.knowsPolicies();
+          default -> false;
+        };
+    if (needsQuiet && session.hasUnanswered()) {
+      return false;
+    }
+    try {
+      answer(call, family);
+    } catch (ErrorReply e) {
+      out.clear();
+      out.error(e.getMessage());
+    }
+    if (out.size() > 0) {
+      session.reply(out);
+    }
+    return true;
+  }
+
+  /** Returns the proxy's own reply to merge with those of the shards; null for none. */
+  public byte[] localContribution(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (!spec.name().equals("acl|log")) {
+      return null;
+    }
+    ReplyBuffer own = new ReplyBuffer();
+    own.protocol(session.protocol());
+    try {
+      acl.answer(new Request(batch, command, spec, own), session.info());
+    } catch (ErrorReply e) {
+      own.error(e.getMessage());
+    }
+    return own.toByteArray();
+  }
+
+  private void answer(LocalCall call, String family) {
+    ReplyBuffer out = call.out();
+    ProxyClientInfo client = call.session().info();
+    switch (family) {
+      case "ping" -> ping(call);
+      case "echo" -> call.bulk(1);
+      case "select" -> select(call);
+      case "auth" -> {
+        login.auth(call.request(), client, core.nowMs());
+        call.session().onPolicyChanged();
+      }
+      case "hello" -> {
+        login.hello(call.request(), client, core.nowMs());
+        call.session().onPolicyChanged();
+      }
+      case "time" -> time(call);
+      case "role" -> role(call);
+      case "client" -> clients.run(call);
+      case "command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo" ->
+          describeCommands(call);
+      case "info" -> info.info(call);
+      case "config", "acl" -> {
+        // Until the first topology arrives, the client may have logged in with a password from the
+        // proxy's configuration file that the database has since replaced.
+        if (core.routing().shards() == 0 && CHANGES.contains(call.spec().name())) {
+          call.error(CommandErrors.NO_TOPOLOGY);
+        } else if (family.equals("config")) {
+          config(call);
+        } else {
+          acl.answer(call.request(), client);
+        }
+      }
+      case "module" -> out.array(0);
+      case "monitor" -> {
+        monitors.add(client);
+        out.ok();
+      }
+      case "script" ->
+          HelpReply.write(call.out(), "script", ScriptHelp.SCRIPT.toArray(String[]::new));
+      case "function" ->
+          HelpReply.write(call.out(), "function", ScriptHelp.FUNCTION.toArray(String[]::new));
+      case "pubsub" ->
+          HelpReply.write(call.out(), "pubsub", PubSubHelp.LINES.toArray(String[]::new));
+      case "object" -> HelpReply.writeObject(call.out());
+      case "reset" -> reset(call);
+      case "quit" -> {
+        out.ok();
+        call.session().closeAfterThisReply();
+      }
+      default -> out.error(CommandErrors.impossible(call.spec(), core.routing().topology()));
+    }
+  }
+
+  private static void ping(LocalCall call) {
+    if (call.arguments() > 2) {
+      call.error(CommandErrors.wrongArity(call.spec()));
+      return;
+    }
+    boolean subscriber = call.session().isSubscriber() && call.session().protocol() == 2;
+    if (subscriber) {
+      call.out().array(2);
+      call.out().bulk("pong");
+    }
+    if (call.arguments() == 2) {
+      call.bulk(1);
+    } else if (subscriber) {
+      call.out().bulk("");
+    } else {
+      call.out().pong();
+    }
+  }
+
+  /** The database that a SELECT names; negative if its argument is not a valid index. */
+  public int databaseOf(CommandBatch batch, int command) {
+    int offset = batch.offset(command, 1);
+    int length = batch.length(command, 1);
+    if (!Decimal.isLong(batch.bytes(), offset, length)) {
+      return -1;
+    }
+    long index = Decimal.parse(batch.bytes(), offset, length);
+    return index >= 0 && index < atStart.databases() ? (int) index : -1;
+  }
+
+  private void select(LocalCall call) {
+    int database = databaseOf(call.batch(), call.command());
+    if (database >= 0) {
+      call.session().select(database);
+      call.out().ok();
+    } else if (!call.isInteger(1)) {
+      call.error(CommandErrors.BAD_NUMBER);
+    } else if (call.integer(1) != (int) call.integer(1)) {
+      call.error(CommandError.BEYOND_INT);
+    } else {
+      call.error("ERR DB index is out of range");
+    }
+  }
+
+  /** Handles CONFIG. Setting {@code requirepass} changes the default user database-wide. */
+  private void config(LocalCall call) {
+    if (call.spec().ownName().equals("set") && call.arguments() == 4 && call.is(2, "requirepass")) {
+      users.password(call.latin1(3));
+      call.out().ok();
+    } else {
+      config.run(call);
+    }
+  }
+
+  private void time(LocalCall call) {
+    long micros = core.wallMicros();
+    call.out().array(2);
+    call.out().bulkLong(micros / 1_000_000);
+    call.out().bulkLong(micros % 1_000_000);
+  }
+
+  /** A proxy has no replication offset and no replicas of its own. */
+  private static void role(LocalCall call) {
+    call.out().array(3);
+    call.out().bulk("master");
+    call.out().integer(0);
+    call.out().array(0);
+  }
+
+  /** Forwards the request to one shard. Any shard will do, since all know the same commands. */
+  private void describeCommands(LocalCall call) {
+    if (core.routing().shards() == 0) {
+      call.error(CommandErrors.NO_TOPOLOGY);
+    } else {
+      forwardToFirstShard(call);
+    }
+  }
+
+  private void forwardToFirstShard(LocalCall call) {
+    if (core.routing().shards() == 0) {
+      call.out().map(0);
+      return;
+    }
+    ReplyBuffer request = core.request(call.batch(), call.command());
+    core.shard(0)
+        .upstream(call.session().protocol())
+        .add(call.session().begin(Kind.READ, request.size()), request.bytes(), 0, request.size());
+  }
+
+  private void reset(LocalCall call) {
+    ProxySession session = call.session();
+    session.transaction.reset();
+    core.subscribers().leave(session);
+    core.trackers().stopTracking(session);
+    monitors.remove(session.info());
+    session.select(0);
+    session.info().protocol(2);
+    session.info().name("");
+    session.info().evictable(true);
+    session.info().touchesKeys = true;
+    session.info().wantsMaintenanceNotices(false);
+    session.info().confirmedBy(null);
+    session.info().readFrom = null;
+    session.replyMode(ReplyMode.ON);
+    users.onConnected(session.info());
+    session.onPolicyChanged();
+    call.out().simple("RESET");
+  }
+}

@@ -1,0 +1,192 @@
+package io.vedette.node.proxy.local;
+
+import io.vedette.control.BackupQueries;
+import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.LocalCall;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.config.DatabaseDirectives;
+import io.vedette.node.proxy.config.ProxySettings;
+import io.vedette.node.proxy.gather.ConfigOverlay;
+import io.vedette.node.proxy.gather.NodeBroadcast;
+import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.protocol.resp.HelpReply;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.runtime.config.InvalidValueException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Implements CONFIG in the proxy. The proxy's own directives are read and changed locally; requests
+ * for other directives are forwarded to the nodes. There is one instance per event loop.
+ */
+final class ProxyConfigCommands {
+  /**
+   * Directives that only privileged clients may change on a node. The proxy refuses them, because a
+   * node cannot identify the client behind it.
+   */
+  static final Set<String> GUARDED = Set.of("dir", "dbfilename", "masteruser");
+
+  private final ProxyCore core;
+  private final ProxySettings own;
+  private final DatabaseDirectives databaseDirectives;
+  private final CommandCounter commands;
+  private final Scatter scatter;
+  private final ClusterSizeCommands size;
+
+  ProxyConfigCommands(
+      ProxyCore core,
+      ProxySettings own,
+      DatabaseDirectives databaseDirectives,
+      CommandCounter commands,
+      ClusterSizeCommands size) {
+    this.size = size;
+    this.core = core;
+    this.own = own;
+    this.databaseDirectives = databaseDirectives;
+    this.commands = commands;
+    this.scatter = new Scatter(core);
+  }
+
+  void run(LocalCall call) {
+    switch (call.spec().ownName()) {
+      case "get" -> get(call);
+      case "set" -> set(call);
+      case "rewrite" -> atEveryNode(call, Optional.empty());
+      case "resetstat" -> resetStatistics(call);
+      default -> help(call);
+    }
+  }
+
+  private void get(LocalCall call) {
+    List<String> names = new ArrayList<>();
+    for (int i = 2; i < call.arguments(); i++) {
+      names.add(call.latin1(i).toLowerCase(Locale.ROOT));
+    }
+    if (DatabaseSize.NAMES.containsAll(names)) {
+      size.get(call, names);
+      return;
+    }
+    if (names.stream().allMatch(BackupQueries::isSetting)) {
+      size.getBackupSettings(call, names);
+      return;
+    }
+    Map<String, String> found = new TreeMap<>();
+    boolean areAllProxySettings = true;
+    for (int i = 2; i < call.arguments(); i++) {
+      String pattern = call.latin1(i).toLowerCase(Locale.ROOT);
+      areAllProxySettings &= own.has(pattern);
+      found.putAll(own.matching(pattern));
+    }
+    if (areAllProxySettings || core.routing().shards() == 0) {
+      ReplyBuffer out = call.out();
+      out.map(found.size());
+      found.forEach(
+          (name, value) -> {
+            out.bulk(name);
+            out.bulk(value);
+          });
+    } else {
+      ConfigOverlay.ask(core, call.session(), request(call), found);
+    }
+  }
+
+  private void set(LocalCall call) {
+    List<String> pairs = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    for (int i = 2; i < call.arguments(); i++) {
+      boolean isName = i % 2 == 0;
+      pairs.add(isName ? call.latin1(i).toLowerCase(Locale.ROOT) : call.latin1(i));
+      if (isName) {
+        names.add(pairs.getLast());
+      }
+    }
+    long ours = names.stream().filter(own::has).count();
+    if (pairs.size() % 2 != 0) {
+      call.error("ERR syntax error");
+    } else if (names.stream().anyMatch(BackupQueries::isSetting)) {
+      size.setBackupSettings(call, pairs);
+    } else if (names.size() == 1 && DatabaseSize.NAMES.contains(names.getFirst())) {
+      size.set(call, names.getFirst(), pairs.getLast());
+    } else if (names.stream().anyMatch(DatabaseSize.NAMES::contains)) {
+      call.error(
+          "ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
+              + " parameters: set one at a time");
+    } else if (ours == names.size()) {
+      change(call, pairs);
+    } else if (ours > 0) {
+      call.error(
+          "ERR CONFIG SET cannot combine proxy directives with node directives: set them"
+              + " in separate commands");
+    } else if (names.stream().anyMatch(GUARDED::contains)) {
+      call.error("ERR CONFIG SET failed - can't set protected config through the proxy");
+    } else {
+      atEveryNode(call, publishAction(pairs));
+    }
+  }
+
+  /**
+   * Returns an action that publishes the settings database-wide, also for nodes that join later;
+   * empty if any of them is node-local.
+   */
+  private Optional<Runnable> publishAction(List<String> pairs) {
+    Map<String, String> shared = new TreeMap<>();
+    for (int i = 0; i < pairs.size(); i += 2) {
+      String value = pairs.get(i + 1);
+      databaseDirectives.nameOf(pairs.get(i)).ifPresent(name -> shared.put(name, value));
+    }
+    // A node-local setting is not stored database-wide, so it must reach every node now.
+    return shared.size() * 2 < pairs.size()
+        ? Optional.empty()
+        : Optional.of(() -> shared.forEach(own::publishSetting));
+  }
+
+  private void change(LocalCall call, List<String> pairs) {
+    try {
+      own.change(pairs);
+      call.out().ok();
+    } catch (InvalidValueException e) {
+      call.error("ERR " + e.getMessage());
+    }
+  }
+
+  private void resetStatistics(LocalCall call) {
+    commands.reset();
+    if (core.routing().shards() == 0) {
+      call.out().ok();
+    } else {
+      scatter.all(call.session(), call.batch(), call.command(), call.spec(), null);
+    }
+  }
+
+  private void atEveryNode(LocalCall call, Optional<Runnable> publishAction) {
+    if (core.routing().shards() == 0) {
+      call.error(CommandErrors.NO_TOPOLOGY);
+    } else {
+      NodeBroadcast.ask(core, call.session(), request(call), publishAction);
+    }
+  }
+
+  private byte[] request(LocalCall call) {
+    return core.request(call.batch(), call.command()).toByteArray();
+  }
+
+  private static void help(LocalCall call) {
+    HelpReply.write(
+        call.out(),
+        "config",
+        "GET <pattern> [<pattern> ...]",
+        "    Return parameters matching the glob-like <pattern> and their values.",
+        "SET <directive> <value> [<directive> <value> ...]",
+        "    Set directives on this proxy or on all nodes.",
+        "RESETSTAT",
+        "    Reset statistics reported by the INFO command.",
+        "REWRITE",
+        "    Rewrite the configuration file of every node with the current values.");
+  }
+}

@@ -1,0 +1,401 @@
+package io.vedette.node.proxy.routing;
+
+import io.vedette.node.proxy.blocking.MultiShardWaits;
+import io.vedette.node.proxy.client.CommandDispatch;
+import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.ProxyClientInfo;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxyMonitors;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SlotRouting;
+import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.node.proxy.local.LocalCommands;
+import io.vedette.node.proxy.local.ProxyUsers;
+import io.vedette.node.proxy.transaction.TransactionForwarder;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Topology;
+import java.util.List;
+
+/**
+ * Validates each client command (name, arity, authentication, ACL) and routes it to one shard, to
+ * several shards, or to the proxy itself, according to its {@link Route}. Does no I/O; there is one
+ * instance per event loop.
+ */
+public final class CommandRouter implements CommandDispatch {
+  private static final int WEB_WORD_BYTES = 6;
+
+  /** The XREAD and XREADGROUP keyword that precedes the keys. */
+  private static final String STREAMS = "STREAMS";
+
+  private final ProxyCore core;
+  private final CommandTable table;
+  private final RouteTable routes;
+  private final Scatter scatter;
+  private final MultiShardWaits pops;
+  private final LocalCommands local;
+  private final PubSubRoutes pubSub;
+  private final ScriptBroadcast scripts;
+  private final TransactionRouter transactions;
+  private final ReplicaReadRouter replicaReads;
+
+  public CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
+    this.core = core;
+    this.table = table;
+    this.routes = new RouteTable(table);
+    this.scatter = new Scatter(core);
+    this.pops = new MultiShardWaits(core);
+    this.local = local;
+    this.pubSub = new PubSubRoutes(core);
+    this.scripts = new ScriptBroadcast(core);
+    this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
+    this.replicaReads = new ReplicaReadRouter(core, table, routes, local.config().isAtomic());
+    core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
+    core.across(new TransactionForwarder(core));
+  }
+
+  @Override
+  public boolean start(ProxySession session, CommandBatch batch, int command) {
+    byte[] bytes = batch.bytes();
+    int nameOffset = batch.offset(command, 0);
+    CommandSpec spec = table.find(bytes, nameOffset, batch.length(command, 0));
+    if (spec != null && spec.isContainer() && batch.argumentCount(command) > 1) {
+      CommandSpec sub = spec.subcommand(bytes, batch.offset(command, 1), batch.length(command, 1));
+      if (sub == null && !spec.isInternal()) {
+        session.transaction.refuse(CommandErrors.unknownSubcommand(batch, command));
+        return true;
+      }
+      spec = sub;
+    }
+    if (spec == null && isWebRequest(batch, command)) {
+      session.closeNow();
+      return true;
+    }
+    if (spec == null || spec.isInternal()) {
+      session.transaction.refuse(CommandErrors.unknownCommand(batch, command));
+      return true;
+    }
+    ProxyClientInfo info = session.info();
+    info.lastCommand = spec.name();
+    if (!spec.accepts(batch.argumentCount(command))) {
+      session.transaction.refuse(CommandErrors.wrongArity(spec));
+      return true;
+    }
+    if (session.info().mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
+      session.transaction.refuse("NOAUTH Authentication required.");
+      return true;
+    }
+    if (!spec.has(CommandFlag.NO_AUTH)) {
+      if (session.info().account().isDeleted()) {
+        session.closeNow();
+        return true;
+      }
+      Refusal refusal = local.users().refusal(session.info(), spec, batch, command);
+      if (refusal != null) {
+        session.transaction.refuse(refusal.reply());
+        return true;
+      }
+    }
+    info.commands++;
+    ProxyMonitors monitors = local.monitors();
+    if (monitors.isEmpty()) {
+      return route(session, batch, command, spec);
+    }
+    int db = session.db();
+    boolean hasStarted = route(session, batch, command, spec);
+    if (hasStarted) {
+      monitors.feed(core, spec, info, db, batch, command);
+    }
+    return hasStarted;
+  }
+
+  private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    Route route = routes.of(spec);
+    Refusal refusal = PubSubRoutes.refusal(session, spec);
+    if (refusal != null) {
+      session.transaction.refuse(refusal.reply());
+      return true;
+    }
+    if (session.crossShard.isActive()
+        && !mayFollowTransaction(session, batch, command, spec, route)) {
+      return false;
+    }
+    if (session.reads() != null && !replicaReads.tryBegin(session, batch, command, spec, route)) {
+      return false;
+    }
+    if (route == Route.TRANSACTION) {
+      return transactions.control(session, batch, command, spec);
+    }
+    if (session.transaction.isOpen() && route != Route.ALWAYS_LOCAL) {
+      transactions.queue(session, batch, command, spec);
+      return true;
+    }
+    switch (route) {
+      case LOCAL, ALWAYS_LOCAL -> {
+        return local.run(session, batch, command, spec);
+      }
+      case SUBSCRIBE -> {
+        return pubSub.run(session, batch, command, spec);
+      }
+      case IMPOSSIBLE -> session.error(CommandErrors.impossible(spec, core.routing().topology()));
+      case ONE_SHARD, ANY_SHARD, SORT, BLOCKING, PUBLISH, MANY_KEYS, ALL_SHARDS, SCAN, WAIT -> {
+        if (core.routing().shards() == 0) {
+          session.error(CommandErrors.NO_TOPOLOGY);
+        } else if (route == Route.ONE_SHARD) {
+          return forward(session, batch, command, spec);
+        } else if (route == Route.ANY_SHARD) {
+          send(session, batch, command, spec, 0);
+        } else if (route == Route.SORT) {
+          return sort(session, batch, command, spec);
+        } else if (route == Route.BLOCKING) {
+          return await(session, batch, command, spec);
+        } else if (route == Route.PUBLISH) {
+          int channel = batch.offset(command, 1);
+          int length = batch.length(command, 1);
+          int shard = core.routing().shardOf(batch.bytes(), channel, length);
+          if (!core.publishOrder().mayPublish(session, shard)) {
+            return false;
+          }
+          send(session, batch, command, spec, shard);
+        } else if (route == Route.MANY_KEYS) {
+          return spread(session, batch, command, spec);
+        } else if (route == Route.SCAN) {
+          scatter.scan(session, batch, command);
+        } else if (route == Route.WAIT) {
+          session.crossShard.requireAppliedCommits();
+          scatter.await(session, batch, command, spec);
+        } else if (spec.isWrite() && isResharding()) {
+          // While slots move, run the write as one cross-shard transaction. Separate requests could
+          // reach one shard before the move and another shard after it.
+          return across(session, batch, command, spec);
+        } else {
+          if (spec.name().equals("script|flush")) {
+            scripts.forget();
+          }
+          if (Scatter.isScriptControlCommand(spec) && session.hasUnanswered()) {
+            return false;
+          }
+          scatter.all(
+              session,
+              batch,
+              command,
+              spec,
+              local.localContribution(session, batch, command, spec));
+        }
+      }
+      case TRANSACTION ->
+          throw new IllegalStateException("the command should already have been routed");
+    }
+    return true;
+  }
+
+  /** Whether a command may start although the client's cross-shard transactions have not ended. */
+  private boolean mayFollowTransaction(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
+    if (!session.crossShard.hasOpenGroup()) {
+      if (session.crossShard.awaitsNewScripts() && !session.transaction.isOpen()) {
+        if (session.hasUnanswered()) {
+          return false;
+        }
+        session.crossShard.onNewScriptsAnswered();
+      }
+      boolean needsAppliedWrites =
+          session.crossShard.hasUnapplied() && (route == Route.WAIT || session.reads() != null);
+      if (needsAppliedWrites) {
+        scatter.awaitAppliedCommits(session);
+      }
+      return !needsAppliedWrites;
+    }
+    if (session.transaction.isOpen()) {
+      return spec.name().equals("exec")
+          || route != Route.ALWAYS_LOCAL && route != Route.TRANSACTION && route != Route.WAIT;
+    }
+    return switch (route) {
+      case TRANSACTION -> spec.name().equals("multi");
+      case ONE_SHARD -> spec.runsScript() || shardOf(batch, command, spec) == SlotRouting.CROSS;
+      case MANY_KEYS ->
+          local.config().isAtomic() && shardOf(batch, command, spec) == SlotRouting.CROSS;
+      default -> false;
+    };
+  }
+
+  private boolean isResharding() {
+    Topology topology = core.routing().topology();
+    return !topology.moves().isEmpty()
+        || topology.shards().stream().anyMatch(shard -> shard.slots().isEmpty());
+  }
+
+  /**
+   * Detects an HTTP request from a browser (cross-protocol scripting), so that the connection is
+   * closed before the request's body is executed.
+   */
+  private static boolean isWebRequest(CommandBatch batch, int command) {
+    String name = CommandErrors.text(batch, command, 0, WEB_WORD_BYTES);
+    return name.equalsIgnoreCase("post") || name.equalsIgnoreCase("host:");
+  }
+
+  private boolean forward(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    int shard = shardOf(batch, command, spec);
+    if (shard == SlotRouting.CROSS) {
+      return across(session, batch, command, spec);
+    }
+    if (!spec.runsScript()) {
+      send(session, batch, command, spec, shard);
+      return true;
+    }
+    if (session.crossShard.hasOpenGroup() || core.crossShardScripts().has(batch, command)) {
+      return across(session, batch, command, spec);
+    }
+    if (core.routing().shards() > 1) {
+      session.crossShard.noteScript(core.crossShardScripts(), batch, command);
+    }
+    sendWithAclRules(session, batch, command, spec, shard);
+    scripts.broadcastIfNeeded(batch, command, spec, shard, session);
+    return true;
+  }
+
+  /** Runs the command as a cross-shard transaction, coordinated by one of its keys' shards. */
+  private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    boolean hasUndeclaredKeys =
+        spec.runsScript()
+            || routes.of(spec) == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
+    CommandBatch judged =
+        hasUndeclaredKeys ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
+    ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
+    boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
+    CrossShardCommands joint =
+        new CrossShardCommands(
+            request.toByteArray(),
+            false,
+            writes,
+            spec.runsScript(),
+            List.of(),
+            null,
+            spec.keySpecs().isEmpty() ? 0 : 1);
+    boolean hasStarted = core.across().start(session, joint);
+    if (hasStarted && spec.runsScript()) {
+      scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
+    }
+    return hasStarted;
+  }
+
+  /**
+   * Sends the command with the permissions of a restricted user attached, because only the shard
+   * sees which keys it accesses.
+   */
+  private void sendWithAclRules(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    CommandBatch judged = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
+    if (judged == null) {
+      send(session, batch, command, spec, shard);
+    } else {
+      scatter.judged(session, judged, RouteTable.kindOf(spec), spec.runsScript(), shard);
+    }
+  }
+
+  private boolean sort(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    int shard = shardOf(batch, command, spec);
+    if (shard == SlotRouting.CROSS || SortPatterns.mayCrossShards(core.routing(), batch, command)) {
+      return across(session, batch, command, spec);
+    }
+    if (SortPatterns.readsExternalKeys(batch, command)) {
+
+      sendWithAclRules(session, batch, command, spec, shard);
+    } else {
+      send(session, batch, command, spec, shard);
+    }
+    return true;
+  }
+
+  /** Whether an XREAD or XREADGROUP has the BLOCK option. */
+  private static boolean hasBlockOption(CommandBatch batch, int command) {
+    for (int i = 1; i < batch.argumentCount(command); i++) {
+      String word = CommandErrors.text(batch, command, i, STREAMS.length() + 1);
+      if (word.equalsIgnoreCase(STREAMS)) {
+        return false;
+      }
+      if (word.equalsIgnoreCase("BLOCK")) {
+        return true;
+      }
+      // The names of the group and the consumer are not keywords.
+      i += word.equalsIgnoreCase("GROUP") ? 2 : 0;
+    }
+    return false;
+  }
+
+  /**
+   * Routes a blocking command. It waits without blocking the shared upstream connection, but the
+   * client's later commands wait for it.
+   */
+  private boolean await(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    int shard = shardOf(batch, command, spec);
+    if (shard == SlotRouting.CROSS) {
+      return spec.name().startsWith("xread") && !hasBlockOption(batch, command)
+          ? across(session, batch, command, spec)
+          : pops.begin(session, batch, command, spec);
+    }
+    long id = core.nextWaitId();
+    ReplyBuffer request = core.request();
+    request.clear();
+    request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
+    ProxyCore.append(request, batch, command);
+    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
+    Kind kind = spec.isWrite() ? Kind.BLOCKING : Kind.BLOCKING_READ;
+    PendingCommand pending = session.begin(kind, request.size());
+    pending.waitId = id;
+    pending.blockReplies = 1;
+    upstream.add(pending, request.bytes(), 0, request.size());
+    session.mayWaitAt(upstream);
+    return true;
+  }
+
+  private boolean spread(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    int shard = shardOf(batch, command, spec);
+    if (shard != SlotRouting.CROSS) {
+      send(session, batch, command, spec, shard);
+    } else if (local.config().isAtomic()) {
+      return across(session, batch, command, spec);
+    } else {
+      scatter.spread(session, batch, command, spec);
+    }
+    return true;
+  }
+
+  private void send(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    if (session.reads() != null && replicaReads.trySend(session, batch, command, shard)) {
+      return;
+    }
+    Kind kind = RouteTable.kindOf(spec);
+    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
+    int start = batch.rawStart(command);
+    int length = batch.rawEnd(command) - start;
+    int value = batch.largeArgument(command);
+    if (value > 0) {
+      int at = batch.offset(command, value) - start;
+      PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);
+      upstream.add(pending, batch.bytes(), start, length);
+    } else if (length > 0) {
+      PendingCommand pending = session.begin(kind, length);
+      pending.callsScript = spec.runsScript();
+      upstream.add(pending, batch.bytes(), start, length);
+    } else {
+      ReplyBuffer request = core.request(batch, command);
+      upstream.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());
+    }
+  }
+
+  private int shardOf(CommandBatch batch, int command, CommandSpec spec) {
+    return CommandShard.of(core.routing(), batch, command, spec);
+  }
+}

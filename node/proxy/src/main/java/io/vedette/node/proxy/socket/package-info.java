@@ -1,0 +1,2 @@
+/** The proxy's event loops, and its sockets to clients and shards. */
+package io.vedette.node.proxy.socket;

@@ -1,7 +1,0 @@
-package io.vedette.node.proxy.upstream;
-
-/** Receives the replies to the per-shard requests of a command, to merge them into one reply. */
-public interface ReplyCollector {
-  /** Receives the reply to one subrequest. */
-  void onPart(int index, byte[] bytes, int from, int to);
-}

@@ -1,8 +1,0 @@
-package io.vedette.node.proxy.upstream;
-
-/** A callback that counts the subscription confirmations still expected from the shards. */
-public interface SubscriptionWaiter {
-  void expectConfirmation();
-
-  void onConfirmed();
-}

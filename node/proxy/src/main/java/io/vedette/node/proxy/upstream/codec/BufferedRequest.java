@@ -1,0 +1,62 @@
+package io.vedette.node.proxy.upstream.codec;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.Arrays;
+import java.util.Map;
+
+/** Parses the buffered bytes of an upstream request back into commands. */
+public final class BufferedRequest {
+  private static final byte[] LEFT_OUT = {};
+
+  private BufferedRequest() {}
+
+  /**
+   * Parses complete commands.
+   *
+   * @param gap the position of an omitted large value, which is parsed as empty; negative if there
+   *     is none
+   */
+  public static CommandBatch parse(byte[] bytes, int from, int to, int gap) {
+    CommandBatch commands = new CommandBatch();
+    int at = from;
+    while (at < to) {
+      int arguments = (int) ReplyBytes.numberOf(bytes, at);
+      at = afterLine(bytes, at);
+      for (int i = 0; i < arguments; i++) {
+        int length = (int) ReplyBytes.numberOf(bytes, at);
+        at = afterLine(bytes, at);
+        boolean isOmitted = at == gap;
+        commands.add(isOmitted ? LEFT_OUT : Arrays.copyOfRange(bytes, at, at + length));
+        at += (isOmitted ? 0 : length) + 2;
+      }
+      commands.complete();
+    }
+    return commands;
+  }
+
+  /** Returns the request with some arguments of its last command replaced, by index. */
+  public static byte[] replaceArguments(CommandBatch commands, Map<Integer, String> replacements) {
+    ReplyBuffer out = new ReplyBuffer();
+    for (int i = 0; i < commands.size(); i++) {
+      out.array(commands.argumentCount(i));
+      for (int j = 0; j < commands.argumentCount(i); j++) {
+        if (i == commands.size() - 1 && replacements.containsKey(j)) {
+          out.bulk(replacements.get(j));
+        } else {
+          out.bulk(commands, i, j);
+        }
+      }
+    }
+    return out.toByteArray();
+  }
+
+  /** Like {@link io.vedette.protocol.resp.RequestParser}, accepts any byte after the CR. */
+  private static int afterLine(byte[] bytes, int from) {
+    int end = from;
+    while (bytes[end] != '\r') {
+      end++;
+    }
+    return end + 2;
+  }
+}

@@ -1,0 +1,82 @@
+package io.vedette.node.proxy.upstream.link;
+
+/**
+ * Exponential backoff for reconnecting to a shard: the delay doubles with each failure, up to a
+ * limit. The caller supplies the time.
+ */
+public final class ReconnectBackoff {
+  static final long FIRST_RETRY_MS = 5;
+  public static final long LAST_RETRY_MS = 80;
+  public static final long REFUSED_RETRY_MS = 20;
+
+  private static final int WAITED_DIVISOR = 8;
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private final long minDelayMs;
+  private final long maxDelayMs;
+  private long delayMs;
+  private long refusedSinceMs = NEVER;
+  private long notBeforeMs = NEVER;
+  private boolean hasSucceeded;
+
+  /** Creates the backoff for a connection to a master, for which clients are waiting. */
+  public ReconnectBackoff() {
+    this(FIRST_RETRY_MS, LAST_RETRY_MS);
+  }
+
+  public ReconnectBackoff(long minDelayMs, long maxDelayMs) {
+    this.minDelayMs = minDelayMs;
+    this.maxDelayMs = maxDelayMs;
+    this.delayMs = minDelayMs;
+  }
+
+  public boolean isDue(long nowMs) {
+    return nowMs >= notBeforeMs;
+  }
+
+  /** Records a failed attempt. */
+  public void failed(long nowMs) {
+    hasSucceeded = false;
+    notBeforeMs = nowMs + delayMs;
+    delayMs = Math.min(delayMs * 2, maxDelayMs);
+  }
+
+  /** Records the loss of a socket. Only one that has done useful work is replaced at once. */
+  void lost(long nowMs) {
+    if (hasSucceeded) {
+      hasSucceeded = false;
+      atOnce();
+    } else {
+      failed(nowMs);
+    }
+  }
+
+  /** Records that the shard is reachable but may not execute commands now. */
+  public void refused(long nowMs) {
+    notBeforeMs = nowMs + REFUSED_RETRY_MS;
+  }
+
+  /**
+   * Records another refused handshake. A new master accepts it as soon as it has its lease, so the
+   * delay stays a fraction of the time waited so far.
+   *
+   * @return how long the refusals have lasted, in milliseconds
+   */
+  long stillRefused(long nowMs) {
+    refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
+    long waitedMs = nowMs - refusedSinceMs;
+    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, minDelayMs, maxDelayMs);
+    return waitedMs;
+  }
+
+  /** Resets the delay. */
+  public void succeeded() {
+    hasSucceeded = true;
+    refusedSinceMs = NEVER;
+    delayMs = minDelayMs;
+  }
+
+  public void atOnce() {
+    notBeforeMs = NEVER;
+  }
+}

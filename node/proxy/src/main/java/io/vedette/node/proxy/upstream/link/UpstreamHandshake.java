@@ -1,0 +1,82 @@
+package io.vedette.node.proxy.upstream.link;
+
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Writes the handshake of a connection to a shard: the password, the RESP version, and the shard
+ * and epoch whose master the proxy expects. Every command of the handshake must succeed.
+ */
+public final class UpstreamHandshake {
+  private final String proxyName;
+  private final Supplier<String> masterAuth;
+  private final boolean toVedette;
+
+  /**
+   * @param proxyName name of this proxy
+   * @param masterAuth password towards the shards; empty for none
+   * @param toVedette whether the shards know {@link ProxyCommands}; a plain Redis does not
+   */
+  public UpstreamHandshake(String proxyName, Supplier<String> masterAuth, boolean toVedette) {
+    this.proxyName = proxyName;
+    this.masterAuth = masterAuth;
+    this.toVedette = toVedette;
+  }
+
+  /** Writes the handshake for a new connection; returns the number of commands. */
+  public int write(ReplyBuffer out, ShardTarget target, SocketOwner owner) {
+    return login(out, owner) + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
+  }
+
+  /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
+  public Optional<byte[]> muxLogin() {
+    String password = masterAuth.get();
+    return toVedette
+        ? Optional.of(password.isEmpty() ? new byte[0] : CommandText.of("AUTH", password))
+        : Optional.empty();
+  }
+
+  /** Writes the login commands, which any copy accepts; returns their number. */
+  private int login(ReplyBuffer out, SocketOwner owner) {
+    int lines = 0;
+    String password = masterAuth.get();
+    if (!password.isEmpty()) {
+      lines += line(out, "AUTH", password);
+    }
+    // A shard answers HELLO even while a script is running.
+    String version = Integer.toString(owner.protocol());
+    return lines + line(out, "HELLO", version, "SETNAME", owner.clientName(proxyName));
+  }
+
+  /**
+   * Writes the repeated handshake after a refusal; returns the number of commands. It selects
+   * database 0, because a pipelined SELECT may have been refused too.
+   */
+  public int writeAgain(ReplyBuffer out, ShardTarget target) {
+    return sendIdentification(out, target) + line(out, "SELECT", "0");
+  }
+
+  private int sendIdentification(ReplyBuffer out, ShardTarget target) {
+    return toVedette
+        ? line(
+            out,
+            ProxyCommands.VEDETTE,
+            ProxyCommands.PROXY,
+            proxyName,
+            target.shard(),
+            Long.toString(target.epoch()))
+        : 0;
+  }
+
+  private static int line(ReplyBuffer out, String... words) {
+    out.array(words.length);
+    for (String word : words) {
+      out.bulk(word.getBytes(StandardCharsets.ISO_8859_1));
+    }
+    return 1;
+  }
+}

@@ -1,0 +1,53 @@
+package io.vedette.node.proxy.upstream.queue;
+
+import io.vedette.offheap.PagedBytes;
+import java.util.List;
+
+/**
+ * The {@link Requester} for requests that the proxy itself generates. Each request must have a
+ * reply collector.
+ *
+ * @param protocol the RESP version of the replies
+ * @param written records the writes for WAIT
+ */
+public record InternalRequester(int protocol, UnconfirmedWrites written) implements Requester {
+  @Override
+  public byte[] preface() {
+    return null;
+  }
+
+  @Override
+  public void onUndeclaredKeys(List<byte[]> keys) {
+    throw new IllegalStateException("internal requests do not call scripts");
+  }
+
+  @Override
+  public void pauseUntilAnswered() {
+    // Nothing to do: the client for which the request is sent is already waiting.
+  }
+
+  @Override
+  public void mayWaitAt(WaitLocation place) {
+    throw new IllegalStateException("internal requests do not block on keys");
+  }
+
+  @Override
+  public void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+
+  @Override
+  public void onReply(PendingCommand pending, PagedBytes reply) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+
+  @Override
+  public void onBlocked(PendingCommand wait, WaitLocation at) {
+    // Nothing to do: the request's reply collector receives the result.
+  }
+
+  @Override
+  public void onUnblocked(PendingCommand wait) {
+    // Nothing to do: the request's reply collector receives the result.
+  }
+}

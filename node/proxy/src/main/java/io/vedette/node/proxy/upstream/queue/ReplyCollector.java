@@ -1,0 +1,7 @@
+package io.vedette.node.proxy.upstream.queue;
+
+/** Receives the replies to the per-shard requests of a command, to merge them into one reply. */
+public interface ReplyCollector {
+  /** Receives the reply to one subrequest. */
+  void onPart(int index, byte[] bytes, int from, int to);
+}

@@ -1,0 +1,49 @@
+package io.vedette.node.proxy.upstream.queue;
+
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.resp.WaitingStatus;
+import java.util.List;
+import java.util.Map;
+
+/** The sender of commands on an upstream connection: a client session or the proxy itself. */
+public interface Requester {
+  /** Returns the RESP version of the requester's replies. */
+  int protocol();
+
+  /** Returns the record of the requester's writes, for WAIT. */
+  UnconfirmedWrites written();
+
+  /** Returns the request to send directly before the next command; null for none. */
+  byte[] preface();
+
+  /** Records that a transaction was aborted because its scripts need these undeclared keys. */
+  void onUndeclaredKeys(List<byte[]> keys);
+
+  /** Whether the request may block on keys although its client has disconnected. */
+  default boolean hasAbandoned(PendingCommand pending) {
+    return false;
+  }
+
+  /** Delays further commands until all earlier ones are answered. */
+  void pauseUntilAnswered();
+
+  /**
+   * Pauses like {@link #pauseUntilAnswered}, because the last command may block at the given
+   * location.
+   */
+  void mayWaitAt(WaitLocation at);
+
+  void onReply(PendingCommand pending, byte[] bytes, int from, int to);
+
+  /** Delivers a large reply. The receiver must retain it to keep it. */
+  void onReply(PendingCommand pending, PagedBytes reply);
+
+  /** Receives the {@linkplain WaitingStatus pinned arguments} of a command that has blocked. */
+  default void onArgumentsPinned(PendingCommand wait, Map<Integer, String> pinned) {}
+
+  /** Called when a shard reports that a command has blocked. */
+  void onBlocked(PendingCommand wait, WaitLocation at);
+
+  /** Called when a command is no longer blocked. */
+  void onUnblocked(PendingCommand wait);
+}

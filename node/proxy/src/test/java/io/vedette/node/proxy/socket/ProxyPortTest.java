@@ -1,0 +1,288 @@
+package io.vedette.node.proxy.socket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.http.metrics.MetricSet;
+import io.vedette.node.proxy.ProxyPorts;
+import io.vedette.node.proxy.ScriptedShard;
+import io.vedette.node.proxy.SocketClient;
+import io.vedette.node.proxy.client.InFlightWindow;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotRange;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.Transport;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the proxy on a real port, with real connections to scripted shards. */
+@Timeout(120)
+class ProxyPortTest {
+  private final List<ScriptedShard> shards = new ArrayList<>();
+  private ProxyPort proxy;
+
+  @BeforeEach
+  void twoShards() throws Exception {
+    shards.add(new ScriptedShard());
+    shards.add(new ScriptedShard());
+    proxy = ProxyPorts.open(0, 1);
+    proxy.onTopology(ProxyPorts.topology(shards, 1));
+    // Wait for the event loop to learn the topology. This key is on the first shard, so the second
+    // stays unused.
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      await().until(() -> client.ask("GET bar").equals("$-1"));
+    }
+  }
+
+  @AfterEach
+  void end() {
+    proxy.close();
+    shards.forEach(ScriptedShard::close);
+  }
+
+  @Test
+  void theHandshakeComesBeforeTheFirstCommand() throws IOException {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
+    }
+    ScriptedShard shard = shardOf("foo");
+    assertThat(shard.received)
+        .containsExactly(
+            "AUTH secret",
+            "HELLO 2 SETNAME proxy:proxy-1",
+            "VEDETTE PROXY proxy-1 shard-1 1",
+            "VEDETTE LOCKS",
+            "VEDETTE CONFIRM",
+            "VEDETTE READFROM",
+            "VEDETTE LIMITS",
+            "VEDETTE VERSION",
+            "VEDETTE HANDOVER",
+            "SET foo 1");
+  }
+
+  @Test
+  void reportsItsMetrics() throws Exception {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
+      assertThat(proxy.readinessProblems()).isEmpty();
+      String told =
+          new String(
+              proxy.reportStats(new MetricSet()).get().answer().body(), StandardCharsets.UTF_8);
+      assertThat(told)
+          .contains("vedette_proxy_connected_clients 1.0\n", "vedette_proxy_shards 2.0\n")
+          .doesNotContain("vedette_proxy_commands_total 0.0\n");
+    }
+  }
+
+  @Test
+  void repliesComeInTheOrderOfTheCommandsOverShards() throws IOException {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      StringBuilder commands = new StringBuilder();
+      for (int i = 0; i < 500; i++) {
+        commands.append("SET key:").append(i).append(" v").append(i).append("\r\nPING\r\n");
+        commands.append("GET key:").append(i).append("\r\n");
+      }
+      client.send(commands.toString());
+      for (int i = 0; i < 500; i++) {
+        assertThat(client.reply()).isEqualTo("+OK");
+        assertThat(client.reply()).isEqualTo("+PONG");
+        assertThat(client.reply()).isEqualTo("v" + i);
+      }
+    }
+    assertThat(shards).allMatch(shard -> shard.received.size() > 300);
+  }
+
+  @Test
+  void clientsThatComeBeforeThePortIsReadyAreServed() throws Exception {
+    int port = ProxyPorts.free();
+    List<SocketClient> clients = new ArrayList<>();
+    FutureTask<Void> connecting = new FutureTask<>(connectAsSoonAsPossible(port, clients));
+    Thread.ofPlatform().start(connecting);
+    try (ProxyPort young = ProxyPorts.open(port, 1)) {
+      assertThat(young.port()).isEqualTo(port);
+      connecting.get();
+      for (SocketClient client : clients) {
+        assertThat(client.reply()).isEqualTo("+PONG");
+      }
+    } finally {
+      for (SocketClient client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  /** Unanswered commands were not executed, so clients can safely retry them. */
+  @Test
+  void aStoppingProxyAnswersTheCommandsThatItHasAccepted() throws Exception {
+    ScriptedShard shard = shardOf("foo");
+    ProxyPort ending = ProxyPorts.open(0, 1);
+    ending.onTopology(ProxyPorts.topology(shards, 1));
+    try (SocketClient idle = new SocketClient(ending.port());
+        SocketClient busy = new SocketClient(ending.port())) {
+      assertThat(idle.ask("PING")).isEqualTo("+PONG");
+      FutureTask<Integer> writing = new FutureTask<>(() -> writesUntilTheEnd(busy));
+      Thread.ofVirtual().start(writing);
+      await().until(() -> shard.received.contains("SET foo 10"));
+      ending.close();
+      assertThat(idle.reply()).isNull();
+      int writes = writing.get();
+      assertThat(shard.received).contains("SET foo " + (writes - 1));
+      assertThat(shard.received).doesNotContain("SET foo " + writes);
+    }
+  }
+
+  /** Both proxies run in one process, which makes no difference to the kernel. */
+  @Test
+  void aNewProxyTakesOverThePortAndClientsWithTheirSessionState() throws Exception {
+    Optional<SocketHandoffChannel.Listener> acceptor = SocketHandoffChannel.open(Transport.best());
+    assumeThat(acceptor).as("a transport that can give sockets away").isPresent();
+    ProxyPort old = ProxyPorts.open(0, 2);
+    old.onTopology(ProxyPorts.topology(shards, 1));
+    try (SocketClient client = new SocketClient(old.port());
+        SocketClient amid = new SocketClient(old.port());
+        ProxyPort young = ProxyPorts.create(old.port(), 2, "")) {
+      await().until(() -> client.ask("SET foo 1").equals("+OK"));
+      old.onTopology(ProxyPorts.topology(shards, 2));
+      await().until(() -> client.ask("SET foo 1").equals("+OK"));
+      assertThat(client.ask("SELECT 3")).isEqualTo("+OK");
+      assertThat(client.ask("CLIENT SETNAME somebody")).isEqualTo("+OK");
+      String id = client.ask("CLIENT ID");
+      assertThat(amid.ask("MULTI")).isEqualTo("+OK");
+      young.onTopology(ProxyPorts.topology(shards, 2));
+      assertThat(young.awaitMasters(10_000)).isTrue();
+      old.share(acceptor.get().path().toString());
+      young.listenForTakeover();
+      HandoffReceiver.expect(acceptor.get(), young);
+      FutureTask<Void> ending =
+          new FutureTask<>(
+              () -> {
+                old.closeAfterTakeover();
+                return null;
+              });
+      Thread.ofPlatform().start(ending);
+      await().until(() -> !young.clients().isEmpty());
+      assertThat(client.ask("CLIENT GETNAME")).isEqualTo("somebody");
+      assertThat(client.ask("CLIENT ID")).isEqualTo(id);
+      shardOf("foo").received.clear();
+      assertThat(client.ask("SET foo 2")).isEqualTo("+OK");
+      assertThat(shardOf("foo").received).contains("SELECT 3", "SET foo 2");
+      assertThat(amid.ask("DISCARD")).isEqualTo("+OK");
+      ending.get();
+      assertThat(amid.ask("PING")).isEqualTo("+PONG");
+      try (SocketClient next = new SocketClient(young.port())) {
+        assertThat(next.ask("PING")).isEqualTo("+PONG");
+      }
+    }
+  }
+
+  private static int writesUntilTheEnd(SocketClient client) {
+    int writes = 0;
+    try {
+      while ("+OK".equals(client.ask("SET foo " + writes))) {
+        writes++;
+      }
+    } catch (IOException e) {
+      // The client sent another command before it noticed the close.
+    }
+    return writes;
+  }
+
+  private static Callable<Void> connectAsSoonAsPossible(int port, List<SocketClient> clients) {
+    return () -> {
+      while (clients.size() < 100) {
+        try {
+          SocketClient client = new SocketClient(port);
+          clients.add(client);
+          client.send("PING\r\n");
+        } catch (ConnectException e) {
+          Thread.onSpinWait();
+        }
+      }
+      return null;
+    };
+  }
+
+  @Test
+  void onlyReadsAreRetriedWhenAConnectionBreaks() throws IOException {
+    ScriptedShard shard = shardOf("foo");
+    shard.put("foo", "old");
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("GET foo")).isEqualTo("old");
+      shard.silent = true;
+      client.send("GET foo\r\nSET foo new\r\n");
+      await().until(() -> shard.count("GET foo") == 2 && shard.count("SET foo new") == 1);
+      shard.silent = false;
+      shard.breakConnections();
+      assertThat(client.reply()).isEqualTo("old");
+      assertThat(client.reply()).startsWith("-UNKNOWN The master of shard-1 failed");
+      assertThat(client.ask("SET foo newer")).isEqualTo("+OK");
+      assertThat(client.ask("GET foo")).isEqualTo("newer");
+    }
+    assertThat(shard.count("SET foo new")).isEqualTo(1);
+  }
+
+  @Test
+  void commandsWaitForTheNewMasterWhileTheOldOneRefusesConnections() throws Exception {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
+      shards.get(1).close();
+      client.send("SET foo 2\r\nGET foo\r\n");
+      try (ScriptedShard successor = new ScriptedShard()) {
+        shards.set(1, successor);
+        proxy.onTopology(ProxyPorts.topology(shards, 2));
+        assertThat(client.reply()).isEqualTo("+OK");
+        assertThat(client.reply()).isEqualTo("2");
+        assertThat(successor.received).contains("VEDETTE PROXY proxy-1 shard-1 2");
+      }
+    }
+  }
+
+  @Test
+  void aClientThatNeverReadsIsNotReadFrom() throws Exception {
+    ScriptedShard shard = shardOf("foo");
+    shard.put("foo", "x".repeat(1 << 20));
+    try (SocketClient greedy = new SocketClient(proxy.port());
+        SocketClient other = new SocketClient(proxy.port())) {
+      greedy.send("GET foo\r\n".repeat(400));
+      await().until(() -> shard.count("GET foo") >= InFlightWindow.FIRST_COMMANDS);
+      for (int i = 0; i < 100; i++) {
+        assertThat(other.ask("SET foo" + i + " 1")).isEqualTo("+OK");
+      }
+      assertThat(shard.count("GET foo")).isLessThan(200);
+      for (int i = 0; i < 400; i++) {
+        assertThat(greedy.reply()).hasSize(1 << 20);
+      }
+    }
+  }
+
+  @Test
+  void closingEndsClientsAndFreesThePort() throws Exception {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("PING")).isEqualTo("+PONG");
+      int port = proxy.port();
+      proxy.close();
+      assertThat(client.reply()).isNull();
+      assertThatThrownBy(() -> new SocketClient(port)).isInstanceOf(ConnectException.class);
+      proxy = ProxyPorts.open(port, 1);
+      assertThat(proxy.port()).isEqualTo(port);
+    }
+  }
+
+  /** The shard of that key: {@code foo} is in the upper half of the slots. */
+  private ScriptedShard shardOf(String key) {
+    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII), 0, key.length());
+    return shards.get(slot <= SlotRange.even(0, 2).last() ? 0 : 1);
+  }
+}

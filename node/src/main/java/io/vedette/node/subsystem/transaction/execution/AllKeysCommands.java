@@ -1,0 +1,109 @@
+package io.vedette.node.subsystem.transaction.execution;
+
+import io.vedette.node.subsystem.transaction.isolation.KeyPatterns;
+import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
+import io.vedette.node.subsystem.transaction.workspace.ScanPage;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.ScanOptions;
+import io.vedette.store.keyspace.table.ClusterCursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Executes the commands of a transaction that list, count, flush or swap keys. Each shard that such
+ * a command reads is locked as a whole until the transaction ends.
+ */
+final class AllKeysCommands {
+  private final CommandDispatcher dispatcher;
+  private final RandomGenerator random;
+
+  AllKeysCommands(CommandDispatcher dispatcher, RandomGenerator random) {
+    this.dispatcher = dispatcher;
+    this.random = random;
+  }
+
+  PendingReply submit(TransactionCommand command) {
+    // Evict the local copies of other shards' keys: the coordinator would list them as its own
+    // keys, and a flush makes them outdated.
+    dispatcher.values.evictAll();
+    if (command.spec().name().equals("scan")) {
+      return scan(command);
+    }
+    int slot = KeyPatterns.onlySlot(command.call().keyPattern());
+    List<String> shards =
+        slot == KeyPatterns.ANY_SLOT
+            ? dispatcher.steps.shardsWithSlots()
+            : List.of(shardOf(slot).name());
+    shards.forEach(shard -> dispatcher.branches.of(shard).lockWholeShard());
+    List<PendingReply> replies = shards.stream().map(shard -> submitTo(shard, command)).toList();
+    return command.spec().name().equals("randomkey")
+        ? chooseOne(replies)
+        : new PendingReply(replies);
+  }
+
+  private Shard shardOf(int slot) {
+    return dispatcher.steps.topology().shardOfSlot(slot).orElseThrow();
+  }
+
+  private PendingReply submitTo(String shard, TransactionCommand command) {
+    Branch branch = dispatcher.branches.of(shard);
+    branch.lockWholeShard();
+    if (branch instanceof RemoteBranch remote) {
+      dispatcher.discardPredictions(remote);
+    }
+    return dispatcher.submitTo(branch, command);
+  }
+
+  private PendingReply chooseOne(List<PendingReply> replies) {
+    dispatcher.awaitAll();
+    List<PendingReply> keys =
+        replies.stream().filter(reply -> !CommandSplitter.isNull(reply.bytes())).toList();
+    return keys.isEmpty() ? replies.getFirst() : keys.get(random.nextInt(keys.size()));
+  }
+
+  /** Scans one page of one shard. The cursors are those of a SCAN through the proxy. */
+  private PendingReply scan(TransactionCommand command) {
+    long cursor;
+    try {
+      cursor = ScanOptions.cursor(command.call().text(1));
+    } catch (CommandError e) {
+      return PendingReply.ofError(e.getMessage());
+    }
+    Topology topology = dispatcher.steps.topology();
+    int counter = ClusterCursor.migrationCounter(topology);
+    cursor = ClusterCursor.isOutdated(cursor, counter) ? 0 : cursor;
+    int index = ClusterCursor.shard(cursor) % topology.shards().size();
+    long inShard = ClusterCursor.inShard(cursor);
+    int end = topology.shards().size();
+    int slot = KeyPatterns.onlySlot(command.call().keyPattern());
+    if (slot != KeyPatterns.ANY_SLOT) {
+      int owner = topology.shards().indexOf(shardOf(slot));
+      inShard = owner == index ? inShard : 0;
+      index = owner;
+      end = owner + 1;
+    }
+    List<byte[]> words = new ArrayList<>(command.call().words());
+    words.set(1, RespArrayBuilder.bytes(Long.toUnsignedString(inShard)));
+    PendingReply reply =
+        submitTo(
+            topology.shards().get(index).name(),
+            new TransactionCommand(command.call().withArguments(words), command.spec(), List.of()));
+    if (!reply.isComplete()) {
+      dispatcher.awaitAll();
+    }
+    if (reply.bytes()[0] == '-') {
+      return reply;
+    }
+    ScanPage page = ScanPage.of(reply.bytes());
+    ReplyBuffer out = new ReplyBuffer();
+    out.array(2);
+    out.bulkLong(ClusterCursor.next(index, page.cursor(), end, counter));
+    out.raw(page.keys());
+    return PendingReply.of(out.toByteArray());
+  }
+}

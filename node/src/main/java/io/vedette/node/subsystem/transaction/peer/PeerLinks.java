@@ -1,0 +1,356 @@
+package io.vedette.node.subsystem.transaction.peer;
+
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends messages to the masters of other shards, over one connection to each.
+ *
+ * <p>All messages that are queued between two flushes leave in one write, as {@code VEDETTE PEER
+ * <from> <MORE|LAST> <chunk>} commands that have no reply unless they fail. A connection opens with
+ * {@code VEDETTE PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent.
+ * When a connection fails, its messages are dropped and the failure is reported. Confined to the
+ * shard's thread.
+ */
+public final class PeerLinks {
+  public static final String HELLO = "HELLO";
+  static final String MORE = "MORE";
+  public static final String LAST = "LAST";
+
+  /** The reply to {@link #HELLO} ends with this version. A peer at feature level 1 checks it. */
+  public static final char VERSION = '2';
+
+  /** Timeouts allow for large messages to travel and to be applied at this rate. */
+  public static final long MIN_BYTES_PER_MS = 10_000;
+
+  /**
+   * The size of the chunks in which messages are sent; below the smallest {@code
+   * proto-max-bulk-len}.
+   */
+  private static final int CHUNK_BYTES = 512 * 1024;
+
+  private static final long MAX_UNSENT_BYTES = 2 * TransactionErrors.MAX_SHIPPED_BYTES;
+  private static final long BACKLOGGED_BYTES = 16L << 20;
+  private static final long RECONNECT_MS = 10;
+  private static final long HEARTBEAT_MS = 500;
+  private static final long REPLY_TIMEOUT_MS = 2_000;
+  private static final int MAX_OVERDUE_TICKS = 2;
+  private static final long IDLE_TIMEOUT_MS = 30_000;
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final String self;
+  private final PeerConnector connector;
+  private final Supplier<byte[]> login;
+  private final LongSupplier nowMs;
+  private final Runnable flushWanted;
+  private final Consumer<String> failed;
+  private final Map<String, Link> links = new LinkedHashMap<>();
+  private final List<Link> dirty = new ArrayList<>();
+  private Topology topology = Topology.none();
+
+  /**
+   * Creates the links of one shard.
+   *
+   * @param login supplies the AUTH command, or no bytes
+   * @param flushWanted asks for a call of {@link #flush}
+   * @param failed gets the name of a shard to which messages may have been lost
+   */
+  public PeerLinks(
+      String self,
+      PeerConnector connector,
+      Supplier<byte[]> login,
+      LongSupplier nowMs,
+      Runnable flushWanted,
+      Consumer<String> failed) {
+    this.self = self;
+    this.connector = connector;
+    this.login = login;
+    this.nowMs = nowMs;
+    this.flushWanted = flushWanted;
+    this.failed = failed;
+  }
+
+  /** Queues a message for the next flush. */
+  public void send(String shard, PeerMessage message) {
+    markDirty(queue(shard, message));
+  }
+
+  /** Queues a message that can wait for other messages to the shard, or for the next tick. */
+  public void sendLazily(String shard, PeerMessage message) {
+    queue(shard, message);
+  }
+
+  private Link queue(String shard, PeerMessage message) {
+    Link link = links.computeIfAbsent(shard, Link::new);
+    link.queued.writeBytes(message.encode());
+    if (message.isReply()) {
+      // Reconnect at once to send a reply. The coordinator that awaits it is alive, and would hold
+      // its locks until a timeout if the reply were dropped.
+      link.reconnectAtMs = Long.MIN_VALUE;
+    }
+    return link;
+  }
+
+  private void markDirty(Link link) {
+    if (!link.isDirty) {
+      link.isDirty = true;
+      dirty.add(link);
+      flushWanted.run();
+    }
+  }
+
+  public void flush() {
+    for (int i = 0; i < dirty.size(); i++) {
+      dirty.get(i).isDirty = false;
+      dirty.get(i).flush();
+    }
+    dirty.clear();
+  }
+
+  /** Drops the connections to masters that were replaced. */
+  public void onTopology(Topology topology) {
+    this.topology = topology;
+    for (Link link : links.values()) {
+      if (link.connection != null
+          && !link.endpoint.equals(topology.masterOf(link.shard).orElse(null))) {
+        link.fail();
+      }
+      link.reconnectAtMs = Long.MIN_VALUE;
+    }
+  }
+
+  public void tick() {
+    for (Link link : links.values()) {
+      link.tick();
+    }
+  }
+
+  /** Whether no connection is open and no message waits. */
+  public boolean isIdle() {
+    return links.values().stream()
+        .allMatch(link -> link.connection == null && link.queued.size() == 0);
+  }
+
+  /** Whether so much waits to be sent to a shard that large messages should be held back. */
+  public boolean isBacklogged(String shard) {
+    Link link = links.get(shard);
+    return link != null && link.backlogBytes() > BACKLOGGED_BYTES;
+  }
+
+  /**
+   * Returns the round-trip time to the most distant master, rounded down. It uses each link's
+   * shortest round trip, because longer ones include queueing time.
+   */
+  public long maxRoundTripMs() {
+    long longest = 0;
+    for (Link link : links.values()) {
+      longest = Math.max(longest, link.minRoundTripMs == Long.MAX_VALUE ? 0 : link.minRoundTripMs);
+    }
+    return longest;
+  }
+
+  /** Drops all connections and messages. */
+  public void close() {
+    links.values().forEach(Link::disconnect);
+    links.clear();
+    dirty.clear();
+  }
+
+  private byte[] command(String type, byte[] argument) {
+    RespArrayBuilder words =
+        new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.PEER);
+    return words.add(self).add(type).add(argument).toBytes();
+  }
+
+  private final class Link {
+    private final String shard;
+    private ByteArrayOutputStream queued = new ByteArrayOutputStream();
+    private PeerConnector.Connection connection;
+    private Endpoint endpoint;
+
+    /** Counts connections, so that events of an earlier one are recognized. */
+    private int generation;
+
+    /**
+     * Whether the handshake is complete. No message is sent earlier, because request size limits
+     * are low before AUTH.
+     */
+    private boolean isOpen;
+
+    private int awaitedReplies;
+    private long helloAtMs;
+    private long replyDeadlineMs;
+    private long bytesSinceHello;
+    private int overdueTicks;
+
+    private long usedAtMs;
+    private long reconnectAtMs = Long.MIN_VALUE;
+    private boolean isDirty;
+    private long minRoundTripMs = Long.MAX_VALUE;
+    private String lastError = "";
+
+    Link(String shard) {
+      this.shard = shard;
+    }
+
+    void flush() {
+      if (queued.size() == 0) {
+        return;
+      }
+      if (connection == null) {
+        connect();
+      } else if (backlogBytes() > MAX_UNSENT_BYTES) {
+        fail();
+      } else if (isOpen) {
+        write();
+      }
+    }
+
+    long backlogBytes() {
+      return queued.size() + (connection == null ? 0 : connection.unsentBytes());
+    }
+
+    private void write() {
+      byte[] bytes = queued.toByteArray();
+      clearQueue();
+      usedAtMs = nowMs.getAsLong();
+      bytesSinceHello += bytes.length;
+      PeerConnector.Connection open = connection;
+      for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
+        int to = Math.min(bytes.length, from + CHUNK_BYTES);
+        open.send(command(to == bytes.length ? LAST : MORE, Arrays.copyOfRange(bytes, from, to)));
+      }
+    }
+
+    private void clearQueue() {
+      if (queued.size() > CHUNK_BYTES) {
+        queued = new ByteArrayOutputStream();
+      }
+      queued.reset();
+    }
+
+    private void connect() {
+      endpoint = topology.masterOf(shard).orElse(null);
+      usedAtMs = nowMs.getAsLong();
+      if (endpoint == null || usedAtMs < reconnectAtMs) {
+        clearQueue();
+        failed.accept(shard);
+        return;
+      }
+      connection = connector.connect(endpoint, new Events(generation));
+      byte[] auth = login.get();
+      if (auth.length > 0) {
+        awaitedReplies++;
+        connection.send(auth);
+      }
+      sendHello();
+    }
+
+    private void sendHello() {
+      helloAtMs = nowMs.getAsLong();
+      replyDeadlineMs = helloAtMs + REPLY_TIMEOUT_MS + bytesSinceHello / MIN_BYTES_PER_MS;
+      bytesSinceHello = 0;
+      overdueTicks = 0;
+      awaitedReplies++;
+      connection.send(command(HELLO, RespArrayBuilder.bytes(shard)));
+    }
+
+    /** Handles the peer's replies, which are always a status or an error. */
+    private void onReceived(String text) {
+      int error = text.indexOf('-');
+      if (error >= 0) {
+        String reason = text.substring(error + 1).lines().findFirst().orElse("");
+        if (!reason.equals(lastError)) {
+          lastError = reason;
+          LOG.info("{} at {} refused cross-shard transactions: {}", shard, endpoint, reason);
+        }
+        fail();
+        return;
+      }
+      awaitedReplies -= (int) text.chars().filter(c -> c == '\n').count();
+      if (awaitedReplies == 0) {
+        minRoundTripMs = Math.min(minRoundTripMs, nowMs.getAsLong() - helloAtMs);
+      }
+      if (!isOpen && awaitedReplies == 0) {
+        isOpen = true;
+        markDirty(this);
+      }
+    }
+
+    void tick() {
+      long currentMs = nowMs.getAsLong();
+      // Allow a few more ticks after the deadline: if this thread has stalled, the reply may be
+      // waiting unread.
+      if (awaitedReplies > 0 && currentMs > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
+        fail();
+      } else if (isOpen
+          && awaitedReplies == 0
+          && bytesSinceHello > 0
+          && currentMs - helloAtMs >= HEARTBEAT_MS) {
+        sendHello();
+      } else if (isOpen && queued.size() == 0 && currentMs - usedAtMs > IDLE_TIMEOUT_MS) {
+        disconnect();
+      }
+      if (queued.size() > 0) {
+        markDirty(this);
+      }
+    }
+
+    void fail() {
+      disconnect();
+      reconnectAtMs = nowMs.getAsLong() + RECONNECT_MS;
+      failed.accept(shard);
+    }
+
+    void disconnect() {
+      generation++;
+      isOpen = false;
+      minRoundTripMs = Long.MAX_VALUE;
+      awaitedReplies = 0;
+      bytesSinceHello = 0;
+      clearQueue();
+      PeerConnector.Connection open = connection;
+      connection = null;
+      if (open != null) {
+        open.close();
+      }
+    }
+
+    private final class Events implements PeerConnector.Listener {
+      private final int ofGeneration;
+
+      Events(int ofGeneration) {
+        this.ofGeneration = ofGeneration;
+      }
+
+      @Override
+      public void onReceived(byte[] bytes) {
+        if (ofGeneration == generation) {
+          Link.this.onReceived(RespArrayBuilder.text(bytes));
+        }
+      }
+
+      @Override
+      public void onClosed() {
+        if (ofGeneration == generation) {
+          fail();
+        }
+      }
+    }
+  }
+}

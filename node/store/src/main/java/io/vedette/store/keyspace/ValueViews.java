@@ -1,8 +1,0 @@
-package io.vedette.store.keyspace;
-
-/** Finds the value in an entry of any type but packed strings. */
-@FunctionalInterface
-public interface ValueViews {
-  /** Returns the entry's value object, or a view if the entry is packed. */
-  Value of(Object entry);
-}

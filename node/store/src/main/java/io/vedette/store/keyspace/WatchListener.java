@@ -1,8 +1,0 @@
-package io.vedette.store.keyspace;
-
-/** A client whose transaction must fail when a watched key changes. */
-@FunctionalInterface
-public interface WatchListener {
-  /** A watched key has changed; may be called more than once. */
-  void watchedKeyChanged();
-}

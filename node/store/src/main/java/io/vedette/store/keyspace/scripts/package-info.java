@@ -1,0 +1,2 @@
+/** The scripts and function libraries that are stored with the data. */
+package io.vedette.store.keyspace.scripts;

@@ -1,0 +1,208 @@
+package io.vedette.store.keyspace.value;
+
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.rdb.RdbFormat;
+import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.keyspace.layout.SplitBytes;
+import java.util.Arrays;
+
+/**
+ * A string value that is large or grows in place. A small one is an array with spare capacity. A
+ * large one is {@link PagedBytes} or {@link SplitBytes}.
+ */
+public final class StringValue implements Value {
+  private static final int OBJECT_BYTES = 24;
+  private static final byte[] NOTHING = {};
+
+  /** A {@code byte[]}, {@link PagedBytes} or {@link SplitBytes}. */
+  private Object content;
+
+  private int length;
+
+  /**
+   * @param bytes the backing array, which is not copied unless the content is large
+   * @param length the length of the content
+   */
+  public StringValue(byte[] bytes, int length) {
+    replace(bytes, length);
+  }
+
+  /**
+   * @param pages the content; this value takes over the caller's reference
+   */
+  public StringValue(PagedBytes pages) {
+    store(pages, pages.length());
+  }
+
+  /**
+   * @param split the content, which is not copied
+   */
+  public StringValue(SplitBytes split) {
+    store(split, split.length());
+  }
+
+  /** Returns the off-heap content; null if the content is on the heap. */
+  public PagedBytes pages() {
+    return content instanceof PagedBytes pages ? pages : null;
+  }
+
+  /** Whether the content is not in a single array. */
+  public boolean isLarge() {
+    return !(content instanceof byte[]);
+  }
+
+  /**
+   * Returns an array whose first {@link #length} bytes are the content. This is the backing array
+   * of a small string, and a copy of a large one.
+   */
+  public byte[] bytes() {
+    return content instanceof byte[] bytes ? bytes : toByteArray();
+  }
+
+  /**
+   * Converts the content to pieces on the heap, which allow access to any byte in constant time.
+   * The caller may overwrite bytes, but must not change the length.
+   */
+  public SplitBytes split() {
+    if (content instanceof PagedBytes pages) {
+      SplitBytes split = SplitBytes.ofZeros(length);
+      byte[] piece = new byte[SplitBytes.PIECE_BYTES];
+      for (int at = 0; at < length; at += piece.length) {
+        int count = Math.min(piece.length, length - at);
+        pages.copyTo(at, piece, 0, count);
+        split.write(at, piece, 0, count);
+      }
+      store(split, length);
+    } else if (content instanceof byte[] bytes) {
+      store(SplitBytes.copyOf(bytes, 0, length), length);
+    }
+    return (SplitBytes) content;
+  }
+
+  /** A copy of the content. */
+  public byte[] toByteArray() {
+    return switch (content) {
+      case PagedBytes pages -> pages.toByteArray();
+      case SplitBytes split -> split.toByteArray();
+      default -> Arrays.copyOf((byte[]) content, length);
+    };
+  }
+
+  /** Releases the off-heap memory. The value must not be used afterwards. */
+  public void end() {
+    if (content instanceof PagedBytes) {
+      store(NOTHING, 0);
+    }
+  }
+
+  public int length() {
+    return length;
+  }
+
+  /** Writes bytes at an offset, padding with zeros if it is beyond the end. */
+  public void write(int at, byte[] source, int offset, int count) {
+    int end = Math.addExact(at, count);
+    if (content instanceof PagedBytes pages && pages.isUnshared()) {
+      pages.write(at, source, offset, count);
+    } else if (content instanceof byte[] bytes && !SplitBytes.isLarge(end)) {
+      if (end > bytes.length) {
+        // Add spare capacity only if the string had content: a new one is unlikely to grow again.
+        int capacity = length == 0 ? end : Math.min(2 * end, SplitBytes.MAX_UNSPLIT_BYTES);
+        content = Arrays.copyOf(bytes, capacity);
+      }
+      System.arraycopy(source, offset, content, at, count);
+    } else if (length == 0) {
+      SplitBytes split = SplitBytes.ofZeros(end);
+      split.write(at, source, offset, count);
+      store(split, end);
+    } else {
+      split().write(at, source, offset, count);
+    }
+    length = Math.max(length, end);
+  }
+
+  /**
+   * Replaces the content.
+   *
+   * @param updated the new backing array, which must be zero after the content. It is not copied
+   *     unless the content is large.
+   * @param bytesOfContent the length of the content
+   */
+  public void replace(byte[] updated, int bytesOfContent) {
+    boolean isLarge = SplitBytes.isLarge(bytesOfContent);
+    store(isLarge ? SplitBytes.copyOf(updated, 0, bytesOfContent) : updated, bytesOfContent);
+  }
+
+  private void store(Object newContent, int bytesOfContent) {
+    if (content instanceof PagedBytes pages) {
+      pages.release();
+    }
+    content = newContent;
+    length = bytesOfContent;
+  }
+
+  @Override
+  public ValueType type() {
+    return ValueType.STRING;
+  }
+
+  @Override
+  public String encoding() {
+    return "raw";
+  }
+
+  @Override
+  public long elements() {
+    return length;
+  }
+
+  @Override
+  public long memoryBytes() {
+    if (content instanceof byte[] bytes) {
+      return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);
+    }
+    return OBJECT_BYTES
+        + (content instanceof PagedBytes pages ? pages.memoryBytes() : split().memoryBytes());
+  }
+
+  @Override
+  public Value copy() {
+    return switch (content) {
+      case PagedBytes pages -> new StringValue(pages.retain());
+      case SplitBytes split -> new StringValue(split.copy());
+      default -> new StringValue(toByteArray(), length);
+    };
+  }
+
+  @Override
+  public void digestInto(EntryDigest digest) {
+    digest.mix(bytes(), 0, length);
+  }
+
+  /**
+   * Returns a view for a snapshot. For a small string, it is valid only until the string changes.
+   * The view of a {@linkplain #isLarge large} string stays valid.
+   */
+  @Override
+  public FrozenValue freeze() {
+    if (content instanceof PagedBytes pages) {
+      return new FrozenPages(pages.retain());
+    }
+    if (content instanceof SplitBytes split) {
+      return new FrozenSplitBytes(split);
+    }
+    return new FrozenValue() {
+      @Override
+      public int rdbType() {
+        return RdbFormat.TYPE_STRING;
+      }
+
+      @Override
+      public boolean writeSome(RdbWriter out, int budgetBytes) {
+        out.writeString(bytes(), 0, length);
+        return false;
+      }
+    };
+  }
+}

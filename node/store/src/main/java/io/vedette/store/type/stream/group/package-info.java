@@ -1,0 +1,2 @@
+/** Consumer groups and their pending entries. */
+package io.vedette.store.type.stream.group;
