@@ -191,6 +191,37 @@ class ArchitectureTest {
                 "io.vedette.node.copy..", "io.vedette.node.process..", "io.vedette.node.proxy.."));
   }
 
+  /** These classes are public only so that the keyspace's packages can share them. */
+  @Test
+  void onlyTheKeyspaceTouchesItsTables() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage("io.vedette.store.keyspace..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                ".*\\.keyspace\\.table\\.(EntryTable|Segment|EntrySlots|SlabAllocator|EntrySlab)"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replication.master, replication.replica",
+    "replication.replica, replication.master",
+    "subsystem.transaction.participant, subsystem.transaction.coordinator",
+    "subsystem.transaction.coordinator, subsystem.transaction.participant",
+    "upstream.subscription, upstream.queue"
+  })
+  void separateConcernsDoNotDependOnEachOther(String one, String other) {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(".." + one)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(".." + other));
+  }
+
   /** A closure hides the protocol, and lets one actor run on the state of another. */
   @Test
   void actorMessagesCarryNoClosures() {
@@ -228,18 +259,6 @@ class ArchitectureTest {
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of());
     return Stream.concat(Stream.of(first), rest.stream()).toList();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"master, replica", "replica, master"})
-  void theTwoSidesOfReplicationDoNotDependOnEachOther(String side, String other) {
-    check(
-        noClasses()
-            .that()
-            .resideInAPackage("..subsystem.replication." + side)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("..subsystem.replication." + other));
   }
 
   @Test

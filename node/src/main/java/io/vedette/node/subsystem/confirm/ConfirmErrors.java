@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.confirm;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import java.util.Locale;
 
 /** The errors for writes that cannot be confirmed. */
 final class ConfirmErrors {
@@ -31,7 +32,10 @@ final class ConfirmErrors {
 
   /** Returns the end of the error for a reply that has waited too long. */
   static String late(ConfirmPolicy policy, long timeoutMs) {
-    return "confirm-writes (%s) was not met within %s ms. Its writes may be lost."
-        .formatted(policy.word(), timeoutMs);
+    return String.format(
+        Locale.ROOT,
+        "confirm-writes (%s) was not met within %d ms. Its writes may be lost.",
+        policy.word(),
+        timeoutMs);
   }
 }

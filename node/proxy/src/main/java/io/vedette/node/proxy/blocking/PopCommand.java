@@ -20,8 +20,6 @@ import java.util.Set;
 final class PopCommand {
   private static final Set<String> OF_LISTS =
       Set.of("blpop", "brpop", "blmpop", "blmove", "blmovem", "brpoplpush");
-  private static final Set<String> OF_SORTED_SETS =
-      Set.of("bzpopmin", "bzpopmax", "bzmpop", "bzmove");
 
   private static final Set<String> MOVES = Set.of("blmove", "blmovem", "brpoplpush", "bzmove");
   private static final int FIRST_SIDE = 3;

@@ -9,7 +9,10 @@ import io.vedette.store.type.OneValueRdb;
 import io.vedette.store.type.Types;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,28 +90,33 @@ class LargeElementMemoryTest {
   private static void assertCosts(Value value, long size) throws Exception {
     long most = size + size / 100 + SplitBytes.PIECE_BYTES;
     assertThat(value.memoryBytes()).as("accounted bytes").isBetween(size, most);
-    assertThat(occupiedBytes(value)).as("bytes in arrays").isBetween(size, most);
+    assertThat(occupiedBytes(value, Collections.newSetFromMap(new IdentityHashMap<>())))
+        .as("bytes in arrays")
+        .isBetween(size, most);
   }
 
   /** Adds up the heap that the byte arrays reachable from an object occupy in a small heap. */
-  private static long occupiedBytes(Object object) throws IllegalAccessException {
+  private static long occupiedBytes(Object object, Set<Object> seen) throws IllegalAccessException {
+    if (!seen.add(object)) {
+      return 0;
+    }
     long bytes = 0;
     switch (object) {
       case null -> {}
       case byte[] array -> bytes = SMALL_HEAP.occupiedBytes(array.length);
       case Object[] array -> {
         for (Object element : array) {
-          bytes += occupiedBytes(element);
+          bytes += occupiedBytes(element, seen);
         }
       }
-      case Map<?, ?> map -> bytes = occupiedBytes(map.values().toArray());
+      case Map<?, ?> map -> bytes = occupiedBytes(map.values().toArray(), seen);
       default -> {
         Class<?> type = object.getClass();
         for (; type.getName().startsWith("io.vedette"); type = type.getSuperclass()) {
           for (Field field : type.getDeclaredFields()) {
             if (!Modifier.isStatic(field.getModifiers())) {
               field.setAccessible(true);
-              bytes += occupiedBytes(field.get(object));
+              bytes += occupiedBytes(field.get(object), seen);
             }
           }
         }
