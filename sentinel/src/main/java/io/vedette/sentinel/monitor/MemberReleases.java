@@ -33,6 +33,10 @@ public final class MemberReleases {
   public static final int REMEMBERED_MS = 60_000;
 
   private record Sender(Role role, String name, ProcessRelease release, long heardMs) {
+    boolean isNamedLike(Sender other) {
+      return role == other.role && name.equals(other.name);
+    }
+
     String describe() {
       return name + " runs release " + release.version();
     }
@@ -62,6 +66,8 @@ public final class MemberReleases {
   /** Records the release in a heartbeat, and returns whether the sender may take part. */
   public boolean admits(ToSentinel message, long nowMs, Outbox out) {
     switch (message) {
+      // The takeover can still fail, and then the old proxy goes on.
+      case Announce m when m.notices().isTakingOver() && isCompatible(old.get(m.from())) -> {}
       case Announce m when m.database().equals(config.database()) ->
           onHeartbeat(m.from(), new Sender(m.role(), m.name(), m.notices().release(), nowMs), out);
       case DownVotes m when m.database().equals(config.database()) ->
@@ -76,8 +82,8 @@ public final class MemberReleases {
     old.values()
         .removeIf(
             it ->
-                it.role == sender.role && it.name.equals(sender.name)
-                    || sender.heardMs - it.heardMs >= REMEMBERED_MS);
+                sender.heardMs - it.heardMs
+                    >= (it.isNamedLike(sender) ? Members.FRESH_MS : REMEMBERED_MS));
     old.remove(from);
     if (!sender.release.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)) {
       old.put(from, sender);
@@ -92,6 +98,10 @@ public final class MemberReleases {
           new Effect.Send(
               sender.role, from, new TopologyUpdate(config.control(), ledger.committed())));
     }
+  }
+
+  private boolean isCompatible(Sender process) {
+    return process != null && !isRefused(process);
   }
 
   private boolean isRefused(Sender process) {

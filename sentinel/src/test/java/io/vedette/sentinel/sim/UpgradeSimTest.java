@@ -77,7 +77,7 @@ class UpgradeSimTest {
     }
   }
 
-  private void announceOldProxy(SimSentinel to) {
+  private void announceProxy(SimSentinel to, Notices notices) {
     to.receive(
         new Announce(
                 PROXY,
@@ -89,7 +89,7 @@ class UpgradeSimTest {
                 2,
                 1,
                 cluster.topology().version())
-            .withNotices(Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6)));
+            .withNotices(notices));
   }
 
   @Test
@@ -126,11 +126,23 @@ class UpgradeSimTest {
   @Test
   void anOldProxyThatOnlyOneSentinelHasHeardPreventsTheRaiseForAMinute() {
     start(1);
-    announceOldProxy(sentinel(3));
+    announceProxy(sentinel(3), Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6));
     restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
     cluster.world.runFor(MemberReleases.REMEMBERED_MS - 16_000);
     assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
     cluster.world.runFor(5_000);
+    assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
+  }
+
+  @Test
+  void anOldProxyCountsUntilItsSuccessorServesTheClients() {
+    start(1);
+    announceProxy(sentinel(1), Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6));
+    announceProxy(sentinel(1), Notices.NONE.withTakingOver(true));
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    announceProxy(sentinel(1), Notices.NONE);
+    cluster.world.runFor(3_000);
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
   }
 

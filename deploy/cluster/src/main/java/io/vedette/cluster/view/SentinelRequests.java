@@ -80,8 +80,8 @@ final class SentinelRequests {
 
   /**
    * Repeats a request until most sentinels report its effect. It asks them in turn, because a
-   * leader needs the newest topology. A refusal is final only while no earlier attempt can still
-   * take effect.
+   * leader needs the newest topology. A refusal is final once every sentinel has given it, because
+   * one that is cut off can be wrong.
    *
    * @param isAble selects the sentinels that know the command
    */
@@ -95,6 +95,8 @@ final class SentinelRequests {
     long sentMs = startMs - REPEAT_MS;
     long undecidedUntilMs = startMs;
     Refusal refusal = null;
+    int refusals = 0;
+    boolean wasAccepted = false;
     for (int turn = 0; ; PollSleep.ms(POLL_MS)) {
       long askedMs = nowMs();
       List<SentinelReport> reports = reports().stream().filter(isAble).toList();
@@ -106,18 +108,28 @@ final class SentinelRequests {
       boolean isUndecided =
           askedMs < undecidedUntilMs || !reports.isEmpty() && isDone.test(reports.getFirst());
       boolean hasExpired = timeout.hasExpired(askedMs - startMs, askedMs - startMs);
-      if (refusal != null && !isUndecided && (hasExpired || !refusal.is(ErrorCode.TRYAGAIN))) {
-        throw new ClusterException(refusal.reason());
+      if (refusal != null && !isUndecided && (hasExpired || refusals >= reports.size())) {
+        throw new ClusterException(
+            refusal.reason()
+                + (wasAccepted
+                    ? "; an earlier attempt was accepted, and can still take effect"
+                    : ""));
       }
       if (hasExpired) {
         throw new ClusterException(
             "the sentinels have not confirmed the change, which can still take effect; run 'vedette status' for details");
       }
-      if (nowMs() - sentMs >= REPEAT_MS && !reports.isEmpty()) {
+      boolean isNextDue =
+          nowMs() - sentMs >= REPEAT_MS || refusals > 0 && refusals < reports.size();
+      if (isNextDue && !reports.isEmpty()) {
         sentMs = nowMs();
         refusal = send(reports.get(turn++ % reports.size()).from(), command);
-        undecidedUntilMs = refusal == null ? nowMs() + REQUEST_MS : undecidedUntilMs;
-        if (turn > 1) {
+        refusals = refusal == null || refusal.is(ErrorCode.TRYAGAIN) ? 0 : refusals + 1;
+        if (refusal == null) {
+          wasAccepted = true;
+          undecidedUntilMs = nowMs() + REQUEST_MS;
+        }
+        if (turn > 1 && refusals == 0) {
           progress.accept("waiting (" + (sentMs - startMs) / 1000 + " s)");
         }
       }

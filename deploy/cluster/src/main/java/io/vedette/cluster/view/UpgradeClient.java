@@ -5,6 +5,7 @@ import static io.vedette.cluster.view.SentinelRequests.nowMs;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.topology.FeatureLevel;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -40,7 +41,13 @@ public final class UpgradeClient {
   }
 
   public UpgradeView hold() {
-    return commit("HOLD", UpgradeView::isHeld);
+    FeatureLevel before = view().level();
+    UpgradeView view = commit("HOLD", UpgradeView::isHeld);
+    if (!view.level().equals(before)) {
+      throw new ClusterException(
+          "the sentinels raised the level before the hold took effect: " + view.summary());
+    }
+    return view;
   }
 
   /** Ends a hold, and waits for the raise unless a process keeps preventing it. */

@@ -185,7 +185,9 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
             .withProblem(Watchdog.ofProcess().problemReason())
             .withZone(config.zone())
             .withNotices(
-                Notices.ofProcess(warnings).withUnreachableShards(port.unreachableShards()));
+                Notices.ofProcess(warnings)
+                    .withUnreachableShards(port.unreachableShards())
+                    .withTakingOver(!port.isListening()));
     wire.recipients(config.sentinels())
         .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
   }

@@ -10,14 +10,16 @@ import java.util.OptionalLong;
  * @param warnings phrases that are shown after the process's name
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
  * @param unreachableShards the shards whose masters do not answer this proxy
+ * @param isTakingOver whether the proxy that this one replaces still serves the clients
  */
 public record Notices(
     List<String> warnings,
     OptionalLong certificateDays,
     List<String> unreachableShards,
-    ProcessRelease release) {
+    ProcessRelease release,
+    boolean isTakingOver) {
   public static final Notices NONE =
-      new Notices(List.of(), OptionalLong.empty(), List.of(), ProcessRelease.OWN);
+      new Notices(List.of(), OptionalLong.empty(), List.of(), ProcessRelease.OWN, false);
 
   public Notices {
     warnings = List.copyOf(warnings);
@@ -25,11 +27,15 @@ public record Notices(
   }
 
   public Notices withUnreachableShards(List<String> shards) {
-    return new Notices(warnings, certificateDays, shards, release);
+    return new Notices(warnings, certificateDays, shards, release, isTakingOver);
   }
 
   public Notices withRelease(ProcessRelease other) {
-    return new Notices(warnings, certificateDays, unreachableShards, other);
+    return new Notices(warnings, certificateDays, unreachableShards, other, isTakingOver);
+  }
+
+  public Notices withTakingOver(boolean isStillTakingOver) {
+    return new Notices(warnings, certificateDays, unreachableShards, release, isStillTakingOver);
   }
 
   /** Returns the notices of this process. */
@@ -40,7 +46,8 @@ public record Notices(
             .mapToLong(days -> (long) Math.floor(days))
             .findAny(),
         List.of(),
-        ProcessRelease.OWN);
+        ProcessRelease.OWN,
+        false);
   }
 
   void write(WireWriter out) {
@@ -49,6 +56,7 @@ public record Notices(
     certificateDays.ifPresent(out::writeFixedLong);
     out.writeList(unreachableShards, WireWriter::writeString);
     release.write(out);
+    out.writeBoolean(isTakingOver);
   }
 
   static Notices read(WireReader in) {
@@ -56,6 +64,7 @@ public record Notices(
         in.readList(WireReader::readString),
         in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
         in.readList(WireReader::readString),
-        ProcessRelease.read(in));
+        ProcessRelease.read(in),
+        in.hasMore() && in.readBoolean());
   }
 }

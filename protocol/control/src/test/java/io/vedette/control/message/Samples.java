@@ -43,10 +43,11 @@ final class Samples {
                 version())
             .withZone(text())
             .withStored(new TopologyStamp(random.nextLong(), version()))
-            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), release())),
+            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), release(), false)),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
             .withNotices(
-                new Notices(List.of(text()), OptionalLong.empty(), List.of(text()), release())),
+                new Notices(
+                    List.of(text()), OptionalLong.empty(), List.of(text()), release(), true)),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(

@@ -78,6 +78,7 @@ public final class ProxyPort implements AutoCloseable {
   private final List<Channel> channels = new ArrayList<>();
   private volatile int number;
   private volatile String takeoverListener = "";
+  private volatile boolean isListening;
   private volatile boolean isShuttingDown;
   private volatile Topology topology = Topology.none();
 
@@ -162,12 +163,17 @@ public final class ProxyPort implements AutoCloseable {
       if (tlsPort != 0 && tlsPort != number) {
         BindAddress.openAll(addresses, host -> open(bootstrap, host, tlsPort));
       }
+      isListening = true;
     } catch (IOException e) {
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       throw new IOException(
           "cannot listen on " + config.bind() + " port " + config.port() + ": " + e.getMessage(),
           e);
     }
+  }
+
+  public boolean isListening() {
+    return isListening;
   }
 
   private ServerBootstrap listener() {
