@@ -88,7 +88,8 @@ final class UpgradeCommand implements Runnable {
             "the hold has ended, and the sentinels raise the level as soon as they can. They are waiting because "
                 + (view.waitingFor().isEmpty()
                     ? "they cannot commit a change"
-                    : String.join("; ", view.waitingFor())));
+                    : String.join("; ", view.waitingFor()))
+                + ". To keep a rollback possible, run 'vedette upgrade hold' again");
       }
     }
   }
@@ -121,9 +122,11 @@ final class UpgradeCommand implements Runnable {
     @Override
     public Integer call() {
       List<String> known = EFFECTS.stream().map(Map.Entry::getKey).toList();
-      if (!known.containsAll(directives)) {
-        throw new ClusterException(
-            "the directives with safer defaults are " + String.join(", ", known));
+      for (String directive : directives) {
+        if (!known.contains(directive)) {
+          throw new ClusterException(
+              "'" + directive + "' has no safer default; choose from " + String.join(", ", known));
+        }
       }
       ClusterInventory inventory = cluster.inventory();
       UpgradeClient sentinels = client(inventory);
@@ -146,13 +149,20 @@ final class UpgradeCommand implements Runnable {
         EFFECTS.stream()
             .filter(it -> missing.containsKey(it.getKey()))
             .forEach(it -> rows.add(List.of(it.getKey(), missing.get(it.getKey()), it.getValue())));
-        System.out.print(missing.isEmpty() ? "No default is missing.\n" : TextTable.draw(rows));
         if (missing.isEmpty()) {
+          System.out.println(
+              directives.isEmpty()
+                  ? "No default is missing."
+                  : "Already set, and not changed: " + String.join(", ", directives));
           return 0;
         }
+        System.out.print(TextTable.draw(rows));
         if (!isConfirmed) {
           System.out.println(
-              "Nothing was changed. Apply these with --yes, or name the ones that you want. A cache needs neither appendonly nor confirm-writes.");
+              "Nothing was changed. Apply these with --yes, or name the ones that you want."
+                  + (missing.containsKey("appendonly") || missing.containsKey("confirm-writes")
+                      ? " A cache needs neither appendonly nor confirm-writes."
+                      : ""));
           return 0;
         }
         view.level()

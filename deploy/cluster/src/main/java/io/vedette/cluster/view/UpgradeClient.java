@@ -34,7 +34,7 @@ public final class UpgradeClient {
     List<SentinelReport> reports = sentinels.reports();
     if (!reports.isEmpty() && reports.stream().allMatch(it -> it.upgrade().isEmpty())) {
       throw new ClusterException(
-          "no sentinel that responds supports feature levels: upgrade one sentinel first. The level stays until all processes are upgraded");
+          "nothing was changed, because no sentinel that responds supports feature levels; upgrade one sentinel first");
     }
     return UpgradeView.newest(reports)
         .orElseThrow(() -> new ClusterException("no sentinel with a topology responds"));

@@ -67,7 +67,7 @@ public record UpgradeView(
   public String summary() {
     return "feature level "
         + level
-        + (isHeld ? ", held" : "")
+        + (isHeld ? ", held until 'vedette upgrade finish'" : "")
         + (isRollbackPossible()
             ? "; a rollback to " + level.oldestRelease() + " is possible"
             : "; a rollback to a release before " + level.oldestRelease() + " is not possible");

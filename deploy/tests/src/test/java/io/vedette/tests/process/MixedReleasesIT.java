@@ -54,7 +54,7 @@ class MixedReleasesIT {
 
       replace(sentinel(0), current);
       assertThat(upgrade(0, "hold"))
-          .contains("feature level 1, held; a rollback to 0.6 is possible");
+          .contains("feature level 1, held until 'vedette upgrade finish'; a rollback to 0.6 is possible");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
