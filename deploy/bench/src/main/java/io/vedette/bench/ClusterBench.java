@@ -157,8 +157,7 @@ public final class ClusterBench {
       Throwable reason = e instanceof ExecutionException ? e.getCause() : e;
       throw new ClusterException(command + " at " + at + ": " + reason.getMessage(), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
     double commands = (double) rounds * CLIENTS * groupsOfClient * pipeline;
     return new Row(

@@ -1,5 +1,7 @@
 package io.vedette.cluster;
 
+import java.util.Locale;
+
 /** A failed operation, with a message for the user. Reported without a stack trace. */
 public sealed class ClusterException extends RuntimeException permits NoSentinelReachableException {
   private static final long serialVersionUID = 1L;
@@ -10,5 +12,23 @@ public sealed class ClusterException extends RuntimeException permits NoSentinel
 
   public ClusterException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** Returns an exception whose message is formatted in the root locale. */
+  public static ClusterException format(String format, Object... arguments) {
+    return new ClusterException(String.format(Locale.ROOT, format, arguments));
+  }
+
+  /** Restores the thread's interrupt status, and returns the exception to throw. */
+  public static ClusterException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new ClusterException("interrupted", cause);
+  }
+
+  /** Throws an exception with the message unless the condition holds. */
+  public static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new ClusterException(message);
+    }
   }
 }

@@ -36,8 +36,7 @@ public final class Parallel {
     } catch (ExecutionException e) {
       throw new ClusterException("cannot query the cluster: " + e.getCause(), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
   }
 }

@@ -3,17 +3,9 @@ package io.vedette.cluster;
 import java.time.Duration;
 
 /** Limits a wait for processes, either to a fixed duration or for as long as they make progress. */
-public final class Timeout {
+public record Timeout(Duration maximum, Duration quiet) {
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final Duration FOREVER = Duration.ofDays(365);
-
-  private final Duration maximum;
-  private final Duration quiet;
-
-  private Timeout(Duration maximum, Duration quiet) {
-    this.maximum = maximum;
-    this.quiet = quiet;
-  }
 
   /** Returns a fixed timeout, regardless of progress. */
   public static Timeout atMost(Duration maximum) {
@@ -30,5 +22,15 @@ public final class Timeout {
    */
   public boolean hasExpired(long waitedMs, long quietMs) {
     return waitedMs >= maximum.toMillis() || quietMs >= quiet.toMillis();
+  }
+
+  /** Returns the timeout for a {@code --timeout} option, which is null if it was not given. */
+  public static Timeout ofSeconds(Integer seconds) {
+    return seconds == null ? whileProgressing() : atMost(Duration.ofSeconds(seconds));
+  }
+
+  /** Returns the monotonic time for measuring waits. */
+  public static long nowMs() {
+    return System.nanoTime() / 1_000_000;
   }
 }

@@ -33,8 +33,7 @@ record ChaosCapabilities(
     if (!new ReshardClient(view.inventory(), _ -> {}).currentMoves().isEmpty()) {
       throw new ClusterException("a reshard is in progress; run the drill after it has finished");
     }
-    Address proxy =
-        view.proxy().orElseThrow(() -> new ClusterException("the chaos drill needs a proxy"));
+    Address proxy = view.requireProxy("the chaos drill needs a proxy");
     if (!allMastersHave(view, "confirm-fallback", "never")) {
       throw new ClusterException(
           "confirm-fallback allows the database to acknowledge unconfirmed writes, so the drill"

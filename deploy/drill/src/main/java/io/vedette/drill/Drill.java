@@ -128,19 +128,13 @@ public final class Drill {
       throw new ClusterException(target.name() + " has no replica to fail over to");
     }
     Address proxy =
-        before
-            .proxy()
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "the drill needs a proxy, but the cluster has no known proxy"));
+        before.requireProxy("the drill needs a proxy, but the cluster has no known proxy");
     try {
       return run(before, target, proxy);
     } catch (IOException e) {
       throw new ClusterException("the drill was aborted: " + e.getMessage(), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
   }
 

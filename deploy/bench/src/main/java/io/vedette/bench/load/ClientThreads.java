@@ -50,8 +50,7 @@ public final class ClientThreads {
         thread.join();
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
     Exception first = failure.get();
     if (first != null) {

@@ -6,7 +6,6 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.NodeHandover;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,7 +40,7 @@ final class HandoverCommand implements Callable<Integer> {
       System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;
     }
-    Timeout timeout = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    Timeout timeout = Timeout.ofSeconds(timeoutSeconds);
     List<String> shards = new NodeHandover(roster, timeout, System.out::println).run(node);
     if (shards.isEmpty()
         && roster.processes().stream()

@@ -145,11 +145,8 @@ final class ImportCommand implements Callable<Integer> {
       ClusterInventory roster = cluster.inventory();
       target =
           ClusterView.look(roster)
-              .proxy()
-              .orElseThrow(
-                  () ->
-                      new ClusterException(
-                          "the cluster has no known proxy; specify the target with --to HOST:PORT"));
+              .requireProxy(
+                  "the cluster has no known proxy; specify the target with --to HOST:PORT");
       access = roster.access();
     } else {
       target = address(to);

@@ -7,7 +7,6 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.NodeLeave;
 import io.vedette.cluster.view.SentinelGroupClient;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,10 +48,7 @@ final class LeaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Timeout timeout =
-        timeoutSeconds == null
-            ? Timeout.whileProgressing()
-            : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    Timeout timeout = Timeout.ofSeconds(timeoutSeconds);
     ClusterInventory inventory = cluster.inventory();
     SentinelGroupClient sentinels =
         new SentinelGroupClient(inventory, timeout, System.out::println);

@@ -113,12 +113,6 @@ public final class LocalClusterCommands {
       System.out.println("  " + line);
     }
 
-    private Timeout timeout() {
-      return timeoutSeconds == null
-          ? Timeout.whileProgressing()
-          : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    }
-
     private int revive(LocalCluster cluster) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
@@ -127,7 +121,7 @@ public final class LocalClusterCommands {
           || !standby.directives().isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
-      ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
+      ClusterStateFile state = cluster.restartStopped(Timeout.ofSeconds(timeoutSeconds), Up::tell);
       System.out.println();
       System.out.print(StatusReport.text(ClusterView.look(state.inventory())));
       return 0;
@@ -141,7 +135,7 @@ public final class LocalClusterCommands {
         former.flatMap(previous -> previous.cacheWarning(options)).ifPresent(out::println);
       }
       long start = System.nanoTime();
-      ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
+      ClusterStateFile state = cluster.up(options, Timeout.ofSeconds(timeoutSeconds), Up::tell);
       long readyNs = System.nanoTime();
       // A reshard or CONFIG SET may have changed the size since the cluster was created.
       ClusterView view = ClusterView.look(state.inventory());

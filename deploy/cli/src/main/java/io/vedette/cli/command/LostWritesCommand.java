@@ -185,11 +185,7 @@ final class LostWritesCommand implements Callable<Integer> {
       ClusterInventory roster = cluster.inventory();
       ClusterView view = ClusterView.look(roster);
       Address proxy =
-          view.proxy()
-              .orElseThrow(
-                  () ->
-                      new ClusterException(
-                          "the cluster has no known proxy; specify a server with --at HOST:PORT"));
+          view.requireProxy("the cluster has no known proxy; specify a server with --at HOST:PORT");
       Map<String, Address> masters =
           view.shards().stream()
               .collect(Collectors.toMap(ShardView::name, shard -> shard.master().address()));

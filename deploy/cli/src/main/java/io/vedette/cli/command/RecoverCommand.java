@@ -87,9 +87,7 @@ final class RecoverCommand implements Callable<Integer> {
   private int forgetSentinels() throws IOException {
     SentinelGroupClient sentinels =
         new SentinelGroupClient(
-            cluster.inventory(),
-            Timeout.atMost(Duration.ofSeconds(timeoutSeconds)),
-            System.out::println);
+            cluster.inventory(), Timeout.ofSeconds(timeoutSeconds), System.out::println);
     if (sentinels.group().hasMajority()) {
       System.out.println(
           "A majority of the sentinels is running. Remove the others with 'vedette leave'.");

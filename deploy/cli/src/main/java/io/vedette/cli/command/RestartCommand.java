@@ -3,7 +3,6 @@ package io.vedette.cli.command;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterDirectory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,10 +54,7 @@ final class RestartCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "specify either process names or --all");
     }
     LocalCluster cluster = directory.cluster();
-    Timeout timeout =
-        timeoutSeconds == null
-            ? Timeout.whileProgressing()
-            : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    Timeout timeout = Timeout.ofSeconds(timeoutSeconds);
     long startNs = System.nanoTime();
     cluster.restart(names, timeout, line -> System.out.println("  " + line));
     System.out.printf(Locale.ROOT, "ready after %.1f s%n", (System.nanoTime() - startNs) / 1e9);

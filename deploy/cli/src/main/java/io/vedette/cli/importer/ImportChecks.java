@@ -7,7 +7,6 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.resp.ErrorCode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -26,12 +25,9 @@ final class ImportChecks {
     checkDatabases(context);
     long present = context.target().keyCount();
     if (present > 0 && !context.options().replaces()) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "%s already has %,d keys; use --replace to overwrite keys with the same name",
-              context.target().endpoint(),
-              present));
+      throw ClusterException.format(
+          "%s already has %,d keys; use --replace to overwrite keys with the same name",
+          context.target().endpoint(), present);
     }
   }
 

@@ -3,7 +3,6 @@ package io.vedette.cli.importer;
 import io.vedette.cli.importer.ImportOptions.End;
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.ReconnectingClient;
-import io.vedette.cli.importer.connection.RetryTimer;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.source.Cutover;
 import io.vedette.cli.importer.source.ImportSource;
@@ -14,6 +13,7 @@ import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,7 +43,7 @@ public final class Importer {
             cutoverClients.stream()
                 .map(client -> new Cutover.Master(client.endpoint().address(), client))
                 .toList(),
-            RetryTimer::nowMs,
+            Timeout::nowMs,
             context.log());
   }
 
@@ -161,12 +161,12 @@ public final class Importer {
     context.report(
         "the target follows the source until you press Ctrl-C; only an import that is started"
             + " with --switch stops writes on the source");
-    long reportedMs = RetryTimer.nowMs();
+    long reportedMs = Timeout.nowMs();
     context.progress().takeNewWrites();
     while (true) {
       PollSleep.ms(FOLLOW_POLL_MS);
       replication.awaitSync();
-      long elapsedMs = RetryTimer.nowMs() - reportedMs;
+      long elapsedMs = Timeout.nowMs() - reportedMs;
       if (elapsedMs >= FOLLOW_REPORT_INTERVAL_MS) {
         reportedMs += elapsedMs;
         context.report(

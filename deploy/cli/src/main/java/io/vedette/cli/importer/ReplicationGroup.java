@@ -1,10 +1,10 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cli.importer.connection.RetryTimer;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.source.SourceMaster;
 import io.vedette.cli.importer.target.ExpiryPause;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class ReplicationGroup implements AutoCloseable {
    * @param onPoll runs while waiting, and may throw to end the wait
    */
   void awaitSync(Runnable onPoll) {
-    long reportedMs = RetryTimer.nowMs();
+    long reportedMs = Timeout.nowMs();
     List<Long> ends = null;
     while (true) {
       List<Long> reached = imports.stream().map(ReplicationImport::reachedOffset).toList();
@@ -83,8 +83,8 @@ final class ReplicationGroup implements AutoCloseable {
       if (!isCopying && behindBytes == 0) {
         return;
       }
-      if (RetryTimer.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
-        reportedMs = RetryTimer.nowMs();
+      if (Timeout.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+        reportedMs = Timeout.nowMs();
         if (isCopying) {
           context.report("copying: %s", context.progress().text());
         } else {
@@ -102,9 +102,9 @@ final class ReplicationGroup implements AutoCloseable {
 
   /** Returns how long the target takes to get the writes that the source has now. */
   long measureLagMs() {
-    long startMs = RetryTimer.nowMs();
+    long startMs = Timeout.nowMs();
     awaitSync();
-    return RetryTimer.nowMs() - startMs;
+    return Timeout.nowMs() - startMs;
   }
 
   /**

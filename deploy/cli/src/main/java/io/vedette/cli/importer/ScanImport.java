@@ -2,7 +2,6 @@ package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.importer.connection.RetryTimer;
 import io.vedette.cli.importer.source.SourceMaster;
 import io.vedette.cli.importer.target.ParallelKeyWriter;
 import io.vedette.cli.importer.value.DumpedKey;
@@ -11,6 +10,7 @@ import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.cli.importer.value.ValueDigest;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +25,7 @@ final class ScanImport implements AutoCloseable {
 
   private final ImportContext context;
   private final ParallelKeyWriter writer;
-  private long reportedMs = RetryTimer.nowMs();
+  private long reportedMs = Timeout.nowMs();
   private long changedKeys;
 
   ScanImport(ImportContext context) {
@@ -52,8 +52,8 @@ final class ScanImport implements AutoCloseable {
         context.progress().skipped(1);
       }
     }
-    if (RetryTimer.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
-      reportedMs = RetryTimer.nowMs();
+    if (Timeout.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+      reportedMs = Timeout.nowMs();
       context.report("copying: %s", context.progress().text());
     }
   }

@@ -234,12 +234,10 @@ public final class Restore implements AutoCloseable {
     long permanentKeys = plan.keys() - plan.sum(survey -> survey.expiringKeys);
     // The marker is one of the target's keys.
     if (!Await.until(COUNT_TIMEOUT, () -> client.keyCount() > permanentKeys)) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "the target has fewer than the %,d restored keys that do not expire; stop clients"
-                  + " that delete keys, and run the restore again",
-              permanentKeys));
+      throw ClusterException.format(
+          "the target has fewer than the %,d restored keys that do not expire; stop clients"
+              + " that delete keys, and run the restore again",
+          permanentKeys);
     }
   }
 

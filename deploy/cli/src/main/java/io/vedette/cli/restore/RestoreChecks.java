@@ -6,7 +6,6 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.resp.ErrorCode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -44,14 +43,10 @@ final class RestoreChecks {
     int highest = (int) plan.max(survey -> survey.highestDatabase);
     if (target.ask(highest, List.of(List.of("DBSIZE"))).getFirst()
         instanceof Reply.Failure(String message)) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "%s rejected database %d, which has keys in the backup (check its databases"
-                  + " directive): %s",
-              target.endpoint(),
-              highest,
-              message));
+      throw ClusterException.format(
+          "%s rejected database %d, which has keys in the backup (check its databases"
+              + " directive): %s",
+          target.endpoint(), highest, message);
     }
   }
 
@@ -93,11 +88,9 @@ final class RestoreChecks {
   static void requireValueSizes(TargetLimits limits, RestorePlan plan) {
     long stringBytes = plan.max(survey -> survey.longestStringBytes);
     if (stringBytes > limits.maxArgumentBytes()) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "the backup has a string of %,d bytes; raise proto-max-bulk-len on the target",
-              stringBytes));
+      throw ClusterException.format(
+          "the backup has a string of %,d bytes; raise proto-max-bulk-len on the target",
+          stringBytes);
     }
     long valueBytes = plan.max(survey -> survey.largestValueBytes);
     if (valueBytes > MAX_VALUE_BYTES) {
@@ -106,12 +99,9 @@ final class RestoreChecks {
               + " 'vedette server' instead");
     }
     if (valueBytes * HEAP_PER_VALUE_BYTE > Runtime.getRuntime().maxMemory()) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "the backup has a value of %,d bytes; set VEDETTE_JVM_OPTS=-Xmx%dg",
-              valueBytes,
-              (valueBytes * HEAP_PER_VALUE_BYTE >> 30) + 2));
+      throw ClusterException.format(
+          "the backup has a value of %,d bytes; set VEDETTE_JVM_OPTS=-Xmx%dg",
+          valueBytes, (valueBytes * HEAP_PER_VALUE_BYTE >> 30) + 2);
     }
   }
 

@@ -2,7 +2,6 @@ package io.vedette.cli.restore;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
-import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
@@ -52,11 +51,7 @@ public record RestoreTarget(Address address, ClientAccess access, List<Copy> cop
       }
     }
     Address proxy =
-        view.proxy()
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "the cluster has no known proxy; specify one with --to HOST:PORT"));
+        view.requireProxy("the cluster has no known proxy; specify one with --to HOST:PORT");
     return new RestoreTarget(proxy, inventory.access(), copies);
   }
 }

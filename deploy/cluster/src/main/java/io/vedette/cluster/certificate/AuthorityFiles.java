@@ -1,5 +1,7 @@
 package io.vedette.cluster.certificate;
 
+import static io.vedette.cluster.ClusterException.require;
+
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.runtime.file.DurableFile;
@@ -101,12 +103,6 @@ public record AuthorityFiles(Path directory, Duration validity) {
         require(!isStarted, "the old CA still signs; the next step is --rotate-ca switch");
         save(List.of(trusted.get(signer(trusted))));
       }
-    }
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new ClusterException(otherwise);
     }
   }
 

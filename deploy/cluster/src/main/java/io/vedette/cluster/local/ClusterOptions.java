@@ -1,5 +1,7 @@
 package io.vedette.cluster.local;
 
+import static io.vedette.cluster.ClusterException.require;
+
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.control.wire.ControlDirectives;
@@ -115,9 +117,8 @@ public record ClusterOptions(
 
   public ClusterOptions {
     settings = List.copyOf(settings);
-    require(between(nodes, 1, MAX_NODES), "--nodes must be 1 to " + MAX_NODES + ", not " + nodes);
-    require(
-        between(shards, 1, MAX_SHARDS), "--shards must be 1 to " + MAX_SHARDS + ", not " + shards);
+    requireRange("--nodes", nodes, 1, MAX_NODES);
+    requireRange("--shards", shards, 1, MAX_SHARDS);
     require(replicas >= 0, "--replicas must not be negative");
     require(
         replicas < nodes,
@@ -128,16 +129,14 @@ public record ClusterOptions(
             replicas,
             replicas + 1,
             nodes));
-    require(
-        between(sentinels, 1, MAX_SENTINELS),
-        "--sentinels must be 1 to " + MAX_SENTINELS + ", not " + sentinels);
-    require(between(zones, 0, MAX_NODES), "--zones must be 0 to " + MAX_NODES + ", not " + zones);
+    requireRange("--sentinels", sentinels, 1, MAX_SENTINELS);
+    requireRange("--zones", zones, 0, MAX_NODES);
     require(
         zones == 0
             || settings.stream()
                 .noneMatch(it -> it.directive().equals(ControlDirectives.ZONE.name())),
         "--set availability-zone conflicts with --zones; add --zones 0");
-    require(between(port, 1, 65535), "--port must be 1 to 65535, not " + port);
+    requireRange("--port", port, 1, 65535);
     if (settings.contains(CLOSED)) {
       List<String> explicitDirectives = settings.stream().map(Setting::directive).toList();
       require(
@@ -218,13 +217,8 @@ public record ClusterOptions(
         .reduce((first, last) -> last);
   }
 
-  private static boolean between(int value, int min, int max) {
-    return value >= min && value <= max;
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new ClusterException(otherwise);
-    }
+  private static void requireRange(String option, int value, int min, int max) {
+    require(
+        value >= min && value <= max, option + " must be " + min + " to " + max + ", not " + value);
   }
 }

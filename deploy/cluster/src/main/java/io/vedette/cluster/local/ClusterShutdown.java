@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Stops the processes of a local cluster. Nodes save their data before they exit, however long that
  * takes; they are killed only in a forced shutdown.
  */
-final class ClusterShutdown {
+record ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String> progress) {
   static final Duration GRACE = Duration.ofSeconds(10);
   private static final Duration KILLED = Duration.ofSeconds(5);
   private static final int POLL_MS = 50;
@@ -28,18 +28,6 @@ final class ClusterShutdown {
 
   /** The log message of a node that could not save and therefore keeps running. */
   private static final String REFUSAL = "Errors trying to shut down the server";
-
-  private final Path dir;
-  private final Duration grace;
-  private final boolean force;
-  private final Consumer<String> progress;
-
-  private ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String> progress) {
-    this.dir = dir;
-    this.grace = grace;
-    this.force = force;
-    this.progress = progress;
-  }
 
   /** Lets nodes save, however long they take; fails if one cannot. */
   static ClusterShutdown saving(Path dir, Consumer<String> progress) {
@@ -64,7 +52,7 @@ final class ClusterShutdown {
         }
       }
     }
-    long startMs = nowMs();
+    long startMs = Timeout.nowMs();
     ProgressDetector progressDetector = new ProgressDetector(startMs);
     boolean hasReported = false;
     while (true) {
@@ -72,7 +60,7 @@ final class ClusterShutdown {
       if (left.isEmpty()) {
         return;
       }
-      long nowMs = nowMs();
+      long nowMs = Timeout.nowMs();
       if (nowMs - startMs >= grace.toMillis()) {
         kill(left.stream().filter(one -> force || one.role() != ProcessRole.NODE).toList());
       }
@@ -89,9 +77,9 @@ final class ClusterShutdown {
 
   private static void kill(List<Found> processes) {
     processes.forEach(one -> one.id().signal("KILL"));
-    long deadlineMs = nowMs() + KILLED.toMillis();
+    long deadlineMs = Timeout.nowMs() + KILLED.toMillis();
     while (processes.stream().anyMatch(one -> one.id().isAlive())) {
-      if (nowMs() > deadlineMs) {
+      if (Timeout.nowMs() > deadlineMs) {
         throw new ClusterException(
             "some processes did not exit after SIGKILL: " + names(processes));
       }
@@ -135,9 +123,5 @@ final class ClusterShutdown {
 
   private static String names(List<Found> processes) {
     return processes.stream().map(Found::name).collect(Collectors.joining(", "));
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

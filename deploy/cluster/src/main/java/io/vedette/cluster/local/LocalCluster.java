@@ -1,5 +1,6 @@
 package io.vedette.cluster.local;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -109,12 +109,10 @@ public final class LocalCluster {
   public void deleteData(Consumer<String> progress) {
     alone(
         () -> {
-          running()
-              .ifPresent(
-                  _ -> {
-                    throw new ClusterException(
-                        "a cluster is running in " + dir + "; stop it first with 'vedette down'");
-                  });
+          if (running().isPresent()) {
+            throw new ClusterException(
+                "a cluster is running in " + dir + "; stop it first with 'vedette down'");
+          }
           Path data = dir.resolve("data");
           if (Files.exists(data)) {
             progress.accept("deleting " + data + ", " + Directories.bytes(data) + " bytes");
@@ -170,8 +168,7 @@ public final class LocalCluster {
 
   /** Stops a sentinel that has lost its vote, and deletes its files. */
   public void removeSentinel(String name) {
-    ClusterShutdown.forced(dir, ClusterShutdown.GRACE)
-        .stop(ClusterProcesses.of(dir).stream().filter(it -> it.name().equals(name)).toList());
+    ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.named(dir, name));
     List<ClusterMember> removed = require().named(List.of(name));
     remove(name);
     alone(
@@ -387,9 +384,16 @@ public final class LocalCluster {
   }
 
   private ClusterStateFile stateOf(ClusterOptions options, ClusterLayout layout) {
-    List<Running> none = new ArrayList<>();
-    layout.members().forEach(member -> none.add(new Running(member, ProcessId.NONE)));
+    List<Running> none =
+        layout.members().stream().map(member -> new Running(member, ProcessId.NONE)).toList();
     return new ClusterStateFile(
         dir, options.shards(), options.replicas(), options.password().orElse(""), none);
+  }
+
+  /** Returns the node that hosts a shard copy. */
+  public Running nodeAt(Address copy) {
+    return require()
+        .nodeAt(copy)
+        .orElseThrow(() -> new ClusterException("no node of this cluster hosts " + copy));
   }
 }

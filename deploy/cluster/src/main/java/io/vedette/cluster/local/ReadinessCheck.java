@@ -14,7 +14,6 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRole;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +30,7 @@ final class ReadinessCheck {
   private final Path dir;
   private final ClusterStateFile state;
   private final Consumer<String> progress;
-  private final long startMs = nowMs();
+  private final long startMs = Timeout.nowMs();
   private final ProgressDetector progressDetector = new ProgressDetector(startMs);
   private long observedMs = startMs;
   private long reportedMs = startMs;
@@ -81,18 +80,13 @@ final class ReadinessCheck {
       if (missing.isEmpty()) {
         return;
       }
-      long nowMs = nowMs();
+      long nowMs = Timeout.nowMs();
       observe(missing, nowMs);
       long quietMs = progressDetector.quietMs(nowMs);
       if (timeout.hasExpired(nowMs - startMs, quietMs)) {
-        throw new ClusterException(
-            String.format(
-                Locale.ROOT,
-                "not ready after %d s, with no progress for %d s:\n  %s%s",
-                (nowMs - startMs) / 1000,
-                quietMs / 1000,
-                String.join("\n  ", missing),
-                endOfAllLogs()));
+        throw ClusterException.format(
+            "not ready after %d s, with no progress for %d s:\n  %s%s",
+            (nowMs - startMs) / 1000, quietMs / 1000, String.join("\n  ", missing), endOfAllLogs());
       }
       report(missing.getFirst(), nowMs);
       PollSleep.ms(POLL_MS);
@@ -108,13 +102,9 @@ final class ReadinessCheck {
   private void requireAlive(Running one) {
     if (!one.id().isAlive()) {
       Path log = one.member().logFile(dir);
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "%s exited; last lines of its log (%s):\n%s",
-              one.member().name(),
-              log,
-              Launcher.tailOf(log)));
+      throw ClusterException.format(
+          "%s exited; last lines of its log (%s):\n%s",
+          one.member().name(), log, Launcher.tailOf(log));
     }
   }
 
@@ -152,9 +142,5 @@ final class ReadinessCheck {
       }
     }
     return ends.toString();
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

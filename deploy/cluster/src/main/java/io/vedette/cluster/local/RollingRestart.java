@@ -6,7 +6,6 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
-import io.vedette.cluster.process.ClusterProcesses.Found;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.NodeHandover;
@@ -85,7 +84,8 @@ final class RollingRestart {
     long startNs = System.nanoTime();
     List<String> masters = member.role() == ProcessRole.NODE ? handOver(member.name()) : List.of();
     if (member.role() != ProcessRole.PROXY || !isReplaced(member)) {
-      stop(member);
+      ClusterShutdown.saving(cluster.dir(), progress)
+          .stop(ClusterProcesses.named(cluster.dir(), member.name()));
       state = cluster.restart(state, member);
     }
     cluster.awaitReady(state, timeout, progress);
@@ -142,13 +142,5 @@ final class RollingRestart {
       cluster.awaitReady(state, timeout, progress);
     }
     return masters;
-  }
-
-  private void stop(ClusterMember member) {
-    List<Found> found =
-        ClusterProcesses.of(cluster.dir()).stream()
-            .filter(one -> one.name().equals(member.name()))
-            .toList();
-    ClusterShutdown.saving(cluster.dir(), progress).stop(found);
   }
 }

@@ -111,7 +111,7 @@ public final class StartupCacheTraining {
   }
 
   private void recordServer(Path dir) throws IOException {
-    Address at = new Address("127.0.0.1", FreePorts.search().block(1));
+    Address at = Address.local(FreePorts.search().block(1));
     List<String> arguments =
         List.of(
             "server",

@@ -14,10 +14,6 @@ import java.nio.file.Path;
  */
 public record ClusterMember(
     ProcessRole role, String name, int port, int controlPort, int httpPort) {
-  /** Creates a member without an HTTP port. */
-  public ClusterMember(ProcessRole role, String name, int port, int controlPort) {
-    this(role, name, port, controlPort, 0);
-  }
 
   /** Returns the RESP address. */
   public Address address() {

@@ -50,6 +50,11 @@ public final class ClusterProcesses {
     return List.copyOf(found.values());
   }
 
+  /** Returns the running processes of one member of the cluster. */
+  public static List<Found> named(Path dir, String name) {
+    return of(dir).stream().filter(one -> one.name().equals(name)).toList();
+  }
+
   private static Optional<Found> look(Path process, ProcessId id, Path config, byte[] buffer) {
     try {
       Optional<Started> started = read(commandLine(process, id, buffer));

@@ -55,8 +55,7 @@ public final class ExternalProgram {
       throw new ClusterException(
           "command exited, but its child processes are still running: " + command, e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
   }
 }

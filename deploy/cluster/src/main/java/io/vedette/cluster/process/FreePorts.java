@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Allocates unused ports, each at most once. They are below the kernel's ephemeral port range, so
@@ -89,7 +90,8 @@ public final class FreePorts {
 
   /** Allocates a range of ports if all are free, and returns whether they were. */
   public boolean take(int first, int count) {
-    if (first + count - 1 > 65535 || !allFree(first, count)) {
+    if (first + count - 1 > 65535
+        || !IntStream.range(first, first + count).allMatch(this::isFree)) {
       return false;
     }
     for (int port = first; port < first + count; port++) {
@@ -116,15 +118,6 @@ public final class FreePorts {
             + "-"
             + to
             + "; set VEDETTE_PORTS to another range");
-  }
-
-  private boolean allFree(int first, int count) {
-    for (int port = first; port < first + count; port++) {
-      if (!isFree(port)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private boolean isFree(int port) {

@@ -17,23 +17,11 @@ import java.util.Optional;
  * bin/vedette} in a package. Each process gets its own session, so it outlives the shell. The
  * script executes the JVM without forking, so the process id is known immediately.
  */
-public final class Launcher {
+public record Launcher(
+    Path home, Optional<Path> recordings, String jvmOptions, List<String> before) {
   private static final String IN_CHECKOUT = "deploy/vedette";
   private static final String PACKAGED = "bin/vedette";
   private static final int LOG_END_BYTES = 4096;
-
-  private final Path home;
-  private final Optional<Path> recordings;
-
-  private final String jvmOptions;
-  private final List<String> before;
-
-  private Launcher(Path home, Optional<Path> recordings, String jvmOptions, List<String> before) {
-    this.home = home;
-    this.recordings = recordings;
-    this.jvmOptions = jvmOptions;
-    this.before = before;
-  }
 
   /** The launcher of this checkout, or of the package that this process belongs to. */
   public static Launcher ofCheckout() {

@@ -111,8 +111,7 @@ public record ProcessId(long pid, long startTicks) {
     } catch (IOException e) {
       throw new ClusterException("cannot send SIG" + name + " to process " + numbers, e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
   }
 

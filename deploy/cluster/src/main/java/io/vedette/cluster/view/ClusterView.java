@@ -1,6 +1,7 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Address;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
@@ -102,6 +103,11 @@ public record ClusterView(
         .findFirst()
         .or(() -> proxies.stream().findFirst())
         .map(ProxyView::address);
+  }
+
+  /** Like {@link #proxy}, but fails with the message if no proxy is known. */
+  public Address requireProxy(String message) {
+    return proxy().orElseThrow(() -> new ClusterException(message));
   }
 
   /**

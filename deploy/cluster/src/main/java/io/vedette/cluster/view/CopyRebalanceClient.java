@@ -1,12 +1,10 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
-import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,6 @@ import java.util.stream.Collectors;
  */
 public final class CopyRebalanceClient {
   private static final int POLL_MS = 200;
-  private static final int TIMEOUT_MS = 2_000;
 
   /** After this time without a change, the sentinels are assumed to plan no more moves. */
   private static final long QUIET_NS = 15_000_000_000L;
@@ -30,13 +27,10 @@ public final class CopyRebalanceClient {
 
   /** Sends the request to the first sentinel that is reachable. */
   private static void begin(ClusterInventory inventory) {
-    for (Address address : inventory.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
-        sentinel.call("SENTINEL", "SPREAD");
-        return;
-      } catch (IOException e) {
-        continue;
-      }
+    try {
+      new SentinelRequests(inventory).call("SENTINEL", "SPREAD");
+    } catch (ClusterException _) {
+      // The sentinels spread the copies by themselves after a delay.
     }
   }
 

@@ -14,22 +14,12 @@ import java.util.function.Consumer;
  * Hands over all masters of a node to other nodes, so that the node can stop without a failover.
  * Blocking and not thread-safe.
  */
-public final class NodeHandover {
+public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
   private static final int POLL_MS = 50;
   private static final int TIMEOUT_MS = 2_000;
 
   /** Longer than a sentinel's handover timeout. */
   private static final int RESEND_INTERVAL_MS = 3_000;
-
-  private final ClusterInventory inventory;
-  private final Timeout timeout;
-  private final Consumer<String> progress;
-
-  public NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
-    this.inventory = inventory;
-    this.timeout = timeout;
-    this.progress = progress;
-  }
 
   /**
    * Waits until the node has no masters, and returns the shards that it handed over. Throws on
@@ -37,10 +27,10 @@ public final class NodeHandover {
    */
   public List<String> run(String node) {
     List<String> masters = mastersOn(node);
-    long startMs = nowMs();
+    long startMs = Timeout.nowMs();
     long lastRequestMs = startMs - RESEND_INTERVAL_MS;
     for (List<String> left = masters; !left.isEmpty(); left = mastersOn(node)) {
-      long nowMs = nowMs();
+      long nowMs = Timeout.nowMs();
       if (timeout.hasExpired(nowMs - startMs, nowMs - startMs)) {
         throw new ClusterException(
             "handover timed out: "
@@ -84,9 +74,5 @@ public final class NodeHandover {
       }
     }
     throw new ClusterException("cannot reach a sentinel to request the handover: " + refusal);
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Sends the steps of a recovery to the sentinels and waits for their effect. Blocking. */
-public final class RecoveryClient {
+public record RecoveryClient(
+    ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
   private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 100;
 
@@ -36,19 +38,6 @@ public final class RecoveryClient {
       boolean hasQuorum,
       boolean hasTopology,
       RecoveryView recovery) {}
-
-  private final ClusterInventory inventory;
-  private final Duration timeout;
-  private final Consumer<String> progress;
-
-  /**
-   * @param timeout for each step
-   */
-  public RecoveryClient(ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
-    this.inventory = inventory;
-    this.timeout = timeout;
-    this.progress = progress;
-  }
 
   public Survey survey() {
     List<SentinelReport> reports =
@@ -99,19 +88,19 @@ public final class RecoveryClient {
   public void run(List<String> arguments, Predicate<Survey> isDone) {
     String[] command =
         Stream.concat(Stream.of("SENTINEL", "RECOVER"), arguments.stream()).toArray(String[]::new);
-    long startMs = nowMs();
+    long startMs = Timeout.nowMs();
     long sentMs = startMs - REPEAT_MS;
     for (Survey current = survey(); !isDone.test(current); current = survey()) {
-      if (nowMs() - startMs >= timeout.toMillis()) {
+      if (Timeout.nowMs() - startMs >= timeout.toMillis()) {
         throw new ClusterException(
             String.join(" ", command)
                 + " had no effect within "
                 + timeout.toSeconds()
                 + " s; run 'vedette status' for details");
       }
-      if (nowMs() - sentMs >= REPEAT_MS) {
+      if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
         boolean isFirst = sentMs < startMs;
-        sentMs = nowMs();
+        sentMs = Timeout.nowMs();
         // A repeated request is refused if the first one has just taken effect.
         if (call(current.source(), command) instanceof Reply.Failure(String message) && isFirst) {
           throw new ClusterException(message.substring(message.indexOf(' ') + 1));
@@ -131,9 +120,5 @@ public final class RecoveryClient {
       throw new ClusterException(
           "cannot reach the sentinel at " + sentinel + ": " + e.getMessage(), e);
     }
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
@@ -71,25 +72,25 @@ public final class SiteClient {
     if (call(command) instanceof Reply.Failure(String message)) {
       throw new ClusterException(message.substring(message.indexOf(' ') + 1));
     }
-    long sentMs = nowMs();
+    long sentMs = Timeout.nowMs();
     long reportedMs = sentMs;
     long progressMs = sentMs;
     SiteStatus status = status();
-    while (status.role() != goal && nowMs() - progressMs < stallTimeout.toMillis()) {
+    while (status.role() != goal && Timeout.nowMs() - progressMs < stallTimeout.toMillis()) {
       PollSleep.ms(POLL_MS);
-      if (nowMs() - sentMs >= REPEAT_MS) {
+      if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
         // A repeated request is refused once the first one has taken effect.
         call(command);
-        sentMs = nowMs();
+        sentMs = Timeout.nowMs();
       }
       SiteStatus before = status;
       status = status();
       if (status.appliedBytes() != before.appliedBytes()
           && status.archiveMs() - status.cutMs() > CAUGHT_UP_MS) {
-        progressMs = nowMs();
+        progressMs = Timeout.nowMs();
       }
-      if (nowMs() - reportedMs >= REPORT_MS) {
-        reportedMs = nowMs();
+      if (Timeout.nowMs() - reportedMs >= REPORT_MS) {
+        reportedMs = Timeout.nowMs();
         progress.accept(
             "waiting: "
                 + status.summary()
@@ -110,9 +111,5 @@ public final class SiteClient {
       }
     }
     throw new ClusterException("no sentinel responds: " + failure.getMessage(), failure);
-  }
-
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

@@ -125,9 +125,9 @@ class ClusterOptionsTest {
     return new ClusterLayout(
         options,
         List.of(
-            new ClusterMember(ProcessRole.SENTINEL, "sentinel-1", 26379, 13200),
-            new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100),
-            new ClusterMember(ProcessRole.PROXY, "proxy-1", 6379, 13300)));
+            new ClusterMember(ProcessRole.SENTINEL, "sentinel-1", 26379, 13200, 0),
+            new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100, 0),
+            new ClusterMember(ProcessRole.PROXY, "proxy-1", 6379, 13300, 0)));
   }
 
   private static List<String> configuration(ClusterLayout layout, String name) {

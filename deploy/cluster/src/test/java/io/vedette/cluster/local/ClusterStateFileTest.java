@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterStateFileTest {
   private static final Running NODE =
       new Running(
-          new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100), new ProcessId(7, 99));
+          new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100, 0), new ProcessId(7, 99));
   private static final Running PROXY =
       new Running(
-          new ClusterMember(ProcessRole.PROXY, "proxy-1", 6379, 13300), new ProcessId(8, 100));
+          new ClusterMember(ProcessRole.PROXY, "proxy-1", 6379, 13300, 0), new ProcessId(8, 100));
 
   @TempDir private Path dir;
 

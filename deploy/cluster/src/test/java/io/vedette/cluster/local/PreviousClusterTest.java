@@ -50,9 +50,9 @@ class PreviousClusterTest {
     assertThat(former.proxyPort()).contains(6380);
     assertThat(former.members().values())
         .containsExactlyInAnyOrder(
-            new ClusterMember(ProcessRole.SENTINEL, "sentinel-1", 26379, 13200),
-            new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100),
-            new ClusterMember(ProcessRole.PROXY, "proxy-1", 6380, 13300));
+            new ClusterMember(ProcessRole.SENTINEL, "sentinel-1", 26379, 13200, 0),
+            new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100, 0),
+            new ClusterMember(ProcessRole.PROXY, "proxy-1", 6380, 13300, 0));
     assertThat(PreviousCluster.of(Map.of(), false)).isEqualTo(Optional.empty());
   }
 

@@ -11,7 +11,6 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,17 +106,17 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
     ShardView shard = view.shards().get(injection.shard() % view.shards().size());
     Address master = shard.master().address();
     return switch (injection.kind()) {
-      case KILL_NODE -> signal(List.of(nodeAt(master)), true);
+      case KILL_NODE -> signal(List.of(local.orElseThrow().nodeAt(master)), true);
       case PAUSE_NODE ->
           local.isPresent()
-              ? signal(List.of(nodeAt(master)), false)
+              ? signal(List.of(local.orElseThrow().nodeAt(master)), false)
               : new FaultRequest(MasterFault.PAUSE_MASTER, master, members.access(), holdMs);
       case KILL_ALL_NODES -> signal(processes(ProcessRole.NODE), true);
       case LOSE_ZONE -> ZoneFault.of(local.orElseThrow(), view, master);
       case KILL_PROXY -> signal(processes(ProcessRole.PROXY), true);
       case PAUSE_PROXY -> signal(processes(ProcessRole.PROXY), false);
       case HANDOVER -> new HandoverFault(members, shard.name());
-      case RESHARD -> new ReshardFault(new ReshardClient(members, _ -> {}), members);
+      case RESHARD -> new ReshardFault(members);
       case REFUSE_WRITES ->
           new CommandFault(
               view.nodes().get(master),
@@ -142,13 +141,5 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
 
   private List<Running> processes(ProcessRole role) {
     return local.orElseThrow().require().members(role);
-  }
-
-  private Running nodeAt(Address copy) {
-    return local
-        .orElseThrow()
-        .require()
-        .nodeAt(copy)
-        .orElseThrow(() -> new ClusterException("no node of this cluster hosts " + copy));
   }
 }

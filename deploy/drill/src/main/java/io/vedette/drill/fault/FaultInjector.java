@@ -2,11 +2,9 @@ package io.vedette.drill.fault;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import java.util.Optional;
 
@@ -58,39 +56,20 @@ public interface FaultInjector {
       ClusterInventory roster,
       ShardView target,
       long lengthMs) {
-    boolean isSignal = fault == MasterFault.KILL_MASTER || fault == MasterFault.PAUSE_MASTER;
-    if (fault == MasterFault.HANDOVER) {
-      return new HandoverFault(roster, target.name());
-    }
-    if (fault == MasterFault.LEAVE) {
-      String node = ClusterView.look(roster).nodes().get(target.master().address());
-      return new LeaveFault(local, roster, node);
-    }
-    if (fault == MasterFault.JOIN) {
-      return new JoinFault(requireLocal(fault, local));
-    }
-    if (fault == MasterFault.LOSE_ZONE) {
-      return ZoneFault.of(
-          requireLocal(fault, local), ClusterView.look(roster), target.master().address());
-    }
-    if (fault == MasterFault.RESHARD) {
-      return new ReshardFault(new ReshardClient(roster, line -> {}), roster);
-    }
-    if (fault == MasterFault.LOSE_DISK) {
-      LocalCluster cluster = requireLocal(fault, local);
-      return new LostDiskFault(cluster, nodeOfMaster(cluster, target));
-    }
-    if (local.isEmpty() || !isSignal) {
-      return new FaultRequest(fault, target.master().address(), roster.access(), lengthMs);
-    }
-    return new SignalFault(fault, local.get(), nodeOfMaster(local.get(), target));
-  }
-
-  private static Running nodeOfMaster(LocalCluster cluster, ShardView shard) {
-    Address master = shard.master().address();
-    return cluster
-        .require()
-        .nodeAt(master)
-        .orElseThrow(() -> new ClusterException("no node of this cluster hosts " + master));
+    Address master = target.master().address();
+    return switch (fault) {
+      case HANDOVER -> new HandoverFault(roster, target.name());
+      case LEAVE -> new LeaveFault(local, roster, ClusterView.look(roster).nodes().get(master));
+      case JOIN -> new JoinFault(requireLocal(fault, local));
+      case LOSE_ZONE -> ZoneFault.of(requireLocal(fault, local), ClusterView.look(roster), master);
+      case RESHARD -> new ReshardFault(roster);
+      case LOSE_DISK -> new LostDiskFault(requireLocal(fault, local), master);
+      case KILL_MASTER, PAUSE_MASTER ->
+          local.isPresent()
+              ? new SignalFault(fault, local.get(), local.get().nodeAt(master))
+              : new FaultRequest(fault, master, roster.access(), lengthMs);
+      case SUSPEND_MASTER, FREEZE_MASTER, CUT_MASTER, SLOW_DISK, POWER_LOSS, TOTAL_POWER_LOSS ->
+          new FaultRequest(fault, master, roster.access(), lengthMs);
+    };
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.drill.fault;
 
+import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.local.ClusterStateFile.Running;
@@ -20,7 +21,8 @@ final class LostDiskFault implements FaultInjector {
   private final Path directory;
   private final Path backup;
 
-  LostDiskFault(LocalCluster cluster, Running node) {
+  LostDiskFault(LocalCluster cluster, Address copy) {
+    Running node = cluster.nodeAt(copy);
     this.process = new ProcessFault(cluster, List.of(node), true);
     this.directory = node.member().dataDir(cluster.dir());
     this.backup = directory.resolveSibling(directory.getFileName() + SUFFIX);

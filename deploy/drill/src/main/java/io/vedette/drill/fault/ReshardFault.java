@@ -10,8 +10,8 @@ final class ReshardFault implements FaultInjector {
   private final int shards;
   private boolean isInjected;
 
-  ReshardFault(ReshardClient moves, ClusterInventory roster) {
-    this.moves = moves;
+  ReshardFault(ClusterInventory roster) {
+    this.moves = new ReshardClient(roster, _ -> {});
     this.shards = ClusterView.look(roster).shards().size();
   }
 

@@ -46,8 +46,7 @@ public final class LoadThreads {
         thread.join(timeoutPerClient);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted", e);
+      throw ClusterException.interrupted(e);
     }
   }
 }

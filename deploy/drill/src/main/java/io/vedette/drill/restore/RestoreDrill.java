@@ -74,8 +74,7 @@ public final class RestoreDrill {
     this.source = source;
     this.options = options;
     this.output = output;
-    Address proxy =
-        source.proxy().orElseThrow(() -> new ClusterException("the restore drill needs a proxy"));
+    Address proxy = source.requireProxy("the restore drill needs a proxy");
     String prefix = "drill:restore:" + Long.toString(System.currentTimeMillis(), 36) + ":";
     ChaosKeys keys = new ChaosKeys(prefix, slotGroups(source));
     this.accounts = Accounts.of(keys);

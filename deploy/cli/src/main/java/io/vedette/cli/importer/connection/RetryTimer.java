@@ -2,6 +2,7 @@ package io.vedette.cli.importer.connection;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 
 /** Paces the retries of one operation with exponential backoff, and ends them after a timeout. */
 public final class RetryTimer {
@@ -21,11 +22,6 @@ public final class RetryTimer {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Returns the time of a monotonic clock. */
-  public static long nowMs() {
-    return System.nanoTime() / 1_000_000;
-  }
-
   /**
    * Waits before the next attempt.
    *
@@ -33,8 +29,8 @@ public final class RetryTimer {
    */
   public void backOff(String failure) {
     if (delayMs == 0) {
-      firstFailureMs = nowMs();
-    } else if (nowMs() - firstFailureMs > timeoutMs) {
+      firstFailureMs = Timeout.nowMs();
+    } else if (Timeout.nowMs() - firstFailureMs > timeoutMs) {
       throw new ClusterException(failure + " (retried for " + timeoutMs / 1000 + " s)");
     }
     delayMs = Math.clamp(2L * delayMs, 1, MAX_DELAY_MS);

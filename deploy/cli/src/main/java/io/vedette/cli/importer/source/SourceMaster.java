@@ -3,11 +3,11 @@ package io.vedette.cli.importer.source;
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.ReconnectingClient;
-import io.vedette.cli.importer.connection.RetryTimer;
 import io.vedette.cli.importer.replication.StreamImport;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.slot.Slots;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -96,13 +96,13 @@ public final class SourceMaster implements StreamImport.Source, AutoCloseable {
   }
 
   private void sample() {
-    long requestMs = RetryTimer.nowMs();
-    timeline.record(sampler.replicationOffset(), requestMs, RetryTimer.nowMs());
+    long requestMs = Timeout.nowMs();
+    timeline.record(sampler.replicationOffset(), requestMs, Timeout.nowMs());
   }
 
   @Override
   public OptionalLong ageMs(long offset) {
-    return sampler == null ? OptionalLong.of(0) : timeline.ageMs(offset, RetryTimer.nowMs());
+    return sampler == null ? OptionalLong.of(0) : timeline.ageMs(offset, Timeout.nowMs());
   }
 
   /** Releases what was recorded about writes that have been applied. */

@@ -2,10 +2,10 @@ package io.vedette.cli.importer.target;
 
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.ReconnectingClient;
-import io.vedette.cli.importer.connection.RetryTimer;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -52,7 +52,7 @@ public final class ExpiryPause implements AutoCloseable {
   private synchronized boolean update(boolean isLagging) {
     try {
       if (isLagging && !isClosed) {
-        if (!isPaused || RetryTimer.nowMs() - renewedMs >= RENEW_INTERVAL_MS) {
+        if (!isPaused || Timeout.nowMs() - renewedMs >= RENEW_INTERVAL_MS) {
           renew();
         }
       } else if (isPaused) {
@@ -68,7 +68,7 @@ public final class ExpiryPause implements AutoCloseable {
   private boolean renew() {
     // The target's clock may differ from this machine's.
     List<Reply> time = target.call("TIME").items();
-    renewedMs = RetryTimer.nowMs();
+    renewedMs = Timeout.nowMs();
     boolean isAccepted =
         !time.isEmpty() && pauseUntil(Long.parseLong(time.getFirst().text()) + PAUSE_SECONDS);
     isPaused |= isAccepted;

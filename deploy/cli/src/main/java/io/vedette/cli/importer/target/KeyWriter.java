@@ -14,7 +14,6 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -202,14 +201,10 @@ public final class KeyWriter implements Closeable {
 
   private byte[][] checkSize(String key, byte[][] command) {
     if (!limits.accepts(command)) {
-      throw new ClusterException(
-          String.format(
-              Locale.ROOT,
-              "key %s holds a string or element of more than %,d bytes; raise proto-max-bulk-len"
-                  + " on %s",
-              Latin1.quoted(key),
-              limits.maxArgumentBytes(),
-              target));
+      throw ClusterException.format(
+          "key %s holds a string or element of more than %,d bytes; raise proto-max-bulk-len"
+              + " on %s",
+          Latin1.quoted(key), limits.maxArgumentBytes(), target);
     }
     return command;
   }

@@ -8,6 +8,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.CommandText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -89,7 +90,7 @@ public final class TargetPipeline implements Closeable {
       reconnect(identity);
       replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
     }
-    lastReplyMs = RetryTimer.nowMs();
+    lastReplyMs = Timeout.nowMs();
     if (hasImportPolicy) {
       monitor.onReplies(replies, lastReplyMs);
     }
@@ -111,13 +112,13 @@ public final class TargetPipeline implements Closeable {
   public void checkConnection() {
     if (client == null || hasImportPolicy && confirmation.hasFallenBack()) {
       reconnect(null);
-    } else if (RetryTimer.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
+    } else if (Timeout.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
       try {
         client.call("PING");
       } catch (IOException _) {
         reconnect(null);
       }
-      lastReplyMs = RetryTimer.nowMs();
+      lastReplyMs = Timeout.nowMs();
     }
   }
 

@@ -2,6 +2,7 @@ package io.vedette.cli.importer.value;
 
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.error.RdbException;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ public record DumpedKey(String key, Content content, Expiry expiry) {
     static final Expiry NEVER = new Expiry(RdbFormat.NO_EXPIRY, true);
 
     static Expiry ofTtl(long ttlMs) {
-      return ttlMs < 0 ? NEVER : new Expiry(RetryTimer.nowMs() + ttlMs, false);
+      return ttlMs < 0 ? NEVER : new Expiry(Timeout.nowMs() + ttlMs, false);
     }
 
     public boolean isNever() {
@@ -47,7 +48,7 @@ public record DumpedKey(String key, Content content, Expiry expiry) {
 
     /** Returns the Unix time or the remaining TTL; at least 1, as the commands require. */
     public String argument() {
-      return Long.toString(Math.max(1, isUnixTime ? atMs : atMs - RetryTimer.nowMs()));
+      return Long.toString(Math.max(1, isUnixTime ? atMs : atMs - Timeout.nowMs()));
     }
   }
 
