@@ -42,9 +42,9 @@ public final class ReplicaConnection implements Closeable {
     }
   }
 
-  /** Asks for a snapshot, and the stream after it unless only the snapshot is wanted. */
-  public PsyncReply requestFullResync(boolean snapshotOnly) throws IOException {
-    announce(snapshotOnly);
+  /** Asks for a snapshot and the stream after it. */
+  public PsyncReply requestFullResync() throws IOException {
+    announce(false);
     requestSnapshot();
     return readReply();
   }

@@ -2,6 +2,7 @@ package io.vedette.client;
 
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,18 @@ public sealed interface Reply {
     Map<String, Reply> fields = new LinkedHashMap<>();
     for (int i = 0; i + 1 < flat.size(); i += 2) {
       fields.put(flat.get(i).text(), flat.get(i + 1));
+    }
+    return fields;
+  }
+
+  /** The fields of an INFO reply by name. */
+  default Map<String, String> infoFields() {
+    Map<String, String> fields = new HashMap<>();
+    for (String line : text().split("\r?\n")) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        fields.put(line.substring(0, colon), line.substring(colon + 1));
+      }
     }
     return fields;
   }

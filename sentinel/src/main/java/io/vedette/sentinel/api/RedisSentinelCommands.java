@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.ByteStrings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,13 +59,9 @@ final class RedisSentinelCommands {
   }
 
   private void ask(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<String> words = Stream.of(args).map(RedisSentinelCommands::bytes).toList();
+    List<String> words = Stream.of(args).map(ByteStrings::encode).toList();
     session.defer();
     watch.executeSubcommand(words, session.protocol(), session.wire::answer);
-  }
-
-  private static String bytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   private void info(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -102,7 +99,7 @@ final class RedisSentinelCommands {
       out.error("ERR Only HELLO messages are accepted by Sentinel instances.");
       return;
     }
-    watch.onHello(bytes(args[2]));
+    watch.onHello(ByteStrings.encode(args[2]));
     out.integer(1);
   }
 

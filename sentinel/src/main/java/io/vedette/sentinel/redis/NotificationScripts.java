@@ -1,10 +1,10 @@
 package io.vedette.sentinel.redis;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.sentinel.redis.core.SentinelInterval;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -67,7 +67,7 @@ final class NotificationScripts {
 
   /** Returns whether a path (one char per byte), resolved in a directory, is an executable file. */
   static boolean canRun(File workingDirectory, String path) {
-    File program = locate(workingDirectory, text(path));
+    File program = locate(workingDirectory, ByteStrings.decode(path));
     return program.isFile() && program.canExecute();
   }
 
@@ -75,10 +75,6 @@ final class NotificationScripts {
     return path.startsWith("/")
         ? new File(path)
         : new File(workingDirectory.getAbsoluteFile(), path);
-  }
-
-  static String text(String bytes) {
-    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
   int running() {
@@ -97,10 +93,10 @@ final class NotificationScripts {
     }
     String path =
         canRun(workingDirectory, program)
-            ? locate(workingDirectory, text(program)).getPath()
-            : text(program);
+            ? locate(workingDirectory, ByteStrings.decode(program)).getPath()
+            : ByteStrings.decode(program);
     List<String> command =
-        Stream.concat(Stream.of(path), arguments.stream().map(NotificationScripts::text)).toList();
+        Stream.concat(Stream.of(path), arguments.stream().map(ByteStrings::decode)).toList();
     queued.add(new Job(command));
     tick(nowMs);
   }

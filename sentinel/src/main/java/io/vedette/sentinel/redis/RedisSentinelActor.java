@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.ServerLog;
 import io.vedette.runtime.service.ServiceDirectives;
@@ -198,7 +199,7 @@ final class RedisSentinelActor {
         }
       }
       case RedisSentinelEffect.Publish(String channel, String message, boolean isWarning) -> {
-        String text = NotificationScripts.text(message);
+        String text = ByteStrings.decode(message);
         outside.publish(channel, text);
         if (isWarning) {
           LOG.warn("{} {}", channel, text);

@@ -157,13 +157,8 @@ public final class BenchServer implements BenchTarget {
 
   /** Returns a numeric INFO field. */
   public long info(RespClient client, String field) throws IOException {
-    String text = client.require("INFO", "everything").text();
-    int start = text.indexOf("\n" + field + ":") + field.length() + 2;
-    int end = start;
-    while (end < text.length() && Character.isDigit(text.charAt(end))) {
-      end++;
-    }
-    return end == start ? 0 : Long.parseLong(text.substring(start, end));
+    return Long.parseLong(
+        client.require("INFO", "everything").infoFields().getOrDefault(field, "0"));
   }
 
   @Override

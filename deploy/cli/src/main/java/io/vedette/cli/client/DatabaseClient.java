@@ -2,6 +2,7 @@ package io.vedette.cli.client;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
+import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
@@ -54,10 +55,6 @@ public final class DatabaseClient implements CommandChannel, Closeable {
 
   @Override
   public void close() {
-    try {
-      client.close();
-    } catch (IOException _) {
-      // No replies are outstanding.
-    }
+    Connections.closeQuietly(client);
   }
 }

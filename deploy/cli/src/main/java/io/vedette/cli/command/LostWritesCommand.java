@@ -15,6 +15,7 @@ import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -157,12 +158,7 @@ final class LostWritesCommand implements Callable<Integer> {
     private record Present(DatabaseClient database, NewerWrites newer) {}
 
     private LostWritesReport survey(Optional<Present> present) {
-      Set<String> wanted =
-          keys.stream()
-              .map(
-                  key ->
-                      new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
-              .collect(Collectors.toSet());
+      Set<String> wanted = keys.stream().map(ByteStrings::encode).collect(Collectors.toSet());
       return new LostWritesReport(
           files(),
           wanted,

@@ -3,7 +3,6 @@ package io.vedette.cli.command;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.archive.catalog.RecoveryCatalog.Inclusion;
 import io.vedette.backup.storage.BackupStorage;
-import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.recovery.PointInTimeRecovery;
 import io.vedette.cli.restore.Restore;
 import io.vedette.cli.restore.RestoreOptions;
@@ -12,8 +11,8 @@ import io.vedette.cli.restore.RestoreTarget;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.runtime.config.ByteStrings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -164,8 +163,7 @@ final class RestoreBackupCommand implements Callable<Integer> {
             Flag.SKIP_MODULES, skipsModules,
             Flag.SKIP_MEMORY_CHECK, skipsMemoryCheck);
     return new RestoreOptions(
-        Optional.ofNullable(pattern)
-            .map(text -> Latin1.text(text.getBytes(StandardCharsets.UTF_8))),
+        Optional.ofNullable(pattern).map(ByteStrings::encode),
         given.keySet().stream().filter(given::get).collect(Collectors.toSet()));
   }
 }

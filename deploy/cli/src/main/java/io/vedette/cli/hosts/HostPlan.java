@@ -5,8 +5,8 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.protocol.topology.Zones;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigTokenizer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -227,7 +227,6 @@ public record HostPlan(
 
   /** Configuration files are read as one character per byte. */
   private static String quoted(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return ConfigTokenizer.quoteIfNeeded(new String(bytes, StandardCharsets.ISO_8859_1));
+    return ConfigTokenizer.quoteIfNeeded(ByteStrings.encode(text));
   }
 }

@@ -66,13 +66,7 @@ public final class NewerWrites {
 
   private static Optional<Set<String>> read(RespClient client, long sharedBytes)
       throws IOException, AofException {
-    Map<String, String> info = new HashMap<>();
-    for (String line : client.require("INFO", "replication").text().split("\r\n")) {
-      int colon = line.indexOf(':');
-      if (colon > 0) {
-        info.put(line.substring(0, colon), line.substring(colon + 1));
-      }
-    }
+    Map<String, String> info = client.require("INFO", "replication").infoFields();
     long endBytes = number(info, "master_repl_offset");
     long firstByte = number(info, "repl_backlog_first_byte_offset");
     // PSYNC would start a full resync if the backlog does not reach back far enough.

@@ -16,9 +16,9 @@ import io.vedette.cli.restore.RestoreInput;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.config.ByteStrings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -105,9 +105,9 @@ public final class PointInTimeRecovery implements AutoCloseable {
     if (archived.isPresent()) {
       List<String> users = new ArrayList<>();
       new TreeMap<>(archived.get().users())
-          .forEach((user, rules) -> users.add(decode("user " + user + " " + rules)));
+          .forEach((user, rules) -> users.add(ByteStrings.decode("user " + user + " " + rules)));
       Map<String, String> settings = new TreeMap<>(archived.get().settings());
-      settings.replaceAll((_, value) -> decode(value));
+      settings.replaceAll((_, value) -> ByteStrings.decode(value));
       return new RestoreInput(name, files, users, settings, true);
     }
     // Earlier releases archive no users and settings, so use the last backup before the time.
@@ -126,10 +126,6 @@ public final class PointInTimeRecovery implements AutoCloseable {
       }
     }
     return new RestoreInput(name, files, List.of(), Map.of(), true);
-  }
-
-  private static String decode(String bytes) {
-    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
   /** Waits for the archiver if the time has only just passed. */

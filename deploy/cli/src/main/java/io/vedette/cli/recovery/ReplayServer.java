@@ -24,14 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A temporary server on loopback that loads one shard's snapshot and stream as an append-only file.
@@ -45,7 +44,6 @@ final class ReplayServer implements AutoCloseable {
   /** The largest value of {@code databases}, because the archive does not record the setting. */
   private static final int MAX_DATABASES = 1024;
 
-  private static final Pattern LOADED_BYTES = Pattern.compile("loading_loaded_bytes:(\\d+)");
   private static final int TIMEOUT_MS = 2_000;
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
@@ -158,8 +156,8 @@ final class ReplayServer implements AutoCloseable {
       if (client.call("DBSIZE") instanceof Reply.Number) {
         return LOADED;
       }
-      Matcher loaded = LOADED_BYTES.matcher(client.call("INFO", "persistence").text());
-      return loaded.find() ? Long.parseLong(loaded.group(1)) : -1;
+      Map<String, String> info = client.call("INFO", "persistence").infoFields();
+      return Long.parseLong(info.getOrDefault("loading_loaded_bytes", "-1"));
     } catch (IOException _) {
       return -1;
     }
@@ -173,8 +171,6 @@ final class ReplayServer implements AutoCloseable {
       process.signal("KILL");
       Await.until(STOP_TIMEOUT, () -> !process.isAlive());
     }
-    if (Files.exists(directory)) {
-      Directories.delete(directory);
-    }
+    Directories.delete(directory);
   }
 }

@@ -3,9 +3,9 @@ package io.vedette.cli.restore;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cluster.ClusterException;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.InvalidValueException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +58,12 @@ final class ConfigurationRestore {
               changes.add(
                   new Change(
                       "the setting " + name,
-                      List.of("CONFIG", "SET", name, bytesOf(value)),
+                      List.of("CONFIG", "SET", name, ByteStrings.encode(value)),
                       name.startsWith("min-") || name.startsWith("confirm-"))));
     }
     if (options.has(RestoreOptions.Flag.USERS)) {
       for (String line : users) {
-        List<String> words = List.of(bytesOf(line).split(" "));
+        List<String> words = List.of(ByteStrings.encode(line).split(" "));
         String name = words.get(1);
         List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", name, "reset"));
         command.addAll(words.subList(2, words.size()));
@@ -71,10 +71,6 @@ final class ConfigurationRestore {
       }
     }
     return changes;
-  }
-
-  private static String bytesOf(String text) {
-    return Latin1.text(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Describes what the options have restored or left out. */

@@ -5,6 +5,7 @@ import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.cli.importer.target.ParallelKeyWriter;
 import io.vedette.client.Reply;
 import io.vedette.protocol.rdb.CutFields;
+import io.vedette.runtime.config.ByteStrings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ record RestoreMarker(String fingerprint, String input) {
   static Optional<RestoreMarker> read(ReconnectingClient target) {
     String[] parts =
         target.call("GET", KEY) instanceof Reply.Text(String value)
-            ? new String(Latin1.bytes(value), StandardCharsets.UTF_8).split(" ", 2)
+            ? ByteStrings.decode(value).split(" ", 2)
             : new String[0];
     return parts.length == 2
         ? Optional.of(new RestoreMarker(parts[0], parts[1]))

@@ -6,12 +6,12 @@ import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigReader;
 import io.vedette.transport.tls.ClientIdentity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,8 +37,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       for (ConfigLine line : ConfigReader.readFile(file)) {
         if (!line.words().isEmpty()) {
           // The parser returns one char per byte.
-          byte[] value = String.join(" ", line.arguments()).getBytes(StandardCharsets.ISO_8859_1);
-          directives.put(line.name(), new String(value, StandardCharsets.UTF_8));
+          directives.put(line.name(), ByteStrings.decode(String.join(" ", line.arguments())));
         }
       }
       return new MemberConfiguration(file, directives);

@@ -15,7 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Sends the steps of a recovery to the sentinels and waits for their effect. Blocking. */
+/**
+ * Sends the steps of a recovery to the sentinels and waits for their effect. Blocking.
+ *
+ * @param timeout for each step
+ */
 public record RecoveryClient(
     ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
   private static final int TIMEOUT_MS = 2_000;

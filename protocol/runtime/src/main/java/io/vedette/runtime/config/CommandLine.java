@@ -34,7 +34,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
       } else if (argument.equals("-") && (i == 0 || i == last)) {
         standardInput = true;
       } else if (argument.startsWith("--") && nameMayFollow) {
-        String bytes = bytes(argument.substring(2));
+        String bytes = ByteStrings.encode(argument.substring(2));
         boolean nameOnly =
             ConfigTokenizer.split(bytes).map(words -> words.size() == 1).orElse(false);
         lines.append('\n').append(bytes).append(' ');
@@ -44,7 +44,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
           nameMayFollow = true;
         }
       } else {
-        lines.append(ConfigTokenizer.quoteIfNeeded(bytes(argument))).append(' ');
+        lines.append(ConfigTokenizer.quoteIfNeeded(ByteStrings.encode(argument))).append(' ');
         nameMayFollow = true;
       }
     }
@@ -77,9 +77,5 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
   private static boolean isSaveWithoutValue(List<String> arguments, int index) {
     return arguments.get(index).equalsIgnoreCase("--save")
         && (index == arguments.size() - 1 || arguments.get(index + 1).startsWith("--"));
-  }
-
-  private static String bytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 }

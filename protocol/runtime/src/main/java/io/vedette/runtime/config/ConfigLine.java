@@ -29,6 +29,6 @@ public record ConfigLine(
 
   /** Returns an exception that rejects this line. */
   public ConfigException refused(String reason) {
-    return new ConfigException(source, number, TextTypes.decode(text), reason);
+    return new ConfigException(source, number, ByteStrings.decode(text), reason);
   }
 }

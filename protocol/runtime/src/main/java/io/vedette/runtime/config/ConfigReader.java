@@ -1,7 +1,6 @@
 package io.vedette.runtime.config;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,8 +75,8 @@ public final class ConfigReader {
     if (depth > MAX_INCLUDE_DEPTH) {
       throw new ConfigException("include nested deeper than " + MAX_INCLUDE_DEPTH + " files");
     }
-    byte[] name = line.arguments().getFirst().getBytes(StandardCharsets.ISO_8859_1);
-    for (Path file : IncludePattern.files(Path.of(new String(name, StandardCharsets.UTF_8)))) {
+    String name = ByteStrings.decode(line.arguments().getFirst());
+    for (Path file : IncludePattern.files(Path.of(name))) {
       include(file, depth);
     }
   }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -215,7 +214,8 @@ public final class ConfigSet {
               application.directives.stream()
                   .map(givenNames::get)
                   .filter(Objects::nonNull)
-                  .findFirst(),
+                  .findFirst()
+                  .orElseThrow(),
               e.getMessage());
         }
       }
@@ -285,10 +285,6 @@ public final class ConfigSet {
     return directive.allowsMultipleArguments() && !value.isBlank()
         ? List.of(value.strip().split(" +"))
         : List.of(value);
-  }
-
-  private static InvalidValueException failed(Optional<String> name, String reason) {
-    return failed(name.orElseThrow(), reason);
   }
 
   private static InvalidValueException failed(String name, String reason) {

@@ -27,8 +27,7 @@ final class ConfigText {
       return decode(plain);
     }
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    String mark =
-        new String(BYTE_ORDER_MARK.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    String mark = ByteStrings.encode(BYTE_ORDER_MARK);
     return text.startsWith(mark) ? text.substring(mark.length()) : text;
   }
 

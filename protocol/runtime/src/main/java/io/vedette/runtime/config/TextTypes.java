@@ -1,6 +1,5 @@
 package io.vedette.runtime.config;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,12 +55,12 @@ final class TextTypes {
 
     @Override
     public String parse(List<String> arguments, String current) {
-      return decode(arguments.getFirst());
+      return ByteStrings.decode(arguments.getFirst());
     }
 
     @Override
     public List<String> format(String value) {
-      return List.of(encode(value));
+      return List.of(ByteStrings.encode(value));
     }
   }
 
@@ -88,12 +87,12 @@ final class TextTypes {
     public List<String> parse(List<String> arguments, List<String> current) {
       return arguments.equals(List.of(""))
           ? List.of()
-          : arguments.stream().map(TextTypes::decode).toList();
+          : arguments.stream().map(ByteStrings::decode).toList();
     }
 
     @Override
     public List<String> format(List<String> value) {
-      return value.isEmpty() ? List.of("") : value.stream().map(TextTypes::encode).toList();
+      return value.isEmpty() ? List.of("") : value.stream().map(ByteStrings::encode).toList();
     }
 
     @Override
@@ -105,14 +104,5 @@ final class TextTypes {
     public boolean allowsNoArguments() {
       return true;
     }
-  }
-
-  /** Decodes a string with one char per byte as UTF-8. */
-  static String decode(String bytes) {
-    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-  }
-
-  private static String encode(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 }

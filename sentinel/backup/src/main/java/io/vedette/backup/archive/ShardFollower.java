@@ -7,6 +7,7 @@ import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.archive.catalog.StreamScanner;
 import io.vedette.backup.archive.catalog.Timelines;
 import io.vedette.client.Address;
+import io.vedette.client.Connections;
 import io.vedette.client.ReplicaConnection;
 import io.vedette.protocol.psync.PsyncReply;
 import java.io.IOException;
@@ -112,14 +113,7 @@ final class ShardFollower implements Runnable {
     ReplicaConnection open = connection;
     if (open != null) {
       // Closing a TLS socket can block.
-      Thread.startVirtualThread(
-          () -> {
-            try {
-              open.close();
-            } catch (IOException _) {
-              // The connection is unusable either way.
-            }
-          });
+      Thread.startVirtualThread(() -> Connections.closeQuietly(open));
     }
   }
 

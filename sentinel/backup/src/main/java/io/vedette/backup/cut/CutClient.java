@@ -1,6 +1,7 @@
 package io.vedette.backup.cut;
 
 import io.vedette.client.Address;
+import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.protocol.resp.ErrorCode;
@@ -223,24 +224,14 @@ public final class CutClient implements Closeable {
   }
 
   private Reply failure(String shard, IOException cause) {
-    disconnect(connections.remove(masters.get(shard)));
+    Connections.closeQuietly(connections.remove(masters.get(shard)));
     return new Reply.Failure(masters.get(shard) + ": " + cause.getMessage());
-  }
-
-  private static void disconnect(RespClient client) {
-    try {
-      if (client != null) {
-        client.close();
-      }
-    } catch (IOException _) {
-      // The connection is unusable either way.
-    }
   }
 
   /** Closes the connections. The next attempt asks for the masters again. */
   @Override
   public void close() {
-    connections.values().forEach(CutClient::disconnect);
+    connections.values().forEach(Connections::closeQuietly);
     connections.clear();
     masters = Map.of();
   }

@@ -3,7 +3,6 @@ package io.vedette.cli.importer.connection;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.RespClient;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -30,17 +29,6 @@ public record ImportEndpoint(
 
   public String describeFailure(IOException cause) {
     return "connection to " + this + " failed: " + cause.getMessage();
-  }
-
-  /** Closes a connection that may be null or broken. */
-  public static void close(Closeable connection) {
-    try {
-      if (connection != null) {
-        connection.close();
-      }
-    } catch (IOException _) {
-      // No reply is expected on it any more.
-    }
   }
 
   @Override

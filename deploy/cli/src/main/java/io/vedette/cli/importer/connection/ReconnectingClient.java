@@ -1,12 +1,12 @@
 package io.vedette.cli.importer.connection;
 
 import io.vedette.cli.client.CommandChannel;
+import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import java.io.IOException;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +78,7 @@ public final class ReconnectingClient implements CommandChannel, AutoCloseable {
         }
         retries.backOff(endpoint + " replied " + error.get().text());
       } catch (IOException e) {
-        ImportEndpoint.close(client);
+        Connections.closeQuietly(client);
         client = null;
         retries.backOff(endpoint.describeFailure(e));
       }
@@ -117,24 +117,14 @@ public final class ReconnectingClient implements CommandChannel, AutoCloseable {
 
   /** Returns the fields of a section of INFO. */
   public Map<String, String> info(String section) {
-    return infoFields(require("INFO", section));
-  }
-
-  public static Map<String, String> infoFields(Reply info) {
-    Map<String, String> fields = new HashMap<>();
-    for (String line : info.text().split("\r?\n")) {
-      int colon = line.indexOf(':');
-      if (colon > 0) {
-        fields.put(line.substring(0, colon), line.substring(colon + 1));
-      }
-    }
-    return fields;
+    return require("INFO", section).infoFields();
   }
 
   /** Returns the number of keys in each database that is not empty. */
   public Map<Integer, Long> keyCounts() {
     Map<Integer, Long> counts = new TreeMap<>();
-    infoFields(call("INFO", "keyspace"))
+    call("INFO", "keyspace")
+        .infoFields()
         .forEach(
             (name, text) -> {
               if (name.matches("db\\d+") && text.startsWith("keys=")) {
@@ -171,6 +161,6 @@ public final class ReconnectingClient implements CommandChannel, AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    ImportEndpoint.close(client);
+    Connections.closeQuietly(client);
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.cli.importer.replication;
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.client.Connections;
 import io.vedette.client.ReplicaConnection;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
@@ -69,9 +70,9 @@ public final class MasterFeed implements Closeable {
       ReplicaConnection connection = null;
       try {
         connection = new ReplicaConnection(master.address(), master.access());
-        PsyncReply reply = connection.requestFullResync(false);
+        PsyncReply reply = connection.requestFullResync();
         if (!(reply instanceof PsyncReply.FullResync start)) {
-          ImportEndpoint.close(connection);
+          Connections.closeQuietly(connection);
           throw new RefusedException(ReplicaConnection.reasonOf(reply));
         }
         MasterFeed feed = new MasterFeed(master, new Spool(directory), connection, start);
@@ -79,7 +80,7 @@ public final class MasterFeed implements Closeable {
         Thread.startVirtualThread(feed::sendHeartbeats);
         return feed;
       } catch (IOException e) {
-        ImportEndpoint.close(connection);
+        Connections.closeQuietly(connection);
         try {
           retries.backOff(master.describeFailure(e));
         } catch (ClusterException timeout) {
@@ -161,7 +162,7 @@ public final class MasterFeed implements Closeable {
       // Otherwise the import would wait for more data forever.
       spool.end(new IOException("cannot receive data from " + master + ": " + e, e));
     } finally {
-      ImportEndpoint.close(connection);
+      Connections.closeQuietly(connection);
     }
   }
 
@@ -217,7 +218,7 @@ public final class MasterFeed implements Closeable {
   private void resume() throws ResyncRequiredException {
     RetryTimer retries = new RetryTimer();
     while (!isClosed) {
-      ImportEndpoint.close(connection);
+      Connections.closeQuietly(connection);
       PsyncReply reply;
       try {
         ReplicaConnection next = new ReplicaConnection(master.address(), master.access());
@@ -249,7 +250,7 @@ public final class MasterFeed implements Closeable {
   @Override
   public void close() {
     isClosed = true;
-    ImportEndpoint.close(connection);
-    ImportEndpoint.close(spool);
+    Connections.closeQuietly(connection);
+    Connections.closeQuietly(spool);
   }
 }

@@ -4,6 +4,7 @@ import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
@@ -128,7 +129,7 @@ public final class TargetPipeline implements Closeable {
   private void reconnect(Identity unfinished) {
     RetryTimer retries = new RetryTimer();
     while (!isClosed) {
-      ImportEndpoint.close(client);
+      Connections.closeQuietly(client);
       try {
         client = target.connect();
         handshake();
@@ -149,7 +150,7 @@ public final class TargetPipeline implements Closeable {
       // Going on without the run ID would hide a restart.
       throw new IOException(info.text());
     }
-    Map<String, String> server = ReconnectingClient.infoFields(info);
+    Map<String, String> server = info.infoFields();
     String runId = server.get("run_id");
     boolean isProxy = "proxy".equals(server.get("vedette_role"));
     boolean isComparable = !isProxy && identity != null && identity.runId != null && runId != null;
@@ -195,6 +196,6 @@ public final class TargetPipeline implements Closeable {
   @Override
   public void close() {
     isClosed = true;
-    ImportEndpoint.close(client);
+    Connections.closeQuietly(client);
   }
 }

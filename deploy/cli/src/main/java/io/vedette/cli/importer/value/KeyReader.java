@@ -2,7 +2,6 @@ package io.vedette.cli.importer.value;
 
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.cli.importer.value.DumpedKey.Content;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
@@ -69,7 +68,7 @@ public final class KeyReader {
             }
           }
           List<Reply> results = replies.getLast().items();
-          replication.putAll(ReconnectingClient.infoFields(results.getLast()));
+          replication.putAll(results.getLast().infoFields());
           return results;
         };
     List<DumpedKey> values = new KeyReader(master, database).read(keys, Map.of(), transaction);
