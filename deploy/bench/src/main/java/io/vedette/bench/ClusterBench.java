@@ -3,7 +3,6 @@ package io.vedette.bench;
 import io.vedette.bench.load.LoadPipeline;
 import io.vedette.bench.result.Latencies;
 import io.vedette.client.Address;
-import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.text.TextTable;
@@ -186,19 +185,10 @@ public final class ClusterBench {
           client.send("GET", key);
         }
       }
-      client.flush();
-      for (int i = 0; i < pipeline; i++) {
-        requireDone(client.read());
-      }
+      LoadPipeline.awaitReplies(client, pipeline);
       elapsedNs[group] = System.nanoTime() - startNs;
     }
     return elapsedNs;
-  }
-
-  private static void requireDone(Reply reply) throws IOException {
-    if (reply instanceof Reply.Failure(String message)) {
-      throw new IOException(message);
-    }
   }
 
   private void clean(Address at) {

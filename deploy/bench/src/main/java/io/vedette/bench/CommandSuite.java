@@ -95,21 +95,14 @@ final class CommandSuite {
     for (Test test : TESTS) {
       String name = test.name() + (pipeline > 1 ? ", pipeline of " + pipeline : "");
       Benchmark.progress(name);
-      rows.add(
-          Row.ofTurns(
-              name,
-              "us/op",
-              rounds * TURNS,
-              () -> round(vedette, test, pipeline),
-              () -> round(redis, test, pipeline),
-              bound));
+      Benchmark.Measured<BenchServer> load = server -> round(server, test, pipeline);
+      rows.add(Benchmark.alternate(name, "us/op", rounds * TURNS, vedette, redis, load, bound));
     }
   }
 
   private double round(BenchServer server, Test test, int pipeline) {
     int count = requests * (pipeline > 1 ? MORE_WITH_PIPELINE : 1) / test.weight();
-    return RedisBenchmark.run(
-            server.at(), server.process(), CONNECTIONS, pipeline, count, NO_RANGE, test.command())
+    return RedisBenchmark.run(server, CONNECTIONS, pipeline, count, NO_RANGE, test.command())
         .cpuMicros();
   }
 }

@@ -71,8 +71,7 @@ final class LargeValues {
     int connections = weight > 1 ? 1 : 50;
     int pipeline = weight > 1 ? 1 : 16;
     return 1e6
-        / RedisBenchmark.run(
-                server.at(), server.process(), connections, pipeline, count, size, command)
+        / RedisBenchmark.run(server, connections, pipeline, count, size, command)
             .requestsPerSecond();
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         "Benchmark a cache with maxmemory against redis-server: eviction cost, hit ratio,"
             + " and resident memory with mixed value sizes.",
     mixinStandardHelpOptions = true)
-final class MemoryBench extends Benchmark {
+final class MemoryBench extends RepeatedBenchmark {
   private static final long MIB = 1 << 20;
   private static final double RESIDENT_FACTOR = 1.3;
   private static final long RESIDENT_BYTES = 200 * MIB;
@@ -44,12 +44,6 @@ final class MemoryBench extends Benchmark {
       defaultValue = "256",
       description = "Memory limit in MiB (default: 256).")
   private int limitMib;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "3",
-      description = "Rounds per measurement (default: 3).")
-  private int rounds;
 
   @Override
   void run(BenchDirectory scratch) throws IOException {
@@ -76,20 +70,14 @@ final class MemoryBench extends Benchmark {
       set(server, requests);
       set(server, requests);
     }
-    rows.add(
-        Row.ofTurns(
-            "SET that evicts, server CPU",
-            "us/op",
-            rounds,
-            () -> set(vedette, requests),
-            () -> set(redis, requests),
-            Bound.ratioAtMost(1)));
+    Measured<BenchServer> load = server -> set(server, requests);
+    String name = "SET that evicts, server CPU";
+    rows.add(alternate(name, "us/op", rounds, vedette, redis, load, Bound.ratioAtMost(1)));
   }
 
   private static double set(BenchServer server, int requests) {
     List<String> command = List.of("SET", "key:__rand_int__", "v".repeat(100));
-    return RedisBenchmark.run(server.at(), server.process(), 50, 16, requests, KEYS, command)
-        .cpuMicros();
+    return RedisBenchmark.run(server, 50, 16, requests, KEYS, command).cpuMicros();
   }
 
   private void measureHits(BenchServer vedette, BenchServer redis) throws IOException {

@@ -260,8 +260,7 @@ final class PeerBench extends Benchmark {
 
   private Round measure(BenchTarget server, Load load) {
     return RedisBenchmark.run(
-        server.at(),
-        server.processes(),
+        server,
         load.clients(),
         load.pipeline(),
         load.requests() / divisor(),

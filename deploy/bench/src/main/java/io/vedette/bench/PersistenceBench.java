@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     description =
         "Benchmark persistence against redis-server: AOF writes, WAITAOF, BGSAVE and loading.",
     mixinStandardHelpOptions = true)
-final class PersistenceBench extends Benchmark {
+final class PersistenceBench extends RepeatedBenchmark {
   private static final Duration SYNC = Duration.ofSeconds(30);
   private static final int CLIENTS = 50;
   private static final int VALUE_BYTES = 64;
@@ -53,12 +53,6 @@ final class PersistenceBench extends Benchmark {
       names = "--keys",
       description = "Number of keys to save and load (default: 5000000, or 300000 with --quick).")
   private int keys;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "3",
-      description = "Rounds per measurement (default: 3).")
-  private int rounds;
 
   private BenchDirectory scratch;
 

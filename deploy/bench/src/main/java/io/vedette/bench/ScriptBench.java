@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         "Benchmark Lua scripts against redis-server: short scripts, loops, JSON and first"
             + " calls.",
     mixinStandardHelpOptions = true)
-final class ScriptBench extends Benchmark {
+final class ScriptBench extends RepeatedBenchmark {
   private static final int CONNECTIONS = 50;
   private static final int PIPELINE = 16;
 
@@ -79,12 +79,6 @@ final class ScriptBench extends Benchmark {
 
   @Option(names = "--quick", description = "Quick run with fewer calls.")
   private boolean quick;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "3",
-      description = "Rounds per measurement (default: 3).")
-  private int rounds;
 
   /** A counter that makes each script unique, so that it misses the script cache. */
   private int scripts;
@@ -148,9 +142,7 @@ final class ScriptBench extends Benchmark {
 
   private static double cpuMicros(
       BenchServer server, int pipeline, int requests, List<String> call) {
-    return RedisBenchmark.run(
-            server.at(), server.process(), CONNECTIONS, pipeline, requests, RANGE, call)
-        .cpuMicros();
+    return RedisBenchmark.run(server, CONNECTIONS, pipeline, requests, RANGE, call).cpuMicros();
   }
 
   private void times(String name, RespClient vedette, RespClient redis, Measured<RespClient> result)
@@ -190,14 +182,9 @@ final class ScriptBench extends Benchmark {
     for (int i = 0; i < WARM_UP_CALLS; i++) {
       firstCallMs(vedette);
     }
+    String name = "first call of a new script";
     rows.add(
-        Row.ofTurns(
-            "first call of a new script",
-            "ms",
-            rounds * TURNS,
-            () -> firstCallMs(vedette),
-            () -> firstCallMs(redis),
-            Bound.atMost(2)));
+        alternate(name, "ms", rounds * TURNS, vedette, redis, this::firstCallMs, Bound.atMost(2)));
   }
 
   /** Returns the mean latency of the first call over several new scripts. */

@@ -38,10 +38,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
             worstWait(
                 probe,
                 start + MAX_SAVE_NS,
-                () -> {
-                  growth.look();
-                  return growth.skipsCheck() || server.info(admin, "rdb_bgsave_in_progress") == 1;
-                });
+                () -> !growth.trySample() || server.info(admin, "rdb_bgsave_in_progress") == 1);
         double tookMs = (System.nanoTime() - start) / 1e6;
         checkSaved(admin);
         // Redis forks, so use the copy-on-write size that it reports.
@@ -85,23 +82,20 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
     private final long before;
     private long maximum;
     private long nextCheckAt;
-    private boolean hasChecked;
 
     Growth(BenchServer server, long before) {
       this.server = server;
       this.before = before;
     }
 
-    void look() throws IOException {
-      hasChecked = System.nanoTime() >= nextCheckAt;
-      if (hasChecked) {
-        nextCheckAt = System.nanoTime() + MEMORY_EVERY_NS;
-        maximum = Math.max(maximum, server.residentBytes() - before);
+    /** Samples the memory if a sample is due, and returns whether it was. */
+    boolean trySample() throws IOException {
+      if (System.nanoTime() < nextCheckAt) {
+        return false;
       }
-    }
-
-    boolean skipsCheck() {
-      return !hasChecked;
+      nextCheckAt = System.nanoTime() + MEMORY_EVERY_NS;
+      maximum = Math.max(maximum, server.residentBytes() - before);
+      return true;
     }
 
     long maximum() {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         "Benchmark the data types against redis-server: the redis-benchmark suite, large"
             + " values, memory use and hash table growth.",
     mixinStandardHelpOptions = true)
-final class TypeBench extends Benchmark {
+final class TypeBench extends RepeatedBenchmark {
   /**
    * How many times memory is measured. Once is not enough, because heap usage has a granularity of
    * 2 MiB.
@@ -35,12 +35,6 @@ final class TypeBench extends Benchmark {
 
   @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "3",
-      description = "Rounds per measurement (default: 3).")
-  private int rounds;
 
   @Override
   void run(BenchDirectory scratch) throws IOException {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     name = "values",
     description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
     mixinStandardHelpOptions = true)
-final class ValueBench extends Benchmark {
+final class ValueBench extends RepeatedBenchmark {
   private static final int CONNECTIONS = 20;
   private static final int PIPELINE = 4;
   private static final int[] SIZES = {10_000, 100_000, 1_000_000, 10_000_000};
@@ -35,12 +35,6 @@ final class ValueBench extends Benchmark {
 
   @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
-
-  @Option(
-      names = "--rounds",
-      defaultValue = "3",
-      description = "Rounds per measurement (default: 3).")
-  private int rounds;
 
   @Override
   void run(BenchDirectory scratch) throws IOException {
@@ -95,7 +89,6 @@ final class ValueBench extends Benchmark {
     int requests = Math.clamp(ROUND_BYTES / (quick ? 10 : 1) / size, 20, MAX_REQUESTS);
     List<String> words =
         List.of("-d", Integer.toString(size), "-t", command.toLowerCase(Locale.ROOT));
-    return RedisBenchmark.run(
-        server.at(), server.process(), CONNECTIONS, PIPELINE, requests, 1, words);
+    return RedisBenchmark.run(server, CONNECTIONS, PIPELINE, requests, 1, words);
   }
 }

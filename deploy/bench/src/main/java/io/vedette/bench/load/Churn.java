@@ -1,7 +1,6 @@
 package io.vedette.bench.load;
 
 import io.vedette.bench.server.BenchServer;
-import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,12 +54,7 @@ public final class Churn {
       for (int i = 0; i < group; i++) {
         send(client, random, maximum);
       }
-      client.flush();
-      for (int i = 0; i < group; i++) {
-        if (client.read() instanceof Reply.Failure(String message)) {
-          throw new IOException(message);
-        }
-      }
+      LoadPipeline.awaitReplies(client, group);
     }
   }
 

@@ -27,8 +27,15 @@ public final class LoadPipeline implements AutoCloseable {
   }
 
   private void await() throws IOException {
+    int replies = waiting;
+    waiting = 0;
+    awaitReplies(client, replies);
+  }
+
+  /** Sends the buffered commands, reads their replies, and fails on the first error. */
+  public static void awaitReplies(RespClient client, int count) throws IOException {
     client.flush();
-    for (; waiting > 0; waiting--) {
+    for (int i = 0; i < count; i++) {
       if (client.read() instanceof Reply.Failure(String message)) {
         throw new IOException(message);
       }

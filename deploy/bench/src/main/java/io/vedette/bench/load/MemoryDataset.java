@@ -10,48 +10,11 @@ import java.util.concurrent.locks.LockSupport;
 /** The data sets whose memory use is measured. */
 public enum MemoryDataset {
   /** Many keys, each a small hash. */
-  SMALL_HASHES("%,d hashes of 5 fields") {
-    @Override
-    void add(LoadPipeline to, int i) throws IOException {
-      to.send(
-          "HSET",
-          "user:" + i,
-          "name",
-          "name-" + i,
-          "age",
-          "42",
-          "city",
-          "Rome",
-          "visits",
-          Integer.toString(i),
-          "mail",
-          i + "@mail");
-    }
-  },
-  LIST("a list of %,d") {
-    @Override
-    void add(LoadPipeline to, int i) throws IOException {
-      to.send("RPUSH", "list", "element:" + i);
-    }
-  },
-  SET("a set of %,d") {
-    @Override
-    void add(LoadPipeline to, int i) throws IOException {
-      to.send("SADD", "set", "member:" + i);
-    }
-  },
-  HASH("a hash of %,d fields") {
-    @Override
-    void add(LoadPipeline to, int i) throws IOException {
-      to.send("HSET", "hash", "field:" + i, "value:" + i);
-    }
-  },
-  SORTED_SET("a sorted set of %,d") {
-    @Override
-    void add(LoadPipeline to, int i) throws IOException {
-      to.send("ZADD", "zset", Integer.toString(i), "member:" + i);
-    }
-  };
+  SMALL_HASHES("%,d hashes of 5 fields"),
+  LIST("a list of %,d"),
+  SET("a set of %,d"),
+  HASH("a hash of %,d fields"),
+  SORTED_SET("a sorted set of %,d");
 
   private static final Duration SETTLE = Duration.ofSeconds(3);
 
@@ -65,7 +28,28 @@ public enum MemoryDataset {
     return String.format(Locale.ROOT, title, size);
   }
 
-  abstract void add(LoadPipeline to, int i) throws IOException;
+  private void add(LoadPipeline to, int i) throws IOException {
+    switch (this) {
+      case SMALL_HASHES ->
+          to.send(
+              "HSET",
+              "user:" + i,
+              "name",
+              "name-" + i,
+              "age",
+              "42",
+              "city",
+              "Rome",
+              "visits",
+              Integer.toString(i),
+              "mail",
+              i + "@mail");
+      case LIST -> to.send("RPUSH", "list", "element:" + i);
+      case SET -> to.send("SADD", "set", "member:" + i);
+      case HASH -> to.send("HSET", "hash", "field:" + i, "value:" + i);
+      case SORTED_SET -> to.send("ZADD", "zset", Integer.toString(i), "member:" + i);
+    }
+  }
 
   /** Loads the data set into an empty server and returns its memory use, excluding garbage. */
   public double memoryMib(BenchServer server, int size) throws IOException {

@@ -2,6 +2,7 @@ package io.vedette.bench.load;
 
 import io.vedette.bench.result.BenchWorkload;
 import io.vedette.bench.result.Round;
+import io.vedette.bench.server.BenchTarget;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.ExternalProgram;
@@ -22,7 +23,7 @@ public final class RedisBenchmark {
   /** Runs one round and measures the server's CPU time. */
   public static Round run(Address at, ProcessId server, BenchWorkload workload) {
     long before = server.cpuNanos();
-    double requestsPerSecond = run(at, workload);
+    double requestsPerSecond = run(at, workload, List.of());
     double cpuMicros = (server.cpuNanos() - before) / NANOS_PER_MICRO / workload.requests();
     return new Round(cpuMicros, requestsPerSecond);
   }
@@ -40,33 +41,20 @@ public final class RedisBenchmark {
    * @return the server's CPU time per command, and the throughput
    */
   public static Round run(
-      Address at,
-      ProcessId server,
+      BenchTarget server,
       int connections,
       int pipeline,
       int requests,
       int range,
       List<String> command) {
-    return run(at, List.of(server), connections, pipeline, requests, range, command);
-  }
-
-  /** Runs one round of any command, and adds up the CPU time of several processes. */
-  public static Round run(
-      Address at,
-      List<ProcessId> servers,
-      int connections,
-      int pipeline,
-      int requests,
-      int range,
-      List<String> command) {
-    long before = cpuNanos(servers);
-    String[] columns = columns(at, connections, pipeline, requests, range, command);
-    double cpuMicros = (cpuNanos(servers) - before) / NANOS_PER_MICRO / requests;
+    long before = cpuNanos(server);
+    String[] columns = columns(server.at(), connections, pipeline, requests, range, command);
+    double cpuMicros = (cpuNanos(server) - before) / NANOS_PER_MICRO / requests;
     return new Round(cpuMicros, Double.parseDouble(columns[1]));
   }
 
-  private static long cpuNanos(List<ProcessId> servers) {
-    return servers.stream().mapToLong(ProcessId::cpuNanos).sum();
+  private static long cpuNanos(BenchTarget server) {
+    return server.processes().stream().mapToLong(ProcessId::cpuNanos).sum();
   }
 
   /** Runs one round and returns the maximum latency. */
@@ -95,10 +83,6 @@ public final class RedisBenchmark {
       throw new ClusterException("redis-benchmark failed: " + csv.strip());
     }
     return last.substring(1, last.length() - 1).split("\",\"");
-  }
-
-  private static double run(Address at, BenchWorkload workload) {
-    return run(at, workload, List.of());
   }
 
   private static double run(Address at, BenchWorkload workload, List<String> more) {

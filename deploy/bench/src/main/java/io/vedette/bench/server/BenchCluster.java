@@ -19,20 +19,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A cluster under test: a proxy in front of a master with two replicas. */
-final class BenchCluster implements BenchTarget {
+record BenchCluster(Address at, List<ProcessId> processes, Runnable stop) implements BenchTarget {
   private static final int REPLICAS = 2;
   private static final int FIRST_PORT = 16_379;
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-
-  private final Address at;
-  private final List<ProcessId> processes;
-  private final Runnable stop;
-
-  private BenchCluster(Address at, List<ProcessId> processes, Runnable stop) {
-    this.at = at;
-    this.processes = processes;
-    this.stop = stop;
-  }
 
   /** Starts the cluster of {@code vedette up}, which also has three sentinels. */
   static BenchCluster vedette(Launcher launcher, Path dir, Consumer<String> progress) {
@@ -78,16 +68,6 @@ final class BenchCluster implements BenchTarget {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public Address at() {
-    return at;
-  }
-
-  @Override
-  public List<ProcessId> processes() {
-    return processes;
   }
 
   @Override

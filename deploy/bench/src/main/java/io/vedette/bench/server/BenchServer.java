@@ -17,23 +17,14 @@ import java.util.List;
 
 /**
  * A server process under test, such as Vedette or {@code redis-server}. {@link #close} stops it.
+ *
+ * @param startMs milliseconds from the start of the process to the first PONG, loading included
  */
-public final class BenchServer implements BenchTarget {
+public record BenchServer(String name, Address at, ProcessId process, long startMs)
+    implements BenchTarget {
   private static final Duration START = Duration.ofMinutes(3);
   private static final Duration STOP = Duration.ofSeconds(20);
   private static final int TIMEOUT_MS = 120_000;
-
-  private final String name;
-  private final Address at;
-  private final ProcessId process;
-  private final long startMs;
-
-  private BenchServer(String name, Address at, ProcessId process, long startMs) {
-    this.name = name;
-    this.at = at;
-    this.process = process;
-    this.startMs = startMs;
-  }
 
   /** Starts {@code vedette server} and waits until it serves. */
   static BenchServer vedette(Launcher launcher, Path dir, String... directives) {
@@ -120,27 +111,9 @@ public final class BenchServer implements BenchTarget {
             .pid());
   }
 
-  public String name() {
-    return name;
-  }
-
-  @Override
-  public Address at() {
-    return at;
-  }
-
   @Override
   public List<ProcessId> processes() {
     return List.of(process);
-  }
-
-  public ProcessId process() {
-    return process;
-  }
-
-  /** Milliseconds from the start of the process to the first PONG, loading included. */
-  public long startMs() {
-    return startMs;
   }
 
   public RespClient connect() throws IOException {
