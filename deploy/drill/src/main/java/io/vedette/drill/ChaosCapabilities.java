@@ -76,7 +76,7 @@ record ChaosCapabilities(
     return view.shards().stream().allMatch(shard -> setting(view, shard, directive).equals(value));
   }
 
-  private static String setting(ClusterView view, ShardView shard, String directive) {
+  static String setting(ClusterView view, ShardView shard, String directive) {
     return ChaosTarget.setting(shard.master().address(), view.inventory().access(), directive);
   }
 }

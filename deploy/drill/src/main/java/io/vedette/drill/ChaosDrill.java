@@ -132,10 +132,7 @@ public final class ChaosDrill {
   /** The drill's connections confirm their writes, so {@code auto} counts as on. */
   private static boolean isExactlyOnce(ClusterView view) {
     return view.shards().stream()
-        .map(
-            shard ->
-                ChaosTarget.setting(
-                    shard.master().address(), view.inventory().access(), "exactly-once"))
+        .map(shard -> ChaosCapabilities.setting(view, shard, "exactly-once"))
         .allMatch(Set.of("yes", "auto")::contains);
   }
 

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -107,14 +108,7 @@ public final class Drill {
 
   /** Runs the drill. Throws {@link ClusterException} if the cluster is not ready. */
   public DrillReport run() {
-    AtomicReference<ClusterView> latest = new AtomicReference<>();
-    Await.until(
-        READY_TIMEOUT,
-        () -> {
-          latest.set(ClusterView.look(cluster.get()));
-          return latest.get().missing().isEmpty();
-        });
-    ClusterView before = latest.get();
+    ClusterView before = awaitReady(READY_TIMEOUT);
     if (!before.missing().isEmpty()) {
       throw new ClusterException(
           "the cluster is not ready for a drill: " + before.missing().getFirst());
@@ -222,13 +216,12 @@ public final class Drill {
     WriteLog atOldMaster =
         WriteLog.ofClients("at the old master", isForProxies ? 0 : PINNED_CLIENTS);
     List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
-    List<Consumer<SentinelEventRecorder.Event>> reconnecting =
-        List.of(
-            event -> {
-              if (event.channel().equals("+switch-master") && event.names(shardName)) {
-                sentinelClients.forEach(LoadClient::reconnect);
-              }
-            });
+    Consumer<SentinelEventRecorder.Event> reconnecting =
+        event -> {
+          if (event.is("+switch-master", shardName)) {
+            sentinelClients.forEach(LoadClient::reconnect);
+          }
+        };
     long faultNanos;
     long injectedNanos;
     long healNanos;
@@ -269,7 +262,7 @@ public final class Drill {
         if (options.fault().requiresFailover()) {
           Await.until(
               PROMOTION_TIMEOUT,
-              () -> watch.first(faultNanos, on("+switch-master", shardName)).isPresent());
+              () -> watch.first(faultNanos, "+switch-master", shardName).isPresent());
         }
         healNanos = System.nanoTime();
         injector.heal();
@@ -297,10 +290,10 @@ public final class Drill {
           currentMaster(),
           faultNanos,
           injectedNanos,
-          DrillReport.since(faultNanos, watch.first(faultNanos, on("+sdown", shardName))),
-          DrillReport.since(faultNanos, watch.first(faultNanos, on("+odown", shardName))),
-          DrillReport.since(faultNanos, watch.first(faultNanos, on("+elected-leader", shardName))),
-          DrillReport.since(faultNanos, watch.first(faultNanos, on("+switch-master", shardName))),
+          DrillReport.since(faultNanos, watch.first(faultNanos, "+sdown", shardName)),
+          DrillReport.since(faultNanos, watch.first(faultNanos, "+odown", shardName)),
+          DrillReport.since(faultNanos, watch.first(faultNanos, "+elected-leader", shardName)),
+          DrillReport.since(faultNanos, watch.first(faultNanos, "+switch-master", shardName)),
           rejoinMs,
           viaProxy,
           viaSentinels,
@@ -313,11 +306,6 @@ public final class Drill {
   private static String lastSlots(ShardView shard) {
     SlotSet slots = SlotSet.parse(shard.slots());
     return slots.last(Math.max(1, slots.size() / MAX_SHARDS)).toString();
-  }
-
-  private static java.util.function.Predicate<SentinelEventRecorder.Event> on(
-      String channel, String master) {
-    return event -> event.channel().equals(channel) && event.names(master);
   }
 
   private List<LoadClient> clients(
@@ -392,19 +380,21 @@ public final class Drill {
 
   /** Returns the time at which all replicas are in sync after the load; empty on timeout. */
   private OptionalLong awaitAllInSync() {
-    AtomicReference<List<String>> missing = new AtomicReference<>(List.of());
-    boolean isReady =
-        Await.until(
-            REJOIN_TIMEOUT,
-            () -> {
-              missing.set(ClusterView.look(cluster.get()).missing());
-              return missing.get().isEmpty();
-            });
-    if (isReady) {
+    List<String> missing = awaitReady(REJOIN_TIMEOUT).missing();
+    if (missing.isEmpty()) {
       return OptionalLong.of(System.nanoTime());
     }
-    progress.accept("the cluster is still not in sync: " + String.join("; ", missing.get()));
+    progress.accept("the cluster is still not in sync: " + String.join("; ", missing));
     return OptionalLong.empty();
+  }
+
+  /** Returns the first view of a ready cluster, or the last view before the timeout. */
+  private ClusterView awaitReady(Duration timeout) {
+    AtomicReference<ClusterView> latest = new AtomicReference<>();
+    Await.until(
+        timeout,
+        () -> latest.updateAndGet(_ -> ClusterView.look(cluster.get())).missing().isEmpty());
+    return latest.get();
   }
 
   private String currentMaster() {
@@ -437,9 +427,6 @@ public final class Drill {
   }
 
   private static void sleepUntil(long startNanos, long afterMs) throws InterruptedException {
-    long left = startNanos + afterMs * 1_000_000 - System.nanoTime();
-    if (left > 0) {
-      Thread.sleep(Duration.ofNanos(left));
-    }
+    TimeUnit.NANOSECONDS.sleep(startNanos + afterMs * 1_000_000 - System.nanoTime());
   }
 }

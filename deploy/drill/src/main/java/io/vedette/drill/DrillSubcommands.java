@@ -1,5 +1,8 @@
 package io.vedette.drill;
 
+import io.vedette.cluster.Directories;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +36,15 @@ final class DrillSubcommands {
       return drill.getAsInt();
     } finally {
       finished.complete(null);
+    }
+  }
+
+  /** Deletes a drill's temporary directory. A failure is only reported. */
+  static void delete(Path directory) {
+    try {
+      Directories.delete(directory);
+    } catch (IOException e) {
+      System.err.println("  cannot delete " + directory + ": " + e.getMessage());
     }
   }
 }

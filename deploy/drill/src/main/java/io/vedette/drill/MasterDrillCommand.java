@@ -1,7 +1,6 @@
 package io.vedette.drill;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Directories;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.drill.fault.FaultInjector;
@@ -157,7 +156,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
       report = new Drill(powered.cluster(), powered, options, MasterDrillCommand::progress).run();
     }
     if (report.green()) {
-      delete(directory);
+      DrillSubcommands.delete(directory);
     } else {
       progress("the cluster's logs are in " + directory.resolve("cluster/log"));
     }
@@ -169,14 +168,6 @@ public final class MasterDrillCommand implements Callable<Integer> {
       return Files.createTempDirectory("vedette-power");
     } catch (IOException e) {
       throw new ClusterException("cannot create a temporary directory: " + e.getMessage(), e);
-    }
-  }
-
-  private static void delete(Path directory) {
-    try {
-      Directories.delete(directory);
-    } catch (IOException e) {
-      progress("cannot delete " + directory + ": " + e.getMessage());
     }
   }
 

@@ -12,7 +12,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Subscribes to all events of all sentinels and records each with its arrival time. */
 final class SentinelEventRecorder implements Closeable {
@@ -20,18 +19,18 @@ final class SentinelEventRecorder implements Closeable {
 
   private final Queue<Event> events = new ConcurrentLinkedQueue<>();
   private final List<RespClient> connections = new ArrayList<>();
-  private final List<Consumer<Event>> listeners;
+  private final Consumer<Event> listener;
 
   /** A published event, such as {@code +switch-master}, and its payload. */
   record Event(long atNanos, Address sentinel, String channel, String text) {
     /** Returns whether the payload mentions this master. */
-    boolean names(String master) {
-      return (" " + text + " ").contains(" " + master + " ");
+    boolean is(String type, String master) {
+      return channel.equals(type) && (" " + text + " ").contains(" " + master + " ");
     }
   }
 
-  private SentinelEventRecorder(List<Consumer<Event>> listeners) {
-    this.listeners = listeners;
+  private SentinelEventRecorder(Consumer<Event> listener) {
+    this.listener = listener;
   }
 
   /**
@@ -40,8 +39,8 @@ final class SentinelEventRecorder implements Closeable {
    * @param listeners called on a watching thread for each event
    */
   static SentinelEventRecorder of(
-      List<Address> sentinels, ClientAccess access, List<Consumer<Event>> listeners) {
-    SentinelEventRecorder watch = new SentinelEventRecorder(List.copyOf(listeners));
+      List<Address> sentinels, ClientAccess access, Consumer<Event> listener) {
+    SentinelEventRecorder watch = new SentinelEventRecorder(listener);
     for (Address sentinel : sentinels) {
       try {
         RespClient connection = RespClient.connect(sentinel, CONNECT_TIMEOUT_MS, access);
@@ -65,7 +64,7 @@ final class SentinelEventRecorder implements Closeable {
           Event event =
               new Event(System.nanoTime(), sentinel, message.get(2).text(), message.get(3).text());
           events.add(event);
-          listeners.forEach(listener -> listener.accept(event));
+          listener.accept(event);
         }
       }
     } catch (IOException e) {
@@ -74,17 +73,12 @@ final class SentinelEventRecorder implements Closeable {
     }
   }
 
-  /** All events so far, in order of arrival. */
-  List<Event> events() {
-    return events.stream().sorted((a, b) -> Long.compare(a.atNanos(), b.atNanos())).toList();
-  }
-
   /** Returns the time of the first matching event at or after {@code fromNanos}. */
-  OptionalLong first(long fromNanos, Predicate<Event> which) {
-    return events().stream()
-        .filter(event -> event.atNanos() >= fromNanos && which.test(event))
+  OptionalLong first(long fromNanos, String channel, String master) {
+    return events.stream()
+        .filter(event -> event.atNanos() >= fromNanos && event.is(channel, master))
         .mapToLong(Event::atNanos)
-        .findFirst();
+        .min();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.vedette.drill;
 
-import io.vedette.cluster.Directories;
 import io.vedette.drill.report.SiteDrillReport;
 import io.vedette.drill.site.SiteDrill;
 import java.io.IOException;
@@ -47,11 +46,7 @@ final class SiteDrillCommand implements Callable<Integer> {
       System.err.println("  the clusters' logs are in " + directory);
       return 1;
     }
-    try {
-      Directories.delete(directory);
-    } catch (IOException e) {
-      System.err.println("  cannot delete " + directory + ": " + e.getMessage());
-    }
+    DrillSubcommands.delete(directory);
     return 0;
   }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs concurrent reads and writes on a few shared keys during a drill, and checks the history for
@@ -75,10 +76,8 @@ public final class RegisterWorkload {
    * @param others stopped clients that have read the same keys
    */
   public Verdict check(List<PinnedClient> others) {
-    List<LinearizabilityChecker> histories = new ArrayList<>();
-    for (int i = 0; i < KEYS; i++) {
-      histories.add(new LinearizabilityChecker());
-    }
+    List<LinearizabilityChecker> histories =
+        Stream.generate(LinearizabilityChecker::new).limit(KEYS).toList();
     for (RegisterClient client : clients) {
       for (RegisterClient.Operation one : List.copyOf(client.operations())) {
         LinearizabilityChecker history = histories.get(one.key());

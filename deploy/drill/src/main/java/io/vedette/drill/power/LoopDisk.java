@@ -11,21 +11,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** An XFS file system in a file, whose power can be cut: whatever was not synced is then gone. */
-public final class LoopDisk implements AutoCloseable {
+/**
+ * An XFS file system in a file, whose power can be cut: whatever was not synced is then gone.
+ *
+ * @param root the mount point
+ */
+public record LoopDisk(Path image, Path root) implements AutoCloseable {
   /** mkfs.xfs requires at least 300 MiB. The file is sparse. */
   private static final long SIZE_BYTES = 512L << 20;
 
   /** Enough for any of the machine's tools, however busy it is. */
   private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
-
-  private final Path image;
-  private final Path root;
-
-  private LoopDisk(Path image, Path root) {
-    this.image = image;
-    this.root = root;
-  }
 
   /**
    * Creates a disk image in this directory and mounts it. If that is not possible, throws a {@link
@@ -56,11 +52,6 @@ public final class LoopDisk implements AutoCloseable {
               + " which most containers lack: "
               + mounted.text().strip());
     }
-  }
-
-  /** Returns the mount point. */
-  public Path root() {
-    return root;
   }
 
   /** Shuts down the file system, discarding data that was not fsynced. */

@@ -1,5 +1,7 @@
 package io.vedette.drill.report;
 
+import static io.vedette.drill.report.Markup.fill;
+
 import io.vedette.cluster.text.TextTable;
 import io.vedette.drill.check.Findings.Result;
 import io.vedette.drill.check.Findings.Status;
@@ -45,8 +47,7 @@ public record ChaosReport(
 
   /** The command that repeats the schedule, without the options that select the cluster. */
   String command() {
-    return String.format(
-        Locale.ROOT,
+    return fill(
         "vedette drill chaos --seed %d --seconds %d --rate %d --confirm %s%s",
         options.seed(),
         options.seconds(),
@@ -90,9 +91,7 @@ public record ChaosReport(
     skipped.forEach((kind, why) -> out.append("skipped " + kind.id() + ": " + why + "\n"));
     out.append("errors: ").append(counts(statistics.errors())).append("\n\n");
     for (Result result : checks) {
-      out.append(
-          String.format(
-              Locale.ROOT, "%-13s %s\n", statusText(result), result.check().description()));
+      out.append(fill("%-13s %s\n", statusText(result), result.check().description()));
       result.details().forEach(detail -> out.append(" ".repeat(16) + detail + "\n"));
     }
     return out + "\nverdict: " + verdict() + "\nto repeat: " + command() + "\n";

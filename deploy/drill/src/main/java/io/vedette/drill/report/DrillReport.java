@@ -1,5 +1,7 @@
 package io.vedette.drill.report;
 
+import static io.vedette.drill.report.Markup.fill;
+
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.WriteLog;
@@ -7,7 +9,6 @@ import io.vedette.drill.load.WriteLog.Gap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -105,20 +106,14 @@ public record DrillReport(
     for (WriteLog ledger : ledgers()) {
       if (ledger.lostReplicated() > 0) {
         failures.add(
-            String.format(
-                Locale.ROOT,
+            fill(
                 "%d writes confirmed by %s were lost (%s)",
-                ledger.lostReplicated(),
-                options.confirmedBy(),
-                ledger.route()));
+                ledger.lostReplicated(), options.confirmedBy(), ledger.route()));
       }
       if (ledger.duplicated() > 0) {
         failures.add(
-            String.format(
-                Locale.ROOT,
-                "%d writes were applied more than once (%s)",
-                ledger.duplicated(),
-                ledger.route()));
+            fill(
+                "%d writes were applied more than once (%s)", ledger.duplicated(), ledger.route()));
       }
     }
     if (options.fault().keepsServingClients()
@@ -127,8 +122,7 @@ public record DrillReport(
     }
     if (options.fault().keepsServingClients() && viaProxy.maxErrorsOfOneClient() > 1) {
       failures.add(
-          String.format(
-              Locale.ROOT,
+          fill(
               "a proxy client saw %d errors; only its one in-flight write may fail",
               viaProxy.maxErrorsOfOneClient()));
     }

@@ -1,9 +1,11 @@
 package io.vedette.drill.report;
 
+import static io.vedette.drill.report.Markup.fill;
+
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.WriteLog;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Renders a {@link DrillReport} as text: a timeline, the results with their targets, and the
@@ -15,6 +17,7 @@ public final class DrillText {
   private static final double LEAD_MS = 250;
   private static final String LEVELS = " ▁▂▃▄▅▆▇█";
 
+  private final StringBuilder out = new StringBuilder();
   private final DrillReport report;
   private final double spanMs;
 
@@ -38,32 +41,25 @@ public final class DrillText {
   }
 
   private String draw() {
-    StringBuilder out = new StringBuilder();
     DrillOptions options = report.options();
     out.append(
-        String.format(
-            Locale.ROOT,
+        fill(
             "%s of shard-%d: %s -> %s%n%n",
-            options.fault().command(),
-            options.shard(),
-            report.oldMaster(),
-            report.newMaster()));
-    drawTimeline(out);
+            options.fault().command(), options.shard(), report.oldMaster(), report.newMaster()));
+    drawTimeline();
     int target = options.firstWriteTargetMs();
     out.append('\n');
     if (options.fault() != MasterFault.HANDOVER) {
-      line(out, "detection", ms(report.detectionMs()) + " after the fault (+sdown)");
-      line(out, "quorum", ms(report.objectiveMs()) + " (+odown)");
-      line(out, "election", ms(report.electionMs()) + " (+elected-leader)");
+      line("detection", ms(report.detectionMs()) + " after the fault (+sdown)");
+      line("quorum", ms(report.objectiveMs()) + " (+odown)");
+      line("election", ms(report.electionMs()) + " (+elected-leader)");
     }
-    line(out, "promotion", ms(report.promotionMs()) + " (+switch-master)");
+    line("promotion", ms(report.promotionMs()) + " (+switch-master)");
     for (WriteLog ledger : report.routes()) {
       double first = report.firstWriteMs(ledger);
       line(
-          out,
           "first write",
-          String.format(
-              Locale.ROOT,
+          fill(
               "%s %s, target %d ms: %s; longest stall %s",
               ms(first),
               ledger.route(),
@@ -74,30 +70,25 @@ public final class DrillText {
     if (report.coversAllShards()) {
       double last = report.lastShardMs();
       line(
-          out,
           "last shard",
-          String.format(
-              Locale.ROOT,
+          fill(
               "%s until all shards were writable, target %d ms: %s",
-              ms(last),
-              target,
-              last <= target ? "met" : "MISSED"));
+              ms(last), target, last <= target ? "met" : "MISSED"));
     }
     line(
-        out,
         "rejoin",
         ms(report.rejoinMs())
             + (options.fault().needsNoFailover()
                 ? " until all copies were in sync"
                 : " until the old master was an in-sync replica"));
     out.append('\n');
-    drawWrites(out);
-    report.failures().forEach(failure -> line(out, "RED", failure));
-    line(out, "verdict", report.green() ? "green" : "red");
+    drawWrites();
+    report.failures().forEach(failure -> line("RED", failure));
+    line("verdict", report.green() ? "green" : "red");
     return out.toString();
   }
 
-  private void drawTimeline(StringBuilder out) {
+  private void drawTimeline() {
     for (WriteLog ledger : List.of(report.viaProxy(), report.viaSentinels())) {
       int[] counts =
           ledger.acknowledgedPerSpan(
@@ -105,13 +96,13 @@ public final class DrillText {
               report.faultNanos() - (long) (LEAD_MS * 1e6),
               (long) (spanMs * 1e6),
               COLUMNS);
-      int maximum = Math.max(1, java.util.Arrays.stream(counts).max().orElse(1));
+      int maximum = Math.max(1, Arrays.stream(counts).max().orElse(1));
       StringBuilder bars = new StringBuilder();
       for (int count : counts) {
         int level = count == 0 ? 0 : 1 + (count * (LEVELS.length() - 2)) / maximum;
         bars.append(LEVELS.charAt(level));
       }
-      line(out, ledger.route(), bars.toString());
+      line(ledger.route(), bars.toString());
     }
     char[] marks = "·".repeat(COLUMNS).toCharArray();
     mark(marks, 0, 'F');
@@ -120,12 +111,11 @@ public final class DrillText {
     mark(marks, report.promotionMs(), 'p');
     mark(marks, report.firstWriteMs(report.viaSentinels()), 's');
     mark(marks, report.firstWriteMs(report.viaProxy()), 'w');
-    line(out, "", new String(marks).stripTrailing());
+    line("", new String(marks).stripTrailing());
     line(
-        out,
         "",
         "F fault, d detected, e elected, p promoted, s first write via sentinels, w via proxy;");
-    line(out, "", String.format(Locale.ROOT, "one column is %.0f ms", spanMs));
+    line("", fill("one column is %.0f ms", spanMs));
   }
 
   private void mark(char[] marks, double atMs, char mark) {
@@ -137,13 +127,11 @@ public final class DrillText {
     }
   }
 
-  private void drawWrites(StringBuilder out) {
+  private void drawWrites() {
     for (WriteLog ledger : report.ledgers()) {
       line(
-          out,
           ledger.route(),
-          String.format(
-              Locale.ROOT,
+          fill(
               "%d clients, %d writes acknowledged (%d confirmed by %s), %d reads, %d with"
                   + " unknown outcome",
               ledger.pages().size(),
@@ -153,26 +141,20 @@ public final class DrillText {
               ledger.reads(),
               ledger.unknown()));
       line(
-          out,
           "",
-          String.format(
-              Locale.ROOT,
+          fill(
               "lost %d (of which confirmed by %s: %d), duplicated %d",
               ledger.lost(),
               report.options().confirmedBy(),
               ledger.lostReplicated(),
               ledger.duplicated()));
       if (ledger != report.atOldMaster()) {
-        ledger
-            .errorsByKind()
-            .forEach((kind, count) -> line(out, "", "error " + count + " x " + kind));
+        ledger.errorsByKind().forEach((kind, count) -> line("", "error " + count + " x " + kind));
       }
     }
     line(
-        out,
         "consistency",
-        String.format(
-            Locale.ROOT,
+        fill(
             "%d operations on %d shared keys: %s",
             report.registers().operations(),
             report.registers().keys(),
@@ -180,11 +162,11 @@ public final class DrillText {
     out.append('\n');
   }
 
-  private static void line(StringBuilder out, String name, String text) {
-    out.append(String.format(Locale.ROOT, "%-" + NAME_WIDTH + "s", name)).append(text).append('\n');
+  private void line(String name, String text) {
+    out.append(fill("%-" + NAME_WIDTH + "s", name)).append(text).append('\n');
   }
 
   private static String ms(double value) {
-    return Double.isNaN(value) ? "not seen" : String.format(Locale.ROOT, "%.0f ms", value);
+    return Double.isNaN(value) ? "not seen" : fill("%.0f ms", value);
   }
 }

@@ -7,18 +7,12 @@ final class Markup {
   private Markup() {}
 
   static String text(Object value) {
-    StringBuilder out = new StringBuilder();
-    for (char letter : String.valueOf(value).toCharArray()) {
-      switch (letter) {
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '&' -> out.append("&amp;");
-        case '"' -> out.append("&quot;");
-        case '\'' -> out.append("&#39;");
-        default -> out.append(letter);
-      }
-    }
-    return out.toString();
+    return String.valueOf(value)
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
   }
 
   /** Returns an element with escaped text content. */

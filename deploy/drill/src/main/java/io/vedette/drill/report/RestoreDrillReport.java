@@ -1,5 +1,6 @@
 package io.vedette.drill.report;
 
+import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.ReportPage.section;
 import static io.vedette.drill.report.ReportPage.table;
 
@@ -7,7 +8,6 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -61,17 +61,17 @@ public record RestoreDrillReport(
       long transfers = backups.stream().mapToLong(Backup::transfers).sum();
       rows.put(
           "backups",
-          format("%d of %d shards, during %d transfers", backups.size(), sourceShards, transfers));
-      rows.put("last backup", format("%d keys, %d bytes", last.keys(), last.bytes()));
-      rows.put("longest backup time", format("%.1f s", longestBackupMs() / 1e3));
-      rows.put("longest write stall", format("%.1f ms", longestStallMs()));
+          fill("%d of %d shards, during %d transfers", backups.size(), sourceShards, transfers));
+      rows.put("last backup", fill("%d keys, %d bytes", last.keys(), last.bytes()));
+      rows.put("longest backup time", fill("%.1f s", longestBackupMs() / 1e3));
+      rows.put("longest write stall", fill("%.1f ms", longestStallMs()));
     }
     recovery.ifPresent(
         done -> {
-          rows.put("restored", format("%d keys into %d shards", done.keys(), targetShards));
+          rows.put("restored", fill("%d keys into %d shards", done.keys(), targetShards));
           rows.put(
               "recovery time",
-              format(
+              fill(
                   "%.1f s (cluster start %.1f s, restore %.1f s)",
                   done.totalMs() / 1e3, done.startMs() / 1e3, done.restoreMs() / 1e3));
         });
@@ -80,7 +80,7 @@ public record RestoreDrillReport(
 
   public String text() {
     StringBuilder out = new StringBuilder();
-    summary().forEach((name, value) -> out.append(format("%-21s%s\n", name, value)));
+    summary().forEach((name, value) -> out.append(fill("%-21s%s\n", name, value)));
     violations.forEach(violation -> out.append("FAILED: ").append(violation).append('\n'));
     return out + "\nverdict: " + verdict() + "\n";
   }
@@ -122,9 +122,5 @@ public record RestoreDrillReport(
         sourceShards + " shards into " + targetShards,
         at,
         section("Results", table(rows)));
-  }
-
-  private static String format(String template, Object... arguments) {
-    return String.format(Locale.ROOT, template, arguments);
   }
 }

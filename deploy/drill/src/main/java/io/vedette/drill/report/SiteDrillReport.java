@@ -1,5 +1,6 @@
 package io.vedette.drill.report;
 
+import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.ReportPage.section;
 import static io.vedette.drill.report.ReportPage.table;
 
@@ -43,9 +44,7 @@ public record SiteDrillReport(Map<Result, Long> results, List<String> violations
 
   public String text() {
     StringBuilder out = new StringBuilder();
-    results.forEach(
-        (result, value) ->
-            out.append(String.format(Locale.ROOT, "%-32s%d\n", result.label, value)));
+    results.forEach((result, value) -> out.append(fill("%-32s%d\n", result.label, value)));
     violations.forEach(violation -> out.append("FAILED: ").append(violation).append('\n'));
     return out + "\nverdict: " + verdict() + "\n";
   }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Plots the writes to one shard over time: one dot per write at its latency, and below that the
  * number of acknowledged writes. The scalable graphics are SVG, and the labels are HTML.
  */
-final class WritePlot {
+record WritePlot(int shard, long faultNanos, double fromMs, double toMs) {
   /** The plot's grid. Dots on the same grid point are drawn once, to keep the HTML small. */
   private static final int WIDTH = 1_000;
 
@@ -36,19 +36,6 @@ final class WritePlot {
    * @param atMs the time after the fault; NaN if it was not observed
    */
   record Moment(String name, double atMs) {}
-
-  private final int shard;
-  private final long faultNanos;
-  private final double fromMs;
-  private final double toMs;
-
-  /** The time range is relative to the fault. */
-  WritePlot(int shard, long faultNanos, double fromMs, double toMs) {
-    this.shard = shard;
-    this.faultNanos = faultNanos;
-    this.fromMs = fromMs;
-    this.toMs = toMs;
-  }
 
   String draw(WriteLog viaProxy, WriteLog viaSentinels, List<Moment> moments) {
     List<Moment> seen =

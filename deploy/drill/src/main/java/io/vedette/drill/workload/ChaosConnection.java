@@ -64,14 +64,14 @@ final class ChaosConnection implements AutoCloseable {
   }
 
   /** Sends independent commands at once. The reply is an array of their replies. */
-  Result pipeline(List<String[]> commands) {
-    return exchange(client -> new Reply.Many(send(client, commands)));
+  Result pipeline(List<List<String>> commands) {
+    return exchange(client -> new Reply.Many(client.callAll(commands)));
   }
 
   /** Runs the commands between MULTI and EXEC. The reply is that of EXEC. */
-  Result transaction(List<String[]> commands) {
-    List<String[]> withExec = new ArrayList<>(commands);
-    withExec.add(new String[] {"EXEC"});
+  Result transaction(List<List<String>> commands) {
+    List<List<String>> withExec = new ArrayList<>(commands);
+    withExec.add(List.of("EXEC"));
     return exchange(
         client -> {
           // If MULTI were pipelined and refused, the commands would run one by one.
@@ -79,7 +79,7 @@ final class ChaosConnection implements AutoCloseable {
           if (!multi.is("OK")) {
             return multi;
           }
-          Reply exec = send(client, withExec).getLast();
+          Reply exec = client.callAll(withExec).getLast();
           return exec instanceof Reply.Nil ? new Reply.Failure("EXECABORT null reply") : exec;
         });
   }
@@ -87,18 +87,6 @@ final class ChaosConnection implements AutoCloseable {
   /** The message of the most recent failure. */
   String lastError() {
     return lastError;
-  }
-
-  private static List<Reply> send(RespClient client, List<String[]> commands) throws IOException {
-    for (String[] command : commands) {
-      client.send(command);
-    }
-    client.flush();
-    List<Reply> replies = new ArrayList<>();
-    while (replies.size() < commands.size()) {
-      replies.add(client.read());
-    }
-    return replies;
   }
 
   private Result exchange(Exchange exchange) {

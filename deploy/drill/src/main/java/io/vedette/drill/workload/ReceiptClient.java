@@ -88,10 +88,10 @@ final class ReceiptClient implements ChaosClient {
       case MULTI_TRANSFER ->
           session.transaction(
               List.of(
-                  new String[] {"HINCRBY", from, Accounts.BALANCE, "-" + amount},
-                  new String[] {"HINCRBY", from, id, "1"},
-                  new String[] {"HINCRBY", to, Accounts.BALANCE, amount},
-                  new String[] {"HINCRBY", to, id, "1"}));
+                  List.of("HINCRBY", from, Accounts.BALANCE, "-" + amount),
+                  List.of("HINCRBY", from, id, "1"),
+                  List.of("HINCRBY", to, Accounts.BALANCE, amount),
+                  List.of("HINCRBY", to, id, "1")));
       case SNAPSHOT_READ, REPLICA_READ, JOB_MOVE, RENAME ->
           throw new IllegalStateException(workload + " writes no receipts");
     };
@@ -124,10 +124,10 @@ final class ReceiptClient implements ChaosClient {
     return true;
   }
 
-  private static List<String[]> forEachReceipt(String command, List<Write> writes) {
-    List<String[]> commands = new ArrayList<>();
+  private static List<List<String>> forEachReceipt(String command, List<Write> writes) {
+    List<List<String>> commands = new ArrayList<>();
     for (Write write : writes) {
-      write.keys().forEach(key -> commands.add(new String[] {command, key, write.id()}));
+      write.keys().forEach(key -> commands.add(List.of(command, key, write.id())));
     }
     return commands;
   }

@@ -91,8 +91,7 @@ final class RenameClient implements ChaosClient {
 
   private Result read(ChaosConnection session) {
     Result result =
-        session.transaction(
-            List.of(new String[] {"GET", oldName()}, new String[] {"GET", newName()}));
+        session.transaction(List.of(List.of("GET", oldName()), List.of("GET", newName())));
     if (result.isConfirmed()) {
       List<Reply> values = result.reply().items();
       boolean hasNewName = values.getLast().is(TOKEN);

@@ -49,7 +49,7 @@ final class ReplicaReadClient implements ChaosClient {
       isModeSet = true;
     }
     List<String> pair = placement.pair(counters, random);
-    List<String[]> increments = commands("INCR", pair);
+    List<List<String>> increments = commands("INCR", pair);
     Outcome outcome =
         switch (random.nextInt(8)) {
           case 0 -> check(pair, session.transaction(increments));
@@ -62,8 +62,8 @@ final class ReplicaReadClient implements ChaosClient {
     return Optional.of(outcome);
   }
 
-  private static List<String[]> commands(String name, List<String> keys) {
-    return keys.stream().map(key -> new String[] {name, key}).toList();
+  private static List<List<String>> commands(String name, List<String> keys) {
+    return keys.stream().map(key -> List.of(name, key)).toList();
   }
 
   private Outcome check(List<String> keys, Result result) {

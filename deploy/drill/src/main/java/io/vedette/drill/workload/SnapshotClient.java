@@ -13,14 +13,14 @@ import java.util.function.Function;
 /** Reads a group of keys in one read-only transaction and checks an invariant on them. */
 final class SnapshotClient implements ChaosClient {
   private final List<String> keys;
-  private final List<String[]> reads;
+  private final List<List<String>> reads;
   private final Function<List<Reply>, Optional<Violation>> invariant;
   private final Findings findings;
   private Optional<Violation> previous = Optional.empty();
 
   private SnapshotClient(
       List<String> keys,
-      Function<String, String[]> read,
+      Function<String, List<String>> read,
       Function<List<Reply>, Optional<Violation>> invariant,
       Findings findings) {
     this.keys = keys;
@@ -33,7 +33,7 @@ final class SnapshotClient implements ChaosClient {
   static SnapshotClient ofAccounts(List<String> accounts, long total, Findings findings) {
     return new SnapshotClient(
         accounts,
-        key -> new String[] {"HGET", key, Accounts.BALANCE},
+        key -> List.of("HGET", key, Accounts.BALANCE),
         replies -> Invariants.total(replies.stream().map(ReceiptClient::number).toList(), total),
         findings);
   }
@@ -42,7 +42,7 @@ final class SnapshotClient implements ChaosClient {
   static SnapshotClient ofJobs(List<String> lists, List<String> jobs, Findings findings) {
     return new SnapshotClient(
         lists,
-        key -> new String[] {"LRANGE", key, "0", "-1"},
+        key -> List.of("LRANGE", key, "0", "-1"),
         replies ->
             Invariants.jobs(
                 replies.stream().flatMap(list -> list.items().stream()).map(Reply::text).toList(),

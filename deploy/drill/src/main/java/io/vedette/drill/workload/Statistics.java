@@ -2,6 +2,7 @@ package io.vedette.drill.workload;
 
 import io.vedette.drill.check.Outcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,11 +46,7 @@ public final class Statistics {
   }
 
   public synchronized long total(Outcome outcome) {
-    long total = 0;
-    for (long[] workload : counts) {
-      total += workload[outcome.ordinal()];
-    }
-    return total;
+    return Arrays.stream(counts).mapToLong(workload -> workload[outcome.ordinal()]).sum();
   }
 
   public synchronized List<Second> seconds() {
