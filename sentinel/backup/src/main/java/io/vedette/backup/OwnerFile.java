@@ -13,12 +13,7 @@ import java.util.TreeSet;
  * The file that lists the IDs of the sentinels that may write to a destination. They identify a
  * cluster, because they are random and durable, whereas most databases have the default name.
  */
-public final class OwnerFile {
-  private final BackupStorage destination;
-
-  public OwnerFile(BackupStorage destination) {
-    this.destination = destination;
-  }
+public record OwnerFile(BackupStorage destination) {
 
   /** Whether the file exists and names one of these sentinels. */
   public boolean hasAny(Set<String> sentinelIds) throws IOException {

@@ -78,25 +78,22 @@ final class SnapshotFetch implements Closeable {
    * @param progress receives the number of keys every few seconds
    */
   Fetched copyTo(OutputStream to, LongConsumer progress) throws IOException, BackupException {
-    String mark =
-        switch (connection.header()) {
-          case PayloadHeader.Malformed malformed ->
-              throw new BackupException(from + ": " + malformed.reason());
-          case PayloadHeader.Length _ -> "";
-          case PayloadHeader.Mark end -> end.mark();
-        };
-    return read(to, mark, progress);
+    return read(to, header() instanceof PayloadHeader.Mark(String mark) ? mark : "", progress);
   }
 
   /** Transfers the snapshot in constant memory. The number of keys in the result is -1. */
   Fetched copyUnparsedTo(OutputStream to) throws IOException, BackupException {
+    MessageDigest digest = Sha256.begin();
+    long bytes = UnparsedSnapshot.copy(header(), in, new DigestOutputStream(to, digest));
+    return new Fetched(position, bytes, Sha256.end(digest), -1);
+  }
+
+  private PayloadHeader header() throws IOException, BackupException {
     PayloadHeader header = connection.header();
     if (header instanceof PayloadHeader.Malformed malformed) {
       throw new BackupException(from + ": " + malformed.reason());
     }
-    MessageDigest digest = Sha256.begin();
-    long bytes = UnparsedSnapshot.copy(header, in, new DigestOutputStream(to, digest));
-    return new Fetched(position, bytes, Sha256.end(digest), -1);
+    return header;
   }
 
   private Fetched read(OutputStream to, String mark, LongConsumer progress)

@@ -5,11 +5,11 @@ import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.sentinel.view.SentinelViews;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Builds the reply to INFO on a sentinel's port. */
 final class InfoReport {
@@ -95,7 +95,9 @@ final class InfoReport {
   }
 
   /** Renders the requested sections in Redis's order. The default is all sections. */
-  String render(Collection<String> asked) {
+  String render(String[] args) {
+    List<String> asked =
+        Stream.of(args).skip(1).map(name -> name.toLowerCase(Locale.ROOT)).toList();
     boolean all = asked.isEmpty() || asked.stream().anyMatch(EVERYTHING::contains);
     for (String section : ALL) {
       if (all || asked.contains(section)) {

@@ -3,9 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.ByteStrings;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -65,10 +63,7 @@ final class RedisSentinelCommands {
   }
 
   private void info(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<String> sections = new ArrayList<>();
-    for (int i = 1; i < args.length; i++) {
-      sections.add(args[i].toLowerCase(Locale.ROOT));
-    }
+
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     int protocol = session.protocol();
     session.defer();
@@ -76,7 +71,7 @@ final class RedisSentinelCommands {
         stats -> {
           ReplyBuffer reply = new ReplyBuffer();
           reply.protocol(protocol);
-          reply.verbatim(new InfoReport(facts, stats.section()).render(sections));
+          reply.verbatim(new InfoReport(facts, stats.section()).render(args));
           session.wire.answer(reply.toByteArray());
         });
   }

@@ -29,9 +29,11 @@ final class SentinelConfigCommands {
   private static final int FIRST_VALUE = 3;
 
   private final ApiContext context;
+  private final SentinelControl control;
 
   SentinelConfigCommands(ApiContext context) {
     this.context = context;
+    this.control = context.control();
   }
 
   List<ApiCommand> all() {
@@ -47,9 +49,9 @@ final class SentinelConfigCommands {
       // Reply through the sentinel's queue, so that the reply includes a change that this client
       // has just made.
       ViewReply.send(
-          context.control(),
+          control,
           session,
-          (_, reply) -> ViewReply.state(context.control().backupConfig().get(names), reply));
+          (_, reply) -> ViewReply.state(control.backupConfig().get(names), reply));
       return;
     }
     if (!DatabaseSize.NAMES.containsAll(names)) {
@@ -57,7 +59,7 @@ final class SentinelConfigCommands {
       return;
     }
     ViewReply.send(
-        context.control(),
+        control,
         session,
         (views, reply) -> {
           Map<String, String> values = SizeSettings.of(views);
@@ -83,7 +85,7 @@ final class SentinelConfigCommands {
               + " parameters: set one at a time");
     } else {
       session.defer();
-      new SizeSettings(context.control())
+      new SizeSettings(control)
           .change(
               args[2].toLowerCase(Locale.ROOT),
               args[FIRST_VALUE],
@@ -97,7 +99,7 @@ final class SentinelConfigCommands {
   private void setBackups(SentinelSession session, List<String> pairs, ReplyBuffer out) {
     String answer =
         context.users().defaultUserGuard().effectiveUser(session).isUnlimited()
-            ? context.control().backupConfig().set(pairs)
+            ? control.backupConfig().set(pairs)
             : BackupQueries.NO_PERMISSION;
     if (answer.equals(BackupConfig.OK)) {
       out.ok();
@@ -122,7 +124,7 @@ final class SentinelConfigCommands {
     String names = new String(reply, 1, reply.length - 1, StandardCharsets.US_ASCII);
     int value = FIRST_VALUE;
     for (String name : names.strip().split(" ")) {
-      context.control().broadcastSetting(name, args[value]);
+      control.broadcastSetting(name, args[value]);
       value += 2;
     }
     return OK;
@@ -132,24 +134,20 @@ final class SentinelConfigCommands {
     session.defer();
     int protocol = session.protocol();
     byte[] request = CommandText.ofUtf8(command);
-    context
-        .control()
-        .query(
-            views -> views.topology().shards().stream().findFirst().map(Shard::masterCopy),
-            master -> {
-              Optional<Endpoint> endpoint = master.map(copy -> copy.endpoint());
-              if (endpoint.isPresent()) {
-                context
-                    .control()
-                    .queryCopy(
-                        endpoint.get(),
-                        protocol,
-                        request,
-                        reply -> session.wire.answer(answer.apply(reply)));
-              } else {
-                session.wire.answer(NO_MASTER);
-              }
-            });
+    control.query(
+        views -> views.topology().shards().stream().findFirst().map(Shard::masterCopy),
+        master -> {
+          Optional<Endpoint> endpoint = master.map(copy -> copy.endpoint());
+          if (endpoint.isPresent()) {
+            control.queryCopy(
+                endpoint.get(),
+                protocol,
+                request,
+                reply -> session.wire.answer(answer.apply(reply)));
+          } else {
+            session.wire.answer(NO_MASTER);
+          }
+        });
   }
 
   private static void help(ReplyBuffer out) {

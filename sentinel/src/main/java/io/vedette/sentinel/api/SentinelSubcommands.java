@@ -9,6 +9,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** SENTINEL and its subcommands. */
@@ -29,9 +32,11 @@ final class SentinelSubcommands {
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
 
   private final ApiContext context;
+  private final SentinelControl control;
 
   SentinelSubcommands(ApiContext context) {
     this.context = context;
+    this.control = context.control();
   }
 
   List<ApiCommand> all() {
@@ -40,11 +45,11 @@ final class SentinelSubcommands {
             List.of(
                 sub("get-master-addr-by-name", this::getMasterAddress),
                 sub("masters", this::masters),
-                sub("master", this::master),
-                sub("replicas", this::replicas),
-                sub("slaves", this::replicas),
-                sub("sentinels", this::sentinels),
-                sub("ckquorum", this::checkQuorum),
+                sub("master", ofMaster(SentinelViews::master, ViewReply::state)),
+                sub("replicas", ofMaster(SentinelViews::replicas, ViewReply::states)),
+                sub("slaves", ofMaster(SentinelViews::replicas, ViewReply::states)),
+                sub("sentinels", ofMaster(SentinelViews::sentinels, ViewReply::states)),
+                sub("ckquorum", ofMaster(SentinelViews::checkQuorum, QuorumCheck::writeTo)),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
                 sub("recover", this::recover),
@@ -57,9 +62,7 @@ final class SentinelSubcommands {
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
                 sub("config", this::config),
-                sub(
-                    "settings",
-                    (s, args, out) -> ViewReply.state(context.control().databaseSettings(), out)),
+                sub("settings", (s, args, out) -> ViewReply.state(control.databaseSettings(), out)),
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
@@ -83,11 +86,11 @@ final class SentinelSubcommands {
   }
 
   private void view(SentinelSession session, ViewReply.Writer writer) {
-    ViewReply.send(context.control(), session, writer);
+    ViewReply.send(control, session, writer);
   }
 
   private void view(SentinelSession session, String master, ViewReply.Writer writer) {
-    ViewReply.send(context.control(), session, Optional.of(master), writer);
+    ViewReply.send(control, session, Optional.of(master), writer);
   }
 
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
@@ -110,51 +113,18 @@ final class SentinelSubcommands {
     view(session, (views, out) -> ViewReply.states(views.masters(), out));
   }
 
-  private void master(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(
-        session,
-        args[2],
-        (views, out) ->
-            views
-                .master(args[2])
-                .ifPresentOrElse(
-                    fields -> ViewReply.state(fields, out),
-                    () -> out.error(ViewReply.UNKNOWN_MASTER)));
-  }
-
-  private void replicas(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(
-        session,
-        args[2],
-        (views, out) ->
-            views
-                .replicas(args[2])
-                .ifPresentOrElse(
-                    states -> ViewReply.states(states, out),
-                    () -> out.error(ViewReply.UNKNOWN_MASTER)));
-  }
-
-  private void sentinels(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(
-        session,
-        args[2],
-        (views, out) ->
-            views
-                .sentinels(args[2])
-                .ifPresentOrElse(
-                    states -> ViewReply.states(states, out),
-                    () -> out.error(ViewReply.UNKNOWN_MASTER)));
-  }
-
-  private void checkQuorum(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(
-        session,
-        args[2],
-        (views, out) ->
-            views
-                .checkQuorum(args[2])
-                .ifPresentOrElse(
-                    check -> check.writeTo(out), () -> out.error(ViewReply.UNKNOWN_MASTER)));
+  /** Returns the handler of a subcommand that describes the master named by its argument. */
+  private <T> ApiCommand.Handler ofMaster(
+      BiFunction<SentinelViews, String, Optional<T>> find, BiConsumer<T, ReplyBuffer> write) {
+    return (session, args, _) ->
+        view(
+            session,
+            args[2],
+            (views, out) ->
+                find.apply(views, args[2])
+                    .ifPresentOrElse(
+                        found -> write.accept(found, out),
+                        () -> out.error(ViewReply.UNKNOWN_MASTER)));
   }
 
   private void failover(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -163,24 +133,22 @@ final class SentinelSubcommands {
       return;
     }
     session.defer();
-    context
-        .control()
-        .failover(
-            args[2],
-            answer ->
-                session.wire.answer(
-                    reply(
-                        switch (answer) {
-                          case STARTED -> "+OK";
-                          case IN_PROGRESS -> "-INPROG Failover already in progress";
-                          case NO_GOOD_REPLICA -> "-NOGOODSLAVE No suitable replica to promote";
-                          case UNKNOWN_SHARD -> "-" + ViewReply.UNKNOWN_MASTER;
-                        })));
+    control.failover(
+        args[2],
+        answer ->
+            session.wire.answer(
+                reply(
+                    switch (answer) {
+                      case STARTED -> "+OK";
+                      case IN_PROGRESS -> "-INPROG Failover already in progress";
+                      case NO_GOOD_REPLICA -> "-NOGOODSLAVE No suitable replica to promote";
+                      case UNKNOWN_SHARD -> "-" + ViewReply.UNKNOWN_MASTER;
+                    })));
   }
 
   private void reshard(SentinelSession session, String[] args, ReplyBuffer out) {
     if (args[2].equalsIgnoreCase("cancel")) {
-      context.control().cancelReshard();
+      control.cancelReshard();
       out.ok();
       return;
     }
@@ -190,7 +158,7 @@ final class SentinelSubcommands {
       out.error("ERR SENTINEL RESHARD argument must be a number of shards, BALANCE or CANCEL");
       return;
     }
-    context.control().reshard((int) shards, deferReply(session));
+    control.reshard((int) shards, deferReply(session));
   }
 
   private void recover(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -214,13 +182,13 @@ final class SentinelSubcommands {
               + " FORGET <node> [<node> ...], TOPOLOGY, SENTINELS or ACKNOWLEDGE");
       return;
     }
-    context.control().submit(request, deferReply(session));
+    control.submit(request, deferReply(session));
   }
 
   private void upgrade(SentinelSession session, String[] args, ReplyBuffer out) {
     for (UpgradeStep step : UpgradeStep.values()) {
       if (step.name().equalsIgnoreCase(args[2])) {
-        context.control().submit(new OperatorRequest.Upgrade(step), deferReply(session));
+        control.submit(new OperatorRequest.Upgrade(step), deferReply(session));
         return;
       }
     }
@@ -229,8 +197,7 @@ final class SentinelSubcommands {
 
   private void standby(SentinelSession session, String[] args, ReplyBuffer out) {
     Optional<SiteRequest> request = SiteRequest.parse(List.of(args).subList(2, args.length));
-    Refusal refusal =
-        request.isEmpty() ? SiteRequest.USAGE : context.control().requestSite(request.get());
+    Refusal refusal = request.isEmpty() ? SiteRequest.USAGE : control.requestSite(request.get());
     if (refusal == null) {
       out.ok();
     } else {
@@ -248,17 +215,15 @@ final class SentinelSubcommands {
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
     String name = args[2];
     Consumer<Optional<Refusal>> reply = deferReply(session);
-    context
-        .control()
-        .query(
-            views -> isSentinel(name, views),
-            isSentinel -> {
-              if (isSentinel) {
-                context.control().submit(new OperatorRequest.RemoveSentinel(name), reply);
-              } else {
-                removeNode(name, reply);
-              }
-            });
+    control.query(
+        views -> isSentinel(name, views),
+        isSentinel -> {
+          if (isSentinel) {
+            control.submit(new OperatorRequest.RemoveSentinel(name), reply);
+          } else {
+            removeNode(name, reply);
+          }
+        });
   }
 
   /**
@@ -280,37 +245,33 @@ final class SentinelSubcommands {
   }
 
   private void removeNode(String node, Consumer<Optional<Refusal>> reply) {
-    context
-        .control()
-        .planRemoval(
-            node,
-            plan -> {
-              if (plan.refusal().isEmpty()) {
-                context.control().broadcastSetting(LeavingNodes.SETTING, plan.leaving().toString());
-              }
-              reply.accept(plan.refusal());
-            });
+    control.planRemoval(
+        node,
+        plan -> {
+          if (plan.refusal().isEmpty()) {
+            control.broadcastSetting(LeavingNodes.SETTING, plan.leaving().toString());
+          }
+          reply.accept(plan.refusal());
+        });
   }
 
   private void spread(SentinelSession session, String[] args, ReplyBuffer out) {
-    context.control().spreadCopies();
+    control.spreadCopies();
     out.ok();
   }
 
   private void stay(SentinelSession session, String[] args, ReplyBuffer out) {
     session.defer();
-    context
-        .control()
-        .query(
-            SentinelViews::leaving,
-            leaving -> {
-              boolean isLeaving = leaving.incarnations().containsKey(args[2]);
-              if (isLeaving) {
-                String without = leaving.without(args[2]).toString();
-                context.control().broadcastSetting(LeavingNodes.SETTING, without);
-              }
-              session.wire.answer(reply(isLeaving ? "+OK" : "-ERR " + args[2] + " is not leaving"));
-            });
+    control.query(
+        SentinelViews::leaving,
+        leaving -> {
+          boolean isLeaving = leaving.incarnations().containsKey(args[2]);
+          if (isLeaving) {
+            String without = leaving.without(args[2]).toString();
+            control.broadcastSetting(LeavingNodes.SETTING, without);
+          }
+          session.wire.answer(reply(isLeaving ? "+OK" : "-ERR " + args[2] + " is not leaving"));
+        });
   }
 
   private static byte[] reply(String line) {
@@ -361,13 +322,12 @@ final class SentinelSubcommands {
     view(
         session,
         (views, out) -> {
-          List<Map<String, String>> chosen = new ArrayList<>();
-          for (Map<String, String> fields : views.masters()) {
-            if (Subscribers.matches(args[2], fields.get("name"))) {
-              chosen.add(fields);
-            }
-          }
-          context.control().reconnect(chosen.stream().map(fields -> fields.get("name")).toList());
+          List<String> chosen =
+              views.masters().stream()
+                  .map(fields -> fields.get("name"))
+                  .filter(name -> Subscribers.matches(args[2], name))
+                  .toList();
+          control.reconnect(chosen);
           out.integer(chosen.size());
         });
   }
@@ -400,7 +360,7 @@ final class SentinelSubcommands {
   }
 
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    Map<Endpoint, Long> silent = context.control().silentPeers();
+    Map<Endpoint, Long> silent = control.silentPeers();
     long nowMs = context.clockMs().getAsLong();
     view(
         session,

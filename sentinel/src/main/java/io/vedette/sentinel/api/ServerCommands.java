@@ -5,7 +5,6 @@ import io.vedette.protocol.command.docs.CommandDoc;
 import io.vedette.protocol.command.docs.CommandDocs;
 import io.vedette.protocol.command.docs.DocsReply;
 import io.vedette.protocol.resp.ReplyBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -39,10 +38,7 @@ final class ServerCommands {
   }
 
   private void info(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<String> sections = new ArrayList<>();
-    for (int i = 1; i < args.length; i++) {
-      sections.add(args[i].toLowerCase(Locale.ROOT));
-    }
+
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     ViewReply.send(
         context.control(),
@@ -55,7 +51,7 @@ final class ServerCommands {
                             views,
                             context.control().backupStatus(),
                             context.control().siteStatus()))
-                    .render(sections)));
+                    .render(args)));
   }
 
   private void role(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -4,10 +4,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.glob.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Tracks connected clients and their subscriptions. A sentinel has few clients, so each message is
@@ -86,17 +86,11 @@ final class Subscribers {
       SentinelSession session, String[] args, boolean pattern, ReplyBuffer out) {
     Set<String> set = pattern ? session.patterns : session.channels;
     String kind = pattern ? "punsubscribe" : "unsubscribe";
-    if (args.length > 1) {
-      for (int i = 1; i < args.length; i++) {
-        set.remove(args[i]);
-        confirm(out, kind, args[i], session.subscriptions());
-      }
-      return;
-    }
-    if (set.isEmpty()) {
+    List<String> names = args.length > 1 ? List.of(args).subList(1, args.length) : List.copyOf(set);
+    if (names.isEmpty()) {
       confirm(out, kind, null, session.subscriptions());
     }
-    for (String name : set.stream().collect(Collectors.toList())) {
+    for (String name : names) {
       set.remove(name);
       confirm(out, kind, name, session.subscriptions());
     }
