@@ -8,21 +8,9 @@ import io.vedette.protocol.resp.Decimal;
 import java.util.Set;
 
 /** Checks the logical databases that a command uses against the {@code db=} rule of a selector. */
-final class DatabaseAccess {
+record DatabaseAccess(Set<Integer> allowed, CommandSpec spec, CommandBatch batch, int command) {
   private static final int MOVE_TARGET = 2;
   private static final int COPY_FIRST_OPTION = 3;
-
-  private final Set<Integer> allowed;
-  private final CommandSpec spec;
-  private final CommandBatch batch;
-  private final int command;
-
-  private DatabaseAccess(Set<Integer> allowed, CommandSpec spec, CommandBatch batch, int command) {
-    this.allowed = allowed;
-    this.spec = spec;
-    this.batch = batch;
-    this.command = command;
-  }
 
   /**
    * Returns why the command is denied; null if it uses only allowed databases.

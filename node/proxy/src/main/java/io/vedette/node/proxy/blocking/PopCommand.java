@@ -16,8 +16,20 @@ import java.util.Set;
 /**
  * A parsed blocking pop, from which a request for each shard's subset of the keys can be built. A
  * command that moves an element, such as BLMOVE, blocks only on its source key.
+ *
+ * @param moves whether the element goes to another key
+ * @param timeoutMs the timeout; 0 means no limit
+ * @param isPolled whether an element in the source may not be enough for the command to succeed
  */
-final class PopCommand {
+record PopCommand(
+    byte[][] words,
+    boolean isListPop,
+    boolean moves,
+    boolean countsKeys,
+    int firstKey,
+    int keys,
+    long timeoutMs,
+    boolean isPolled) {
   private static final Set<String> OF_LISTS =
       Set.of("blpop", "brpop", "blmpop", "blmove", "blmovem", "brpoplpush");
 
@@ -27,34 +39,6 @@ final class PopCommand {
 
   /** The index of the numkeys argument of BLMPOP and BZMPOP. */
   private static final int NUMKEYS = 2;
-
-  private final byte[][] words;
-  private final boolean isListPop;
-  private final boolean moves;
-  private final boolean countsKeys;
-  private final int firstKey;
-  private final int keys;
-  private final long timeoutMs;
-  private final boolean isPolled;
-
-  private PopCommand(
-      byte[][] words,
-      boolean isListPop,
-      boolean moves,
-      boolean countsKeys,
-      int firstKey,
-      int keys,
-      long timeoutMs,
-      boolean isPolled) {
-    this.isPolled = isPolled;
-    this.words = words;
-    this.isListPop = isListPop;
-    this.moves = moves;
-    this.countsKeys = countsKeys;
-    this.firstKey = firstKey;
-    this.keys = keys;
-    this.timeoutMs = timeoutMs;
-  }
 
   /**
    * Parses and validates a command as a shard would, so that no shard rejects it later.
@@ -104,32 +88,13 @@ final class PopCommand {
         words, isListPop, moves, countsKeys, firstKey, keys, neverBlocks ? 1 : timeoutMs, isPolled);
   }
 
-  /** Whether an element in the source may not be enough for the command to succeed. */
-  boolean isPolled() {
-    return isPolled;
-  }
-
-  /** Whether the element goes to another key. */
-  boolean moves() {
-    return moves;
-  }
-
   byte[] whole() {
     return CommandText.ofBytes(words);
-  }
-
-  int keys() {
-    return keys;
   }
 
   /** Returns the key with this index, counted from 0. */
   byte[] key(int place) {
     return words[firstKey + place];
-  }
-
-  /** Returns the timeout; 0 means no limit. */
-  long timeoutMs() {
-    return timeoutMs;
   }
 
   /** Writes the request for a shard to report when one of these keys has an element. */

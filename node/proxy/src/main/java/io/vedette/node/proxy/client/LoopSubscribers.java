@@ -94,7 +94,6 @@ public final class LoopSubscribers {
   private void complete(PendingSubscription who) {
     ProxySession session = who.session;
     ReplyBuffer out = core.scratch();
-    out.clear();
     out.protocol(session.protocol());
     for (ChannelName name : who.names) {
       if (session.subscriptions.add(who.kind, name)) {

@@ -220,7 +220,6 @@ public final class LoopTrackers {
       tracking.redirectBroken = true;
       if (reader.protocol() == 3) {
         ReplyBuffer frame = core.scratch();
-        frame.clear();
         frame.pushFrame(2);
         frame.bulk("tracking-redir-broken");
         frame.integer(tracking.redirect);

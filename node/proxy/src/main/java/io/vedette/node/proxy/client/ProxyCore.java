@@ -118,8 +118,9 @@ public final class ProxyCore implements UpstreamContext {
     return pool;
   }
 
-  /** Returns a shared buffer for one reply at a time. The caller must clear it first. */
+  /** Clears and returns a shared buffer for one reply at a time. */
   public ReplyBuffer scratch() {
+    scratch.clear();
     return scratch;
   }
 

@@ -308,8 +308,14 @@ public final class ProxySession implements SessionReads.Client {
   /** Sends an error reply after all earlier replies. The text starts with the error prefix. */
   public void error(String codeAndText) {
     ReplyBuffer reply = core.scratch();
-    reply.clear();
     reply.error(codeAndText);
+    reply(reply);
+  }
+
+  /** Replies to the current command with OK. */
+  public void ok() {
+    ReplyBuffer reply = core.scratch();
+    reply.ok();
     reply(reply);
   }
 

@@ -117,7 +117,7 @@ public final class ProxyTransaction {
     }
     open = true;
     session.info().queuedCommands = 0;
-    ok();
+    session.ok();
   }
 
   /** Answers a command with an error; inside MULTI, EXEC will then discard the transaction. */
@@ -218,7 +218,6 @@ public final class ProxyTransaction {
   private void replyQueued() {
     session.info().queuedCommands++;
     ReplyBuffer reply = core.scratch();
-    reply.clear();
     reply.queued();
     session.reply(reply);
   }
@@ -244,7 +243,6 @@ public final class ProxyTransaction {
     boolean isCrossShard = !isVoid && isCrossShard();
     if (isVoid) {
       ReplyBuffer reply = core.scratch();
-      reply.clear();
       reply.protocol(session.protocol());
       reply.nullArray();
       session.reply(reply);
@@ -278,7 +276,6 @@ public final class ProxyTransaction {
       return;
     }
     ReplyBuffer reply = core.scratch();
-    reply.clear();
     reply.array(0);
     session.reply(reply);
   }
@@ -438,12 +435,5 @@ public final class ProxyTransaction {
     block = null;
     deferred = null;
     watches.drop();
-  }
-
-  private void ok() {
-    ReplyBuffer reply = core.scratch();
-    reply.clear();
-    reply.ok();
-    session.reply(reply);
   }
 }

@@ -82,7 +82,7 @@ public final class WatchConnections {
   void watch(CommandBatch batch, int command) {
     if (upstreams.values().stream().anyMatch(each -> each.watch().isBroken())) {
       // EXEC will return null anyway, so there is no need to watch more keys.
-      ok();
+      session.ok();
       return;
     }
     Map<Integer, List<byte[]>> wanted = new TreeMap<>();
@@ -153,7 +153,7 @@ public final class WatchConnections {
       only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
     } else {
       needsUnwatch = !upstreams.isEmpty();
-      ok();
+      session.ok();
     }
     release();
   }
@@ -229,12 +229,5 @@ public final class WatchConnections {
     List<UpstreamConnection> dropped = List.copyOf(upstreams.values());
     clear();
     dropped.forEach(upstream -> upstream.shard().dropWatchUpstream(upstream));
-  }
-
-  private void ok() {
-    ReplyBuffer reply = core.scratch();
-    reply.clear();
-    reply.ok();
-    session.reply(reply);
   }
 }

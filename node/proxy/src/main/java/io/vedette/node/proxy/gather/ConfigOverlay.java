@@ -1,13 +1,14 @@
 package io.vedette.node.proxy.gather;
 
 import static io.vedette.node.proxy.upstream.codec.ReplyBytes.afterLine;
-import static io.vedette.node.proxy.upstream.codec.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,19 +35,10 @@ public final class ConfigOverlay extends Gather {
   void merge(int index, byte[] bytes, int from, int to) {
     int at = afterLine(bytes, from);
     while (at < to) {
-      int value = afterText(bytes, at);
-      all.put(text(bytes, at), text(bytes, value));
-      at = afterText(bytes, value);
+      int value = ReplyScanner.endOf(bytes, at);
+      all.put(ReplyBytes.textOf(bytes, at), ReplyBytes.textOf(bytes, value));
+      at = ReplyScanner.endOf(bytes, value);
     }
-  }
-
-  private static int afterText(byte[] bytes, int at) {
-    return afterLine(bytes, at) + (int) numberOf(bytes, at) + 2;
-  }
-
-  private static String text(byte[] bytes, int at) {
-    int length = (int) numberOf(bytes, at);
-    return new String(bytes, afterLine(bytes, at), length, StandardCharsets.ISO_8859_1);
   }
 
   @Override

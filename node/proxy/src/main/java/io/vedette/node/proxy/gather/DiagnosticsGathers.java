@@ -4,13 +4,13 @@ import static io.vedette.node.proxy.upstream.codec.ReplyBytes.afterLine;
 import static io.vedette.node.proxy.upstream.codec.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -150,14 +150,12 @@ final class DiagnosticsGathers {
     void merge(int index, byte[] bytes, int from, int to) {
       int at = afterLine(bytes, from);
       while (at < to) {
-        int nameHead = afterLine(bytes, at);
-        int name = afterLine(bytes, nameHead);
-        int length = (int) numberOf(bytes, nameHead);
-        int time = name + length + 2;
+        int name = afterLine(bytes, at);
+        int time = ReplyScanner.endOf(bytes, name);
         int latest = afterLine(bytes, time);
         int worst = afterLine(bytes, latest);
         events.merge(
-            new String(bytes, name, length, StandardCharsets.ISO_8859_1),
+            ReplyBytes.textOf(bytes, name),
             new Event(numberOf(bytes, time), numberOf(bytes, latest), numberOf(bytes, worst)),
             Event::and);
         at = afterLine(bytes, worst);

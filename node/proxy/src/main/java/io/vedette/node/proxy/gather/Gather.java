@@ -84,7 +84,6 @@ abstract class Gather implements ReplyCollector {
       return;
     }
     ReplyBuffer out = core.scratch();
-    out.clear();
     out.protocol(place.client.protocol());
     finish(out);
     core.answer(place, out.bytes(), 0, out.size());

@@ -10,6 +10,7 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import java.util.Arrays;
+import java.util.function.LongBinaryOperator;
 
 /** General-purpose {@link Gather} implementations, such as sums and concatenations. */
 final class Gathers {
@@ -34,22 +35,30 @@ final class Gathers {
     }
   }
 
-  /** Returns the lowest of the shards' integers: LASTSAVE. */
-  static final class Minimum extends Gather {
-    private long minimum = Long.MAX_VALUE;
+  /**
+   * Selects one of the shards' integers: the lowest for LASTSAVE, and the highest for PUBSUB
+   * NUMPAT, because each pattern is subscribed on every shard.
+   */
+  static final class Extreme extends Gather {
+    private final LongBinaryOperator select;
+    private boolean hasValue;
+    private long value;
 
-    Minimum(ProxyCore core, PendingCommand place, int parts) {
+    Extreme(ProxyCore core, PendingCommand place, int parts, LongBinaryOperator select) {
       super(core, place, parts);
+      this.select = select;
     }
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
-      minimum = Math.min(minimum, numberOf(bytes, from));
+      long next = numberOf(bytes, from);
+      value = hasValue ? select.applyAsLong(value, next) : next;
+      hasValue = true;
     }
 
     @Override
     void finish(ReplyBuffer out) {
-      out.integer(minimum);
+      out.integer(value);
     }
   }
 

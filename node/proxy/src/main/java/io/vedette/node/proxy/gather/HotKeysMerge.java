@@ -4,6 +4,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -40,8 +41,8 @@ final class HotKeysMerge extends Gather {
     while (at < to) {
       String field = ReplyBytes.textOf(bytes, at);
       fields.add(field);
-      int value = endOf(bytes, at);
-      at = endOf(bytes, value);
+      int value = ReplyScanner.endOf(bytes, at);
+      at = ReplyScanner.endOf(bytes, value);
       if (bytes[value] == ':') {
         numbers.merge(
             field,
@@ -57,21 +58,10 @@ final class HotKeysMerge extends Gather {
 
   private static void addKeys(Map<String, Long> keys, byte[] bytes, int from, int to) {
     for (int at = ReplyBytes.afterLine(bytes, from); at < to; ) {
-      int value = endOf(bytes, at);
+      int value = ReplyScanner.endOf(bytes, at);
       keys.merge(ReplyBytes.textOf(bytes, at), ReplyBytes.numberOf(bytes, value), Long::sum);
-      at = endOf(bytes, value);
+      at = ReplyScanner.endOf(bytes, value);
     }
-  }
-
-  private static int endOf(byte[] bytes, int from) {
-    int at = ReplyBytes.afterLine(bytes, from);
-    if (bytes[from] == '$') {
-      return at + (int) ReplyBytes.numberOf(bytes, from) + 2;
-    }
-    for (long left = bytes[from] == '*' ? ReplyBytes.numberOf(bytes, from) : 0; left > 0; left--) {
-      at = endOf(bytes, at);
-    }
-    return at;
   }
 
   @Override

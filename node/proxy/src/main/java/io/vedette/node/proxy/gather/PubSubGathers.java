@@ -40,25 +40,6 @@ final class PubSubGathers {
     }
   }
 
-  /** The maximum of the shards' counts: NUMPAT. Each pattern is subscribed on every shard. */
-  static final class Greatest extends Gather {
-    private long greatest;
-
-    Greatest(ProxyCore core, PendingCommand place, int parts) {
-      super(core, place, parts);
-    }
-
-    @Override
-    void merge(int index, byte[] bytes, int from, int to) {
-      greatest = Math.max(greatest, numberOf(bytes, from));
-    }
-
-    @Override
-    void finish(ReplyBuffer out) {
-      out.integer(greatest);
-    }
-  }
-
   /** Takes each channel's count from the shard that owns it: NUMSUB, SHARDNUMSUB. */
   static final class CountsByOwner extends Gather {
     private final int[] shardResolver;

@@ -183,11 +183,11 @@ public final class Scatter {
           case "latency|reset" -> new Gathers.Sum(core, place, shards);
           case "pubsub|channels", "pubsub|shardchannels" ->
               new PubSubGathers.Union(core, place, shards);
-          case "pubsub|numpat" -> new PubSubGathers.Greatest(core, place, shards);
+          case "pubsub|numpat" -> new Gathers.Extreme(core, place, shards, Math::max);
           case "pubsub|numsub", "pubsub|shardnumsub" ->
               countsByOwner(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
-          case "lastsave" -> new Gathers.Minimum(core, place, shards);
+          case "lastsave" -> new Gathers.Extreme(core, place, shards, Math::min);
           case "memory|stats" -> new MemoryStatsMerge(core, place, shards);
           case "slowlog|get", "commandlog|get" ->
               new DiagnosticsGathers.Slowest(core, place, shards, batch, command);

@@ -81,7 +81,6 @@ public final class LocalCommands {
    */
   public boolean run(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     ReplyBuffer out = core.scratch();
-    out.clear();
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();

@@ -54,7 +54,6 @@ final class PubSubRoutes {
     }
     if (spec.name().endsWith("unsubscribe")) {
       ReplyBuffer out = core.scratch();
-      out.clear();
       out.protocol(session.protocol());
       core.subscribers().unsubscribe(session, kind, names, out);
       session.push(out.bytes(), 0, out.size());

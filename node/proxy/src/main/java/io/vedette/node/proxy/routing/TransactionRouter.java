@@ -15,7 +15,6 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Locale;
 
 /**
@@ -182,10 +181,7 @@ final class TransactionRouter {
       case WAIT -> scatter.await(session, withoutWaiting(batch), 0, spec);
       case TRANSACTION -> {
         // UNWATCH has nothing left to do: EXEC ends all watches.
-        ReplyBuffer reply = core.scratch();
-        reply.clear();
-        reply.ok();
-        session.reply(reply);
+        session.ok();
       }
       default -> throw new IllegalStateException(spec + " cannot be deferred");
     }

@@ -13,20 +13,8 @@ import java.util.Arrays;
  * for the first {@code *}, and {@code object_*->name} selects a field of the hash at that key. As
  * in Redis, {@code *} and {@code ->} are recognized only before the first zero byte.
  */
-final class SortPattern {
+record SortPattern(boolean element, byte[] before, byte[] behind, byte[] field) {
   private static final byte[] NOTHING = {};
-
-  private final boolean element;
-  private final byte[] before;
-  private final byte[] behind;
-  private final byte[] field;
-
-  private SortPattern(boolean element, byte[] before, byte[] behind, byte[] field) {
-    this.element = element;
-    this.before = before;
-    this.behind = behind;
-    this.field = field;
-  }
 
   static SortPattern of(byte[] pattern) {
     int end = 0;
