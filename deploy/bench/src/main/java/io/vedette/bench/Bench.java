@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
       "With --sentinel or --dir, benchmarks that cluster from this machine instead. Writes"
           + " 10000 keys and deletes them afterward."
     },
-    mixinStandardHelpOptions = true,
     subcommands = {
       PeerBench.class,
       PersistenceBench.class,

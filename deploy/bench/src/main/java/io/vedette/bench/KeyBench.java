@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
     name = "keys",
     description =
         "Benchmark random access to 100,000 and 10 million keys against redis-server: CPU"
-            + " time, and latency at half load.",
-    mixinStandardHelpOptions = true)
+            + " time, and latency at half load.")
 final class KeyBench extends Benchmark {
   private static final List<Integer> SIZES = List.of(100_000, 10_000_000);
 

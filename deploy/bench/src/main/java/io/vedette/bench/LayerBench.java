@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "layers",
     description =
-        "Break down the CPU time per command by server layer, from the kernel to the reply.",
-    mixinStandardHelpOptions = true)
+        "Break down the CPU time per command by server layer, from the kernel to the reply.")
 final class LayerBench extends Benchmark {
   private static final List<Integer> PIPELINES = List.of(1, 16, 64);
   private static final String LOOP = "loop-1-1";

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
     name = "memory",
     description =
         "Benchmark a cache with maxmemory against redis-server: eviction cost, hit ratio,"
-            + " and resident memory with mixed value sizes.",
-    mixinStandardHelpOptions = true)
+            + " and resident memory with mixed value sizes.")
 final class MemoryBench extends RepeatedBenchmark {
   private static final long MIB = 1 << 20;
   private static final double RESIDENT_FACTOR = 1.3;

@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
     name = "compare",
     description =
         "Compare Vedette with Redis or Valkey servers: common commands, large values, new keys,"
-            + " durable writes and expiry.",
-    mixinStandardHelpOptions = true)
+            + " durable writes and expiry.")
 final class PeerBench extends Benchmark {
   private static final int KEYS = 100_000;
   private static final int WARM_UP_ROUNDS = 4;

@@ -33,8 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "persistence",
     description =
-        "Benchmark persistence against redis-server: AOF writes, WAITAOF, BGSAVE and loading.",
-    mixinStandardHelpOptions = true)
+        "Benchmark persistence against redis-server: AOF writes, WAITAOF, BGSAVE and loading.")
 final class PersistenceBench extends RepeatedBenchmark {
   private static final Duration SYNC = Duration.ofSeconds(30);
   private static final int CLIENTS = 50;

@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
     name = "scripts",
     description =
         "Benchmark Lua scripts against redis-server: short scripts, loops, JSON and first"
-            + " calls.",
-    mixinStandardHelpOptions = true)
+            + " calls.")
 final class ScriptBench extends RepeatedBenchmark {
   private static final int CONNECTIONS = 50;
   private static final int PIPELINE = 16;

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
     name = "types",
     description =
         "Benchmark the data types against redis-server: the redis-benchmark suite, large"
-            + " values, memory use and hash table growth.",
-    mixinStandardHelpOptions = true)
+            + " values, memory use and hash table growth.")
 final class TypeBench extends RepeatedBenchmark {
   /**
    * How many times memory is measured. Once is not enough, because heap usage has a granularity of

@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "values",
-    description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
-    mixinStandardHelpOptions = true)
+    description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.")
 final class ValueBench extends RepeatedBenchmark {
   private static final int CONNECTIONS = 20;
   private static final int PIPELINE = 4;

@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
     description =
         "Run cross-shard transactions under a random mix of faults, and check that none is"
             + " partially applied, lost or applied twice. The faults affect every client of the"
-            + " cluster.",
-    mixinStandardHelpOptions = true)
+            + " cluster.")
 final class ChaosCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClusterSelection cluster;

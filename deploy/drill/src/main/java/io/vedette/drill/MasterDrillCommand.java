@@ -53,8 +53,7 @@ import picocli.CommandLine.Spec;
       "[2] Needs 'enable-drills yes' on the node.",
       "[3] Creates a temporary cluster; needs root and xfsprogs."
     },
-    subcommands = {ChaosCommand.class, RestoreDrillCommand.class, SiteDrillCommand.class},
-    mixinStandardHelpOptions = true)
+    subcommands = {ChaosCommand.class, RestoreDrillCommand.class, SiteDrillCommand.class})
 public final class MasterDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClusterSelection cluster;

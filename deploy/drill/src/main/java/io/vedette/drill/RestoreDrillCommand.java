@@ -24,8 +24,7 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description =
         "Back up the cluster under cross-shard transfers, restore the backup into a temporary"
-            + " local cluster, check the data, and report the recovery time.",
-    mixinStandardHelpOptions = true)
+            + " local cluster, check the data, and report the recovery time.")
 final class RestoreDrillCommand implements Callable<Integer> {
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
   private static final String CLUSTER_OPTIONS = "cluster";

@@ -17,8 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lose-site",
     description =
-        "Create a temporary primary and standby, kill the primary under load, promote the standby, switch back, and verify every write.",
-    mixinStandardHelpOptions = true)
+        "Create a temporary primary and standby, kill the primary under load, promote the standby, switch back, and verify every write.")
 final class SiteDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ReportOutput output;

@@ -43,8 +43,7 @@ public final class AofCheck {
   public boolean run(Path file) throws IOException {
     try {
       if (!Files.isRegularFile(file)) {
-        out.printf(Locale.ROOT, "Cannot open file %s: No such file or directory%n", file);
-        return false;
+        throw new CheckFailed("Cannot open file %s: No such file or directory", file);
       }
       if (isManifest(file)) {
         checkManifest(file);
@@ -54,6 +53,7 @@ public final class AofCheck {
       }
       return true;
     } catch (CheckFailed e) {
+      out.println(e.getMessage());
       return false;
     }
   }
@@ -73,8 +73,7 @@ public final class AofCheck {
     try {
       manifest = AofManifest.parse(Files.readAllBytes(file));
     } catch (AofException e) {
-      out.println(e.getMessage());
-      throw new CheckFailed();
+      throw new CheckFailed("%s", e.getMessage());
     }
     Path directory = file.toAbsolutePath().getParent();
     List<AofFile> files = manifest.toLoad();
@@ -99,9 +98,7 @@ public final class AofCheck {
 
   private void checkFile(Path path, String name, String kind, boolean last) throws IOException {
     if (!Files.isRegularFile(path)) {
-      out.printf(
-          Locale.ROOT, "Cannot open file %s: No such file or directory, aborting...%n", path);
-      throw new CheckFailed();
+      throw new CheckFailed("Cannot open file %s: No such file or directory, aborting...", path);
     }
     long size = Files.size(path);
     if (size == 0) {
@@ -135,8 +132,7 @@ public final class AofCheck {
   private long checkPreamble(Path path, String name) throws IOException {
     RdbFileCheck rdb = new RdbFileCheck(out);
     if (!rdb.run(path, name)) {
-      out.println("RDB preamble of AOF file is not sane, aborting.");
-      throw new CheckFailed();
+      throw new CheckFailed("RDB preamble of AOF file is not sane, aborting.");
     }
     out.println("RDB preamble is OK, proceeding with AOF tail...");
     String offset = rdb.aux().get("repl-offset");
@@ -151,13 +147,9 @@ public final class AofCheck {
       return;
     }
     if (expectedOffset >= 0 && !file.head().follows(expectedOffset)) {
-      out.printf(
-          Locale.ROOT,
-          "AOF %s begins at stream offset %d, but the previous file ends at %d%n",
-          name,
-          file.head().streamOffset(),
-          expectedOffset);
-      throw new CheckFailed();
+      throw new CheckFailed(
+          "AOF %s begins at stream offset %d, but the previous file ends at %d",
+          name, file.head().streamOffset(), expectedOffset);
     }
     expectedOffset = file.endOffset();
   }
@@ -184,13 +176,10 @@ public final class AofCheck {
 
   private void repair(IncrAofCheck file, String name, long size, boolean last) throws IOException {
     if (!fix) {
-      out.printf(
-          Locale.ROOT, "AOF %s is not valid. Use the --fix option to try fixing it.%n", name);
-      throw new CheckFailed();
+      throw new CheckFailed("AOF %s is not valid. Use the --fix option to try fixing it.", name);
     }
     if (!last) {
-      out.printf(Locale.ROOT, "Failed to truncate AOF %s because it is not the last file%n", name);
-      throw new CheckFailed();
+      throw new CheckFailed("Failed to truncate AOF %s because it is not the last file", name);
     }
     long cutTo = file.bytesAfterCut();
     out.printf(
@@ -204,8 +193,7 @@ public final class AofCheck {
     out.flush();
     int answer = answers.read();
     if (answer != 'y' && answer != 'Y') {
-      out.println("Aborting...");
-      throw new CheckFailed();
+      throw new CheckFailed("Aborting...");
     }
     file.cut();
     out.printf(Locale.ROOT, "Successfully truncated AOF %s%n", name);
@@ -214,12 +202,8 @@ public final class AofCheck {
   private void truncateAfterTimestamp(IncrAofCheck file, String name, boolean last)
       throws IOException {
     if (file.goodBytes() == 0) {
-      out.printf(
-          Locale.ROOT,
-          "AOF %s has nothing before timestamp %d, aborting...%n",
-          name,
-          untilUnixSeconds);
-      throw new CheckFailed();
+      throw new CheckFailed(
+          "AOF %s has nothing before timestamp %d, aborting...", name, untilUnixSeconds);
     }
     if (!last) {
       out.printf(
@@ -229,12 +213,10 @@ public final class AofCheck {
           name,
           untilUnixSeconds,
           file.goodBytes());
-      out.printf(
-          Locale.ROOT,
+      throw new CheckFailed(
           "If you insist, please delete all files after this file according to the manifest "
               + "file and delete the corresponding records in manifest file manually. Then"
-              + " re-run check-aof.%n");
-      throw new CheckFailed();
+              + " re-run check-aof.");
     }
     file.cut();
     out.printf(

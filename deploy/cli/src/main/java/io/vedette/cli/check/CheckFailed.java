@@ -1,10 +1,12 @@
 package io.vedette.cli.check;
 
-/** Thrown when a check has failed and its diagnostics have already been printed. */
+import java.util.Locale;
+
+/** Stops a check. The message is the last line of its output. */
 final class CheckFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  CheckFailed() {
-    super("check failed");
+  CheckFailed(String format, Object... arguments) {
+    super(String.format(Locale.ROOT, format, arguments));
   }
 }

@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description =
         "Back up a cluster or a single server. Writes one RDB file per shard, all of the same"
-            + " instant, and a manifest with SHA-256 checksums.",
-    mixinStandardHelpOptions = true)
+            + " instant, and a manifest with SHA-256 checksums.")
 final class BackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "BACKUP", description = "Backup directory, or s3://BUCKET/PREFIX.")
   private String location;

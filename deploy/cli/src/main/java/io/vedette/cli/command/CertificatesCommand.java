@@ -28,8 +28,7 @@ import picocli.CommandLine.Spec;
       "Each host gets a directory with its certificate, its private key, the cluster"
           + " secret, and a configuration file to include.",
       "If the output directory already contains a CA, that CA signs the new certificates. A renewed directory lacks the cluster secret, so that the host keeps its own."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class CertificatesCommand implements Callable<Integer> {
   private static final int MAX_DAYS = 1_000_000;
 

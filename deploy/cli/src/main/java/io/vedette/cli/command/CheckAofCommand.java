@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "check-aof",
     description =
         "Check an AOF file, or all files of a manifest, and optionally truncate a damaged"
-            + " file.",
-    mixinStandardHelpOptions = true)
+            + " file.")
 final class CheckAofCommand implements Callable<Integer> {
   @Option(names = "--fix", description = "Truncate the last file at its first error.")
   private boolean fix;

@@ -10,10 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The {@code check-rdb} command. */
-@Command(
-    name = "check-rdb",
-    description = "Check that an RDB file is complete and can be loaded.",
-    mixinStandardHelpOptions = true)
+@Command(name = "check-rdb", description = "Check that an RDB file is complete and can be loaded.")
 final class CheckRdbCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", arity = "0..*", description = "File to check.")
   private List<Path> files = List.of();

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "handover",
-    description = "Move all masters off a node, so that it can be stopped without a failover.",
-    mixinStandardHelpOptions = true)
+    description = "Move all masters off a node, so that it can be stopped without a failover.")
 final class HandoverCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
   private String node;

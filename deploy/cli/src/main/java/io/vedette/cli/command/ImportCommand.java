@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
       "Import all data from a running Redis or Valkey server, and keep copying new writes.",
       "Uses replication. If the source refuses replication, copies key by key with SCAN.",
       "Exits with status 0 if the source and the target match."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--from",

@@ -23,8 +23,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Generate the configuration for a new multi-host cluster. Each host gets a directory"
           + " with its node, sentinel and proxy configuration files and the shared secret."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class InitCommand implements Callable<Integer> {
   private static final int PASSWORD_BYTES = 24;
 

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
       "The configuration directory must contain control.secret and, if the cluster uses"
           + " TLS, the files from 'vedette certificates'.",
       "Without MEMBER, adds a node or sentinel to the local cluster started by 'up'."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class JoinCommand implements Callable<Integer> {
   private static final Path INSTALLED = Path.of("/etc/vedette");
 

@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Remove a node or a sentinel without downtime, then stop it.",
       "A node's shard copies move to other nodes. If it is down, they are replaced immediately."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class LeaveCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",

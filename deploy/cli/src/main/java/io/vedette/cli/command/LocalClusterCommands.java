@@ -43,8 +43,7 @@ public final class LocalClusterCommands {
 
   @Command(
       name = "up",
-      description = "Start a local cluster in the background and wait until it is ready.",
-      mixinStandardHelpOptions = true)
+      description = "Start a local cluster in the background and wait until it is ready.")
   static final class Up implements Callable<Integer> {
     @Mixin private ClusterDirectory directory;
 
@@ -215,8 +214,7 @@ public final class LocalClusterCommands {
         "Show the state of a cluster: shards, masters, replicas, replication lag and"
             + " processes.",
         "Exits with status 0 if the cluster is ready."
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Status implements Callable<Integer> {
     private static final int NOT_READY = 1;
     private static final int POLL_MS = 50;
@@ -262,10 +260,7 @@ public final class LocalClusterCommands {
     }
   }
 
-  @Command(
-      name = "down",
-      description = "Stop a local cluster. Its data is kept for the next 'up'.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "down", description = "Stop a local cluster. Its data is kept for the next 'up'.")
   static final class Down implements Callable<Integer> {
     @Mixin private ClusterDirectory directory;
 

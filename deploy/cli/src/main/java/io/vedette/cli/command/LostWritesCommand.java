@@ -46,7 +46,6 @@ import picocli.CommandLine.Parameters;
       "When a shard copy rejoins as a replica, it saves the writes that the new master"
           + " lacks to a file. The default command is 'list'."
     },
-    mixinStandardHelpOptions = true,
     subcommands = {
       LostWritesCommand.ListFiles.class,
       LostWritesCommand.Show.class,
@@ -102,8 +101,7 @@ final class LostWritesCommand implements Callable<Integer> {
   @Command(
       name = "list",
       description =
-          "List the lost-writes files. A shard copy creates one each time it loses writes.",
-      mixinStandardHelpOptions = true)
+          "List the lost-writes files. A shard copy creates one each time it loses writes.")
   static final class ListFiles implements Callable<Integer> {
     @Mixin private ClusterSelection cluster;
 
@@ -207,8 +205,7 @@ final class LostWritesCommand implements Callable<Integer> {
         "  expired   the lost value would have expired by now",
         "  played    the write was already replayed",
         "  no key    the command has no key, such as FLUSHALL"
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Show implements Callable<Integer> {
     @Mixin private Choice choice;
 
@@ -321,8 +318,7 @@ final class LostWritesCommand implements Callable<Integer> {
         "Replay lost writes. Asks before overwriting a value that may be newer.",
         "Replayed writes are recorded, so running the command again does not repeat them.",
         "Exits with status 0 if no writes remain to be replayed."
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class PlayBack implements Callable<Integer> {
     private static final int KEYS_SHOWN = 20;
 

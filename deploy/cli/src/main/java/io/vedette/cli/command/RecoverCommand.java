@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
     name = "recover",
     description =
         "Recover a cluster that cannot heal itself. Shows what each copy and sentinel holds and"
-            + " what each choice would lose, and asks before it changes anything.",
-    mixinStandardHelpOptions = true)
+            + " what each choice would lose, and asks before it changes anything.")
 final class RecoverCommand implements Callable<Integer> {
   private static final int NOT_RECOVERED = 1;
 

@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "reshard",
-    description = "Change the number of shards, or rebalance slots, without downtime.",
-    mixinStandardHelpOptions = true)
+    description = "Change the number of shards, or rebalance slots, without downtime.")
 final class ReshardCommand implements Callable<Integer> {
   /** The mutually exclusive options that select the operation. */
   private static final class Wish {

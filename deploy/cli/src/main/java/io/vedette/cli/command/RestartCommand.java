@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
       "Perform a rolling restart of a local cluster.",
       "Processes restart one at a time, and nodes hand over their masters first. Restarted"
           + " processes run this build with the configuration files in the cluster directory."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class RestartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClusterDirectory directory;

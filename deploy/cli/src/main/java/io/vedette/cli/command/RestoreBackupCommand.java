@@ -35,8 +35,7 @@ import picocli.CommandLine.Parameters;
           + " single server.",
       "Verifies the files and checks the target's memory before it changes anything. After an"
           + " interruption, run the same command again."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class RestoreBackupCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "BACKUP",

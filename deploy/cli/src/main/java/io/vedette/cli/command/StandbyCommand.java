@@ -26,7 +26,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "standby",
     description = "Promote a standby cluster, or turn a replaced primary into a standby.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       StandbyCommand.Switchover.class,
       StandbyCommand.Promote.class,
@@ -93,8 +92,7 @@ final class StandbyCommand implements Runnable {
 
   @Command(
       name = "switchover",
-      description = "Make this standby the primary, and the primary its standby. No write is lost.",
-      mixinStandardHelpOptions = true)
+      description = "Make this standby the primary, and the primary its standby. No write is lost.")
   static final class Switchover implements Callable<Integer> {
     @Mixin private Target target;
 
@@ -113,8 +111,7 @@ final class StandbyCommand implements Runnable {
   @Command(
       name = "promote",
       description =
-          "Make this cluster the primary without the other site's help. Shows what may be lost, and asks first.",
-      mixinStandardHelpOptions = true)
+          "Make this cluster the primary without the other site's help. Shows what may be lost, and asks first.")
   static final class Promote implements Callable<Integer> {
     /** A primary whose newest cut is younger than this is probably running. */
     private static final long RUNNING_MS = 10_000;
@@ -209,8 +206,7 @@ final class StandbyCommand implements Runnable {
   @Command(
       name = "rejoin",
       description =
-          "Turn this replaced primary into a standby. Writes that the new primary lacks are saved for 'vedette lost-writes'.",
-      mixinStandardHelpOptions = true)
+          "Turn this replaced primary into a standby. Writes that the new primary lacks are saved for 'vedette lost-writes'.")
   static final class Rejoin implements Callable<Integer> {
     /** A restarted site reads the destination a few seconds after it is ready. */
     private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(15);

@@ -12,7 +12,6 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "vedette",
     description = "A distributed, Redis-compatible data store with sub-second failover.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       LocalClusterCommands.Up.class,
@@ -68,13 +67,17 @@ public final class VedetteCommand implements Runnable {
           }
           throw e;
         });
-    setVersion(line, "Vedette " + Usage.version());
+    addStandardOptions(line, "Vedette " + Usage.version());
     return line;
   }
 
-  private static void setVersion(CommandLine command, String version) {
-    command.getCommandSpec().version(version);
-    command.getSubcommands().values().forEach(subcommand -> setVersion(subcommand, version));
+  private static void addStandardOptions(CommandLine command, String version) {
+    CommandLine.Model.CommandSpec spec = command.getCommandSpec();
+    spec.version(version).mixinStandardHelpOptions(!spec.usageMessage().hidden());
+    command
+        .getSubcommands()
+        .values()
+        .forEach(subcommand -> addStandardOptions(subcommand, version));
   }
 
   @Override

@@ -5,6 +5,8 @@ import io.vedette.cluster.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Summarizes a {@link HostPlan} for the operator: tolerated failures, open ports and next steps.
@@ -56,30 +58,21 @@ final class HostOverview {
     int lastCopy = HostPlan.COPY_PORT + plan.shards() - 1;
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("TCP PORT", "PROCESS", "FROM"));
-    rows.add(List.of(text(HostPlan.PROXY_PORT), "proxy", "clients"));
-    rows.add(List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, Sentinel clients"));
-    rows.add(
-        List.of(
-            text(HostPlan.COPY_PORT) + (plan.shards() > 1 ? "-" + lastCopy : ""),
-            "node",
-            "cluster hosts, operators, Sentinel clients"));
-    rows.add(
-        List.of(
-            text(HostPlan.PROXY_PORT + HostPlan.CONTROL)
-                + ", "
-                + text(HostPlan.COPY_PORT + HostPlan.CONTROL)
-                + ", "
-                + text(HostPlan.SENTINEL_PORT + HostPlan.CONTROL),
-            "all",
-            "cluster hosts"));
-    rows.add(
-        List.of(
-            text(HostPlan.HTTP_PORT) + "-" + text(HostPlan.HTTP_PORT + 2), "all", "monitoring"));
+    rows.add(row(HostPlan.PROXY_PORT, "proxy", "clients"));
+    rows.add(row(HostPlan.SENTINEL_PORT, "sentinel", "operators, Sentinel clients"));
+    String copies = HostPlan.COPY_PORT + (plan.shards() > 1 ? "-" + lastCopy : "");
+    rows.add(row(copies, "node", "cluster hosts, operators, Sentinel clients"));
+    String control =
+        Stream.of(HostPlan.PROXY_PORT, HostPlan.COPY_PORT, HostPlan.SENTINEL_PORT)
+            .map(port -> Integer.toString(port + HostPlan.CONTROL))
+            .collect(Collectors.joining(", "));
+    rows.add(row(control, "all", "cluster hosts"));
+    rows.add(row(HostPlan.HTTP_PORT + "-" + (HostPlan.HTTP_PORT + 2), "all", "monitoring"));
     return TextTable.draw(rows);
   }
 
-  private static String text(int port) {
-    return Integer.toString(port);
+  private static List<String> row(Object ports, String process, String from) {
+    return List.of(ports.toString(), process, from);
   }
 
   private static String next(HostPlan plan) {

@@ -16,16 +16,8 @@ import java.util.stream.Stream;
  * Writes a {@link HostPlan} to a new directory: one subdirectory per host, plus the files that the
  * operator keeps.
  */
-public final class HostWriter {
+public record HostWriter(Path directory, LoadBalancerNames loadBalancers) {
   private static final Duration CERTIFICATES = Duration.ofDays(825);
-
-  private final Path directory;
-  private final LoadBalancerNames loadBalancers;
-
-  public HostWriter(Path directory, LoadBalancerNames loadBalancers) {
-    this.directory = directory;
-    this.loadBalancers = loadBalancers;
-  }
 
   /** Writes all files and returns a summary. Only the owner can read files with secrets. */
   public String write(HostPlan plan) {

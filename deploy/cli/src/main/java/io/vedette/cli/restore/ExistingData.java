@@ -19,16 +19,8 @@ import java.util.function.Consumer;
  * The data in the target that a restore replaces: all keys and function libraries, or only the keys
  * that match the pattern.
  */
-final class ExistingData {
+record ExistingData(ReconnectingClient target, Optional<String> pattern) {
   private static final int MAX_DELETE_PASSES = 5;
-
-  private final ReconnectingClient target;
-  private final Optional<String> pattern;
-
-  ExistingData(ReconnectingClient target, Optional<String> pattern) {
-    this.target = target;
-    this.pattern = pattern;
-  }
 
   /** Throws if the target has data that the restore would replace. */
   void requireNone() {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Plots the writes to one shard over time: one dot per write at its latency, and below that the
- * number of acknowledged writes. The scalable graphics are SVG, and the labels are HTML.
+ * number of acknowledged writes. The scalable graphics are SVG, and the labels are HTML. The time
+ * range is relative to the fault.
  */
 record WritePlot(int shard, long faultNanos, double fromMs, double toMs) {
   /** The plot's grid. Dots on the same grid point are drawn once, to keep the HTML small. */

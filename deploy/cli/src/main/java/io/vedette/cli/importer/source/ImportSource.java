@@ -23,14 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Discovers and holds the masters from which data is imported. */
-public final class ImportSource implements AutoCloseable {
+public record ImportSource(List<SourceMaster> masters) implements AutoCloseable {
   private static final int SENTINEL_TIMEOUT_MS = 5_000;
-
-  private final List<SourceMaster> masters;
-
-  private ImportSource(List<SourceMaster> masters) {
-    this.masters = masters;
-  }
 
   /**
    * @param sentinelLogin the credentials for the sentinels, if they differ from the master's
@@ -130,10 +124,6 @@ public final class ImportSource implements AutoCloseable {
 
   private static int number(Reply reply) {
     return Integer.parseInt(reply.text());
-  }
-
-  public List<SourceMaster> masters() {
-    return masters;
   }
 
   public long keyCount() {

@@ -8,18 +8,7 @@ import java.util.function.Consumer;
  * commands, whatever their encoding; only the elements of unordered types may differ in order.
  * Strings hold one byte per char.
  */
-public final class ValueCommands {
-  private final String key;
-  private final Consumer<List<String>> out;
-
-  public ValueCommands(String key, Consumer<List<String>> out) {
-    this.key = key;
-    this.out = out;
-  }
-
-  String key() {
-    return key;
-  }
+public record ValueCommands(String key, Consumer<List<String>> out) {
 
   void command(List<String> command) {
     out.accept(command);

@@ -7,16 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Determines whether two values are equal, regardless of their encoding. */
-public final class ValueDigest {
-  private final boolean includesStreamMetadata;
-
-  /**
-   * @param includesStreamMetadata whether the groups and counters of streams count. They are equal
-   *     to the millisecond only if one value was copied from the other, not if it was replicated
-   */
-  public ValueDigest(boolean includesStreamMetadata) {
-    this.includesStreamMetadata = includesStreamMetadata;
-  }
+public record ValueDigest(boolean includesStreamMetadata) {
 
   public boolean areEqual(DumpedKey one, DumpedKey other) {
     if (one.content() instanceof DumpedKey.Text(byte[] a)
