@@ -35,10 +35,7 @@ public final class ConnectionFailure {
       case UnknownHostException _ -> new IOException("unknown host " + failureMessage, failure);
       case SSLException _ -> new IOException(ofTls(failureMessage), failure);
       case SocketTimeoutException timeout -> timeout;
-      case EOFException _ when inTls ->
-          new IOException(
-              "connection closed during the TLS handshake; check that this is a TLS port", failure);
-      case SocketException _ when inTls ->
+      case EOFException _, SocketException _ when inTls ->
           new IOException(
               "connection closed during the TLS handshake; check that this is a TLS port", failure);
       default -> failure;

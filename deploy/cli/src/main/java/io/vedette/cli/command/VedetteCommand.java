@@ -71,6 +71,7 @@ public final class VedetteCommand implements Runnable {
     return line;
   }
 
+  /** Adds {@code --help} and {@code --version} to every command that is not hidden. */
   private static void addStandardOptions(CommandLine command, String version) {
     CommandLine.Model.CommandSpec spec = command.getCommandSpec();
     spec.version(version).mixinStandardHelpOptions(!spec.usageMessage().hidden());

@@ -6,7 +6,12 @@ import io.vedette.protocol.rdb.error.RdbException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Determines whether two values are equal, regardless of their encoding. */
+/**
+ * Determines whether two values are equal, regardless of their encoding.
+ *
+ * @param includesStreamMetadata whether the groups and counters of streams count. They are equal to
+ *     the millisecond only if one value was copied from the other, not if it was replicated
+ */
 public record ValueDigest(boolean includesStreamMetadata) {
 
   public boolean areEqual(DumpedKey one, DumpedKey other) {

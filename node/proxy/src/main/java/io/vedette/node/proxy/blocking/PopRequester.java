@@ -78,7 +78,6 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     part.waitId = id;
     part.gather = (_, bytes, from, to) -> onProbeReply(id, upstream.shard(), bytes, from, to);
     ReplyBuffer request = core.request();
-    request.clear();
     command.writeProbe(request, id, keys);
     upstream.add(part, null, request.bytes(), 0, request.size());
     return () ->
@@ -107,7 +106,6 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     part.blockReplies = QUEUED_REPLIES;
     part.gather = (_, bytes, from, to) -> onTake(bytes, from, to);
     ReplyBuffer request = core.request();
-    request.clear();
     request.raw(MULTI);
     command.write(request, keys);
     request.raw(EXEC);

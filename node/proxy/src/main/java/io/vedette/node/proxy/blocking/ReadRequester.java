@@ -68,7 +68,6 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     part.blockReplies = 1;
     part.gather = (_, bytes, from, to) -> onReply(id, bytes, from, to);
     ReplyBuffer request = core.request();
-    request.clear();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     command.write(request, streams);
     upstream.add(part, session.preface(), request.bytes(), 0, request.size());

@@ -124,10 +124,9 @@ public final class ProxyCore implements UpstreamContext {
     return scratch;
   }
 
-  /**
-   * Returns a shared buffer for one request to a shard at a time. The caller must clear it first.
-   */
+  /** Clears and returns a shared buffer for one request to a shard at a time. */
   public ReplyBuffer request() {
+    request.clear();
     return request;
   }
 

@@ -106,7 +106,6 @@ public final class Scatter {
     for (int shard = 0; shard < keysOfShard.length; shard++) {
       if (keysOfShard[shard] > 0) {
         ReplyBuffer request = core.request();
-        request.clear();
         request.array(spec.firstKey() + keysOfShard[shard] * step);
         copy(request, batch, command, 0);
         for (int key = 0; key < keys; key++) {
@@ -299,7 +298,6 @@ public final class Scatter {
     // A made-up cursor may go to any shard, which also validates the options.
     int shard = ClusterCursor.shard(cursor) % core.routing().shards();
     ReplyBuffer request = core.request();
-    request.clear();
     int arguments = batch.argumentCount(command);
     request.array(arguments);
     copy(request, batch, command, 0);
@@ -404,7 +402,6 @@ public final class Scatter {
         part.waitId = core.nextWaitId();
         part.waitsForReplicas = true;
         ReplyBuffer request = core.request();
-        request.clear();
         request.array(3 + number.length);
         request.bulk(ProxyCommands.VEDETTE);
         request.bulk(durable ? ProxyCommands.WAITAOF : ProxyCommands.WAIT);

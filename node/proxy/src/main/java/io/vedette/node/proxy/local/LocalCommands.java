@@ -142,7 +142,7 @@ public final class LocalCommands {
       case "role" -> role(call);
       case "client" -> clients.run(call);
       case "command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo" ->
-          describeCommands(call);
+          forwardToFirstShard(call);
       case "info" -> info.info(call);
       case "config", "acl" -> {
         // Until the first topology arrives, the client may have logged in with a password from the
@@ -246,17 +246,9 @@ public final class LocalCommands {
   }
 
   /** Forwards the request to one shard. Any shard will do, since all know the same commands. */
-  private void describeCommands(LocalCall call) {
-    if (core.routing().shards() == 0) {
-      call.error(CommandErrors.NO_TOPOLOGY);
-    } else {
-      forwardToFirstShard(call);
-    }
-  }
-
   private void forwardToFirstShard(LocalCall call) {
     if (core.routing().shards() == 0) {
-      call.out().map(0);
+      call.error(CommandErrors.NO_TOPOLOGY);
       return;
     }
     ReplyBuffer request = core.request(call.batch(), call.command());

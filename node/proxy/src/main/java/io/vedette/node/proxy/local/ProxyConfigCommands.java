@@ -78,8 +78,7 @@ final class ProxyConfigCommands {
     }
     Map<String, String> found = new TreeMap<>();
     boolean areAllProxySettings = true;
-    for (int i = 2; i < call.arguments(); i++) {
-      String pattern = call.latin1(i).toLowerCase(Locale.ROOT);
+    for (String pattern : names) {
       areAllProxySettings &= own.has(pattern);
       found.putAll(own.matching(pattern));
     }

@@ -346,7 +346,6 @@ public final class CommandRouter implements CommandDispatch {
     }
     long id = core.nextWaitId();
     ReplyBuffer request = core.request();
-    request.clear();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     ProxyCore.append(request, batch, command);
     UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));

@@ -64,7 +64,6 @@ final class ScriptBroadcast {
     }
     recentlyBroadcast[hash & REMEMBERED - 1] = known;
     ReplyBuffer request = core.request();
-    request.clear();
     request.array(3);
     request.bulk(ProxyCommands.VEDETTE);
     request.bulk(ProxyCommands.SCRIPT);

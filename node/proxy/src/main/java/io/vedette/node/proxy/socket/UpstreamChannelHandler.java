@@ -81,7 +81,6 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
       return;
     }
     ReplyBuffer lines = loop.core().request();
-    lines.clear();
     handshakeReplies = loop.handshake().write(lines, target, upstream);
     greet(lines);
   }
@@ -93,7 +92,6 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     refused = false;
     target = upstream.target();
     ReplyBuffer lines = loop.core().request();
-    lines.clear();
     handshakeReplies = loop.handshake().writeAgain(lines, target);
     greet(lines);
   }
