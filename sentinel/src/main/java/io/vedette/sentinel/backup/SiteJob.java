@@ -8,7 +8,6 @@ import io.vedette.backup.site.SiteController;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.backup.storage.DeadlineStorage;
 import io.vedette.client.Address;
-import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.protocol.topology.CopyLocation;
@@ -109,7 +108,17 @@ final class SiteJob implements SiteCluster {
     idleConnections.keySet().stream()
         .filter(selected)
         .map(idleConnections::remove)
-        .forEach(Connections::closeQuietly);
+        .forEach(SiteJob::close);
+  }
+
+  private static void close(RespClient connection) {
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (IOException _) {
+      // The connection is unusable either way.
+    }
   }
 
   @Override
@@ -122,10 +131,10 @@ final class SiteJob implements SiteCluster {
     try {
       connection.setReadTimeoutMs(timeoutMs);
       Reply reply = connection.call(command);
-      Connections.closeQuietly(idleConnections.put(copy, connection));
+      close(idleConnections.put(copy, connection));
       return reply;
     } catch (IOException e) {
-      Connections.closeQuietly(connection);
+      close(connection);
       throw e;
     }
   }
