@@ -1,6 +1,5 @@
 package io.vedette.drill;
 
-import io.vedette.cluster.Directories;
 import io.vedette.drill.report.SiteDrillReport;
 import io.vedette.drill.site.SiteDrill;
 import java.io.IOException;
@@ -18,8 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lose-site",
     description =
-        "Create a temporary primary and standby, kill the primary under load, promote the standby, switch back, and verify every write.",
-    mixinStandardHelpOptions = true)
+        "Create a temporary primary and standby, kill the primary under load, promote the standby, switch back, and verify every write.")
 final class SiteDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ReportOutput output;
@@ -47,11 +45,7 @@ final class SiteDrillCommand implements Callable<Integer> {
       System.err.println("  the clusters' logs are in " + directory);
       return 1;
     }
-    try {
-      Directories.delete(directory);
-    } catch (IOException e) {
-      System.err.println("  cannot delete " + directory + ": " + e.getMessage());
-    }
+    DrillSubcommands.delete(directory);
     return 0;
   }
 }

@@ -1,10 +1,9 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.ByteStrings;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -58,20 +57,13 @@ final class RedisSentinelCommands {
   }
 
   private void ask(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<String> words = Stream.of(args).map(RedisSentinelCommands::bytes).toList();
+    List<String> words = Stream.of(args).map(ByteStrings::encode).toList();
     session.defer();
     watch.executeSubcommand(words, session.protocol(), session.wire::answer);
   }
 
-  private static String bytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-  }
-
   private void info(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<String> sections = new ArrayList<>();
-    for (int i = 1; i < args.length; i++) {
-      sections.add(args[i].toLowerCase(Locale.ROOT));
-    }
+
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     int protocol = session.protocol();
     session.defer();
@@ -79,7 +71,7 @@ final class RedisSentinelCommands {
         stats -> {
           ReplyBuffer reply = new ReplyBuffer();
           reply.protocol(protocol);
-          reply.verbatim(new InfoReport(facts, stats.section()).render(sections));
+          reply.verbatim(new InfoReport(facts, stats.section()).render(args));
           session.wire.answer(reply.toByteArray());
         });
   }
@@ -102,7 +94,7 @@ final class RedisSentinelCommands {
       out.error("ERR Only HELLO messages are accepted by Sentinel instances.");
       return;
     }
-    watch.onHello(bytes(args[2]));
+    watch.onHello(ByteStrings.encode(args[2]));
     out.integer(1);
   }
 

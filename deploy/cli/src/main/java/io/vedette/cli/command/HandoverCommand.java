@@ -6,7 +6,6 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.NodeHandover;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,8 +19,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "handover",
-    description = "Move all masters off a node, so that it can be stopped without a failover.",
-    mixinStandardHelpOptions = true)
+    description = "Move all masters off a node, so that it can be stopped without a failover.")
 final class HandoverCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
   private String node;
@@ -41,7 +39,7 @@ final class HandoverCommand implements Callable<Integer> {
       System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;
     }
-    Timeout timeout = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    Timeout timeout = Timeout.ofSeconds(timeoutSeconds);
     List<String> shards = new NodeHandover(roster, timeout, System.out::println).run(node);
     if (shards.isEmpty()
         && roster.processes().stream()

@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
       "Import all data from a running Redis or Valkey server, and keep copying new writes.",
       "Uses replication. If the source refuses replication, copies key by key with SCAN.",
       "Exits with status 0 if the source and the target match."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--from",
@@ -145,11 +144,8 @@ final class ImportCommand implements Callable<Integer> {
       ClusterInventory roster = cluster.inventory();
       target =
           ClusterView.look(roster)
-              .proxy()
-              .orElseThrow(
-                  () ->
-                      new ClusterException(
-                          "the cluster has no known proxy; specify the target with --to HOST:PORT"));
+              .requireProxy(
+                  "the cluster has no known proxy; specify the target with --to HOST:PORT");
       access = roster.access();
     } else {
       target = address(to);

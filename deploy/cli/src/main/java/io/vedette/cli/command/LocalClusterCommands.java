@@ -43,8 +43,7 @@ public final class LocalClusterCommands {
 
   @Command(
       name = "up",
-      description = "Start a local cluster in the background and wait until it is ready.",
-      mixinStandardHelpOptions = true)
+      description = "Start a local cluster in the background and wait until it is ready.")
   static final class Up implements Callable<Integer> {
     @Mixin private ClusterDirectory directory;
 
@@ -113,12 +112,6 @@ public final class LocalClusterCommands {
       System.out.println("  " + line);
     }
 
-    private Timeout timeout() {
-      return timeoutSeconds == null
-          ? Timeout.whileProgressing()
-          : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    }
-
     private int revive(LocalCluster cluster) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
@@ -127,7 +120,7 @@ public final class LocalClusterCommands {
           || !standby.directives().isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
-      ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
+      ClusterStateFile state = cluster.restartStopped(Timeout.ofSeconds(timeoutSeconds), Up::tell);
       System.out.println();
       System.out.print(StatusReport.text(ClusterView.look(state.inventory())));
       return 0;
@@ -141,7 +134,7 @@ public final class LocalClusterCommands {
         former.flatMap(previous -> previous.cacheWarning(options)).ifPresent(out::println);
       }
       long start = System.nanoTime();
-      ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
+      ClusterStateFile state = cluster.up(options, Timeout.ofSeconds(timeoutSeconds), Up::tell);
       long readyNs = System.nanoTime();
       // A reshard or CONFIG SET may have changed the size since the cluster was created.
       ClusterView view = ClusterView.look(state.inventory());
@@ -221,8 +214,7 @@ public final class LocalClusterCommands {
         "Show the state of a cluster: shards, masters, replicas, replication lag and"
             + " processes.",
         "Exits with status 0 if the cluster is ready."
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Status implements Callable<Integer> {
     private static final int NOT_READY = 1;
     private static final int POLL_MS = 50;
@@ -268,10 +260,7 @@ public final class LocalClusterCommands {
     }
   }
 
-  @Command(
-      name = "down",
-      description = "Stop a local cluster. Its data is kept for the next 'up'.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "down", description = "Stop a local cluster. Its data is kept for the next 'up'.")
   static final class Down implements Callable<Integer> {
     @Mixin private ClusterDirectory directory;
 

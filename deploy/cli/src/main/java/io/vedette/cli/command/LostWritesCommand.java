@@ -15,6 +15,7 @@ import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +46,6 @@ import picocli.CommandLine.Parameters;
       "When a shard copy rejoins as a replica, it saves the writes that the new master"
           + " lacks to a file. The default command is 'list'."
     },
-    mixinStandardHelpOptions = true,
     subcommands = {
       LostWritesCommand.ListFiles.class,
       LostWritesCommand.Show.class,
@@ -101,8 +101,7 @@ final class LostWritesCommand implements Callable<Integer> {
   @Command(
       name = "list",
       description =
-          "List the lost-writes files. A shard copy creates one each time it loses writes.",
-      mixinStandardHelpOptions = true)
+          "List the lost-writes files. A shard copy creates one each time it loses writes.")
   static final class ListFiles implements Callable<Integer> {
     @Mixin private ClusterSelection cluster;
 
@@ -157,12 +156,7 @@ final class LostWritesCommand implements Callable<Integer> {
     private record Present(DatabaseClient database, NewerWrites newer) {}
 
     private LostWritesReport survey(Optional<Present> present) {
-      Set<String> wanted =
-          keys.stream()
-              .map(
-                  key ->
-                      new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
-              .collect(Collectors.toSet());
+      Set<String> wanted = keys.stream().map(ByteStrings::encode).collect(Collectors.toSet());
       return new LostWritesReport(
           files(),
           wanted,
@@ -185,11 +179,7 @@ final class LostWritesCommand implements Callable<Integer> {
       ClusterInventory roster = cluster.inventory();
       ClusterView view = ClusterView.look(roster);
       Address proxy =
-          view.proxy()
-              .orElseThrow(
-                  () ->
-                      new ClusterException(
-                          "the cluster has no known proxy; specify a server with --at HOST:PORT"));
+          view.requireProxy("the cluster has no known proxy; specify a server with --at HOST:PORT");
       Map<String, Address> masters =
           view.shards().stream()
               .collect(Collectors.toMap(ShardView::name, shard -> shard.master().address()));
@@ -215,8 +205,7 @@ final class LostWritesCommand implements Callable<Integer> {
         "  expired   the lost value would have expired by now",
         "  played    the write was already replayed",
         "  no key    the command has no key, such as FLUSHALL"
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Show implements Callable<Integer> {
     @Mixin private Choice choice;
 
@@ -329,8 +318,7 @@ final class LostWritesCommand implements Callable<Integer> {
         "Replay lost writes. Asks before overwriting a value that may be newer.",
         "Replayed writes are recorded, so running the command again does not repeat them.",
         "Exits with status 0 if no writes remain to be replayed."
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class PlayBack implements Callable<Integer> {
     private static final int KEYS_SHOWN = 20;
 

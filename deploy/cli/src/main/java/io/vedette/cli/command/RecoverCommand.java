@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
     name = "recover",
     description =
         "Recover a cluster that cannot heal itself. Shows what each copy and sentinel holds and"
-            + " what each choice would lose, and asks before it changes anything.",
-    mixinStandardHelpOptions = true)
+            + " what each choice would lose, and asks before it changes anything.")
 final class RecoverCommand implements Callable<Integer> {
   private static final int NOT_RECOVERED = 1;
 
@@ -87,9 +86,7 @@ final class RecoverCommand implements Callable<Integer> {
   private int forgetSentinels() throws IOException {
     SentinelGroupClient sentinels =
         new SentinelGroupClient(
-            cluster.inventory(),
-            Timeout.atMost(Duration.ofSeconds(timeoutSeconds)),
-            System.out::println);
+            cluster.inventory(), Timeout.ofSeconds(timeoutSeconds), System.out::println);
     if (sentinels.group().hasMajority()) {
       System.out.println(
           "A majority of the sentinels is running. Remove the others with 'vedette leave'.");

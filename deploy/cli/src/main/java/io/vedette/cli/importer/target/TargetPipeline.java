@@ -4,10 +4,12 @@ import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.CommandText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -89,7 +91,7 @@ public final class TargetPipeline implements Closeable {
       reconnect(identity);
       replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
     }
-    lastReplyMs = RetryTimer.nowMs();
+    lastReplyMs = Timeout.nowMs();
     if (hasImportPolicy) {
       monitor.onReplies(replies, lastReplyMs);
     }
@@ -111,13 +113,13 @@ public final class TargetPipeline implements Closeable {
   public void checkConnection() {
     if (client == null || hasImportPolicy && confirmation.hasFallenBack()) {
       reconnect(null);
-    } else if (RetryTimer.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
+    } else if (Timeout.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
       try {
         client.call("PING");
       } catch (IOException _) {
         reconnect(null);
       }
-      lastReplyMs = RetryTimer.nowMs();
+      lastReplyMs = Timeout.nowMs();
     }
   }
 
@@ -127,7 +129,7 @@ public final class TargetPipeline implements Closeable {
   private void reconnect(Identity unfinished) {
     RetryTimer retries = new RetryTimer();
     while (!isClosed) {
-      ImportEndpoint.close(client);
+      Connections.closeQuietly(client);
       try {
         client = target.connect();
         handshake();
@@ -148,7 +150,7 @@ public final class TargetPipeline implements Closeable {
       // Going on without the run ID would hide a restart.
       throw new IOException(info.text());
     }
-    Map<String, String> server = ReconnectingClient.infoFields(info);
+    Map<String, String> server = info.infoFields();
     String runId = server.get("run_id");
     boolean isProxy = "proxy".equals(server.get("vedette_role"));
     boolean isComparable = !isProxy && identity != null && identity.runId != null && runId != null;
@@ -194,6 +196,6 @@ public final class TargetPipeline implements Closeable {
   @Override
   public void close() {
     isClosed = true;
-    ImportEndpoint.close(client);
+    Connections.closeQuietly(client);
   }
 }

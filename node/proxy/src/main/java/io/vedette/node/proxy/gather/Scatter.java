@@ -106,7 +106,6 @@ public final class Scatter {
     for (int shard = 0; shard < keysOfShard.length; shard++) {
       if (keysOfShard[shard] > 0) {
         ReplyBuffer request = core.request();
-        request.clear();
         request.array(spec.firstKey() + keysOfShard[shard] * step);
         copy(request, batch, command, 0);
         for (int key = 0; key < keys; key++) {
@@ -183,11 +182,11 @@ public final class Scatter {
           case "latency|reset" -> new Gathers.Sum(core, place, shards);
           case "pubsub|channels", "pubsub|shardchannels" ->
               new PubSubGathers.Union(core, place, shards);
-          case "pubsub|numpat" -> new PubSubGathers.Greatest(core, place, shards);
+          case "pubsub|numpat" -> new Gathers.Extreme(core, place, shards, Math::max);
           case "pubsub|numsub", "pubsub|shardnumsub" ->
               countsByOwner(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
-          case "lastsave" -> new Gathers.Minimum(core, place, shards);
+          case "lastsave" -> new Gathers.Extreme(core, place, shards, Math::min);
           case "memory|stats" -> new MemoryStatsMerge(core, place, shards);
           case "slowlog|get", "commandlog|get" ->
               new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
@@ -299,7 +298,6 @@ public final class Scatter {
     // A made-up cursor may go to any shard, which also validates the options.
     int shard = ClusterCursor.shard(cursor) % core.routing().shards();
     ReplyBuffer request = core.request();
-    request.clear();
     int arguments = batch.argumentCount(command);
     request.array(arguments);
     copy(request, batch, command, 0);
@@ -404,7 +402,6 @@ public final class Scatter {
         part.waitId = core.nextWaitId();
         part.waitsForReplicas = true;
         ReplyBuffer request = core.request();
-        request.clear();
         request.array(3 + number.length);
         request.bulk(ProxyCommands.VEDETTE);
         request.bulk(durable ? ProxyCommands.WAITAOF : ProxyCommands.WAIT);
