@@ -1,10 +1,10 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.cli.importer.destination.ImportConfirmation;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.TargetLimits;
 import io.vedette.cli.importer.source.ImportSource;
-import io.vedette.cli.importer.target.ImportConfirmation;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
-import io.vedette.cli.importer.target.TargetLimits;
 import io.vedette.cli.importer.value.ModuleData;
 import java.util.Locale;
 import java.util.function.Consumer;

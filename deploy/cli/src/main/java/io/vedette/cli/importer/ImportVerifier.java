@@ -1,7 +1,7 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
 import io.vedette.cli.importer.value.DumpedKey;
 import io.vedette.cli.importer.value.KeyReader;
 import io.vedette.cli.importer.value.ModuleData;

@@ -1,8 +1,8 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.destination.ExpiryPause;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.source.SourceMaster;
-import io.vedette.cli.importer.target.ExpiryPause;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import java.util.ArrayList;

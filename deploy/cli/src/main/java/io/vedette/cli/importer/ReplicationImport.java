@@ -1,14 +1,14 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.connection.RetryTimer;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.TargetPipeline;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.replication.ResyncRequiredException;
 import io.vedette.cli.importer.replication.StaleKeys;
 import io.vedette.cli.importer.replication.StaleKeys.Key;
 import io.vedette.cli.importer.replication.StreamImport;
 import io.vedette.cli.importer.source.SourceMaster;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
-import io.vedette.cli.importer.target.TargetPipeline;
 import io.vedette.cli.importer.value.DumpedKey;
 import io.vedette.cli.importer.value.KeyReader;
 import io.vedette.cli.importer.value.KeyScanner;

@@ -1,7 +1,7 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
 import io.vedette.cli.importer.value.DumpedKey;
 import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.protocol.rdb.RdbDecoder;

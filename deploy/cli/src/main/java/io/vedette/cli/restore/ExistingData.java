@@ -2,7 +2,7 @@ package io.vedette.cli.restore;
 
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.ReconnectingClient;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
 import io.vedette.cli.importer.value.DumpedKey;
 import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.client.Reply;

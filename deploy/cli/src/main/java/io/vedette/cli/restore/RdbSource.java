@@ -3,7 +3,7 @@ package io.vedette.cli.restore;
 import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupFile;
 import io.vedette.backup.StoredBackup;
-import io.vedette.cli.importer.target.ParallelKeyWriter;
+import io.vedette.cli.importer.destination.ParallelKeyWriter;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.error.RdbException;

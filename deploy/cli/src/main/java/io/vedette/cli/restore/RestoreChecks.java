@@ -1,7 +1,7 @@
 package io.vedette.cli.restore;
 
 import io.vedette.cli.importer.connection.ReconnectingClient;
-import io.vedette.cli.importer.target.TargetLimits;
+import io.vedette.cli.importer.destination.TargetLimits;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.resp.ErrorCode;

@@ -1,7 +1,7 @@
 package io.vedette.cli.importer.replication;
 
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.importer.target.TargetPipeline;
+import io.vedette.cli.importer.destination.TargetPipeline;
 import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;

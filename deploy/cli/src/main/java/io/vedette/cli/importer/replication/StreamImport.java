@@ -1,9 +1,9 @@
 package io.vedette.cli.importer.replication;
 
 import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.destination.KeyWriter;
+import io.vedette.cli.importer.destination.TargetPipeline;
 import io.vedette.cli.importer.replication.StaleKeys.Key;
-import io.vedette.cli.importer.target.KeyWriter;
-import io.vedette.cli.importer.target.TargetPipeline;
 import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;

@@ -3,8 +3,8 @@ package io.vedette.cli.importer.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.destination.TargetPipeline;
 import io.vedette.cli.importer.replication.StaleKeys.Key;
-import io.vedette.cli.importer.target.TargetPipeline;
 import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;

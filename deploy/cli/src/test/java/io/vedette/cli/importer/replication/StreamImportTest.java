@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.cli.importer.destination.TargetLimits;
+import io.vedette.cli.importer.destination.TargetPipeline;
 import io.vedette.cli.importer.replication.StaleKeys.Key;
-import io.vedette.cli.importer.target.TargetLimits;
-import io.vedette.cli.importer.target.TargetPipeline;
 import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;

@@ -1,4 +1,4 @@
-package io.vedette.cli.importer.target;
+package io.vedette.cli.importer.destination;
 
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.Latin1;

@@ -1,4 +1,4 @@
-package io.vedette.cli.importer.target;
+package io.vedette.cli.importer.destination;
 
 import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ErrorCode;

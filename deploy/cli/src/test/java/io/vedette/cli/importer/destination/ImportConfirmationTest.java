@@ -1,6 +1,6 @@
-package io.vedette.cli.importer.target;
+package io.vedette.cli.importer.destination;
 
-import static io.vedette.cli.importer.target.ImportConfirmation.MAX_UNCONFIRMED_MS;
+import static io.vedette.cli.importer.destination.ImportConfirmation.MAX_UNCONFIRMED_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;

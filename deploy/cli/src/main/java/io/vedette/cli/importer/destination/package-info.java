@@ -1,0 +1,2 @@
+/** Writes to the target in batches. */
+package io.vedette.cli.importer.destination;
