@@ -86,12 +86,12 @@ inline restartCopy() {
   faults++;
   chooseCopy(ALL);
   if
-  :: printf("copy %d restarts after a clean shutdown\n", copy);
-    chosen = ONLY(copy) /* CleanShutdownFile */
-  :: printf("copy %d crashes and keeps its data\n", copy)
+  :: printf("copy %d restarts after a clean shutdown or in the same boot\n", copy);
+    chosen = ONLY(copy) /* RestartRecords */
+  :: printf("copy %d loses power and keeps its data\n", copy)
   :: data[copy] == WRITTEN && !HAS(fsynced, copy) ->
     /* The AOF is sequential, so the epochs after the write are lost with it. */
-    printf("copy %d crashes and loses the write\n", copy);
+    printf("copy %d loses power and the write\n", copy);
     data[copy] = INITIAL;
     dataEpoch[copy] = writeEpoch
   :: printf("copy %d restarts empty\n", copy);

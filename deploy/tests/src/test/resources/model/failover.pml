@@ -8,7 +8,7 @@
  * from its fence to its commit. The assertions are in judge() and checkSafety().
  *
  * These events each use up one of the FAULTS:
- *   - a copy restarts after a crash, after a clean shutdown, or with an empty directory;
+ *   - a copy restarts after a shutdown or crash, after a power failure, or with an empty directory;
  *   - one of three equal sentinels starts to miss commits;
  *   - a sentinel restarts with an empty directory (at most once);
  *   - the sentinels replace a running master, or exclude replicas that are in sync.
@@ -74,7 +74,7 @@ byte dataEpoch[3];
 byte promised[3];
 byte known[3];       /* the version that the node has stored as a master */
 byte intact = ALL;   /* processes that have been master or have caught up with one */
-byte fsynced;        /* copies that cannot lose the write in a crash */
+byte fsynced;        /* copies that cannot lose the write in a power failure */
 
 byte writeEpoch;        /* 0 until the write is acknowledged */
 bool isAfterCheckpoint; /* the write is newer than the change of voters that its master knows */
@@ -236,11 +236,18 @@ inline selectMaster() {
   chooseCopy(j)
 }
 
-/* Safety: the new master has the acknowledged data, unless a loss is reported or no copy has it. */
+/* MasterSelection.knownLoss */
+#define REPORTS_LOSS (verdict == ALL_COPIES && !HAS(chosen & draft.trusted, draft.master))
+
+/*
+ * Safety: the new master has the acknowledged data, or a loss is reported. An election that all
+ * copies answer may report one only if none of them has the data. The report can be missing if a
+ * sentinel has also lost its journal, and with it the last record of the write's holders.
+ */
 inline checkSafety() {
   printf("the set %d answers: %e elects copy %d\n", chosen, verdict, copy);
   keepsAcknowledgedWrites = HAS_ACKNOWLEDGED(copy) || verdict == TIMED_OUT ||
-    (WHERE(HAS_ACKNOWLEDGED) & ALL) == 0;
+    (REPORTS_LOSS || hasSentinelFailed) && (WHERE(HAS_ACKNOWLEDGED) & ALL) == 0;
   assert(keepsAcknowledgedWrites)
 }
 

@@ -1,6 +1,7 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.subsystem.aof.AofDisk;
+import io.vedette.node.subsystem.control.CrashRecord;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executor;
  * @param aofFiles writes the append-only file
  * @param preservation runs the disk tasks that preserve data before it is replaced
  * @param loader reads the data files
+ * @param crashRecord outlasts a crash of the process
  */
 public record CopyAdapters(
     Optional<ReplicationPort> replication,
@@ -28,10 +30,12 @@ public record CopyAdapters(
     Optional<SnapshotPorts> snapshotFiles,
     Optional<AofDisk> aofFiles,
     Optional<Executor> preservation,
-    Optional<LoadingState.Port> loader) {
+    Optional<LoadingState.Port> loader,
+    Optional<CrashRecord> crashRecord) {
   /** Selects the real adapter for everything. */
   public static final CopyAdapters REAL =
       new CopyAdapters(
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

@@ -21,10 +21,11 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.cluster.ClusterSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
-import io.vedette.node.subsystem.control.CleanShutdownFile;
 import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.CrashRecordFile;
+import io.vedette.node.subsystem.control.RestartRecords;
 import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
@@ -180,7 +181,16 @@ public final class CopyAssembly {
                   replicationSubsystem,
                   confirm,
                   conditions,
-                  new CleanShutdownFile(descriptor.directory()),
+                  new RestartRecords(
+                      descriptor.directory(),
+                      adapters
+                          .crashRecord()
+                          .orElseGet(
+                              () ->
+                                  CrashRecordFile.open(
+                                      membership.node().name(), descriptor.directory())),
+                      aof,
+                      replication),
                   pubSubSubsystem.proxies(),
                   access,
                   environment.userReplication(),

@@ -139,6 +139,11 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public Refusal readRefusal(Session client) {
+    // The handshake of a copy that catches up must pass. Keys are refused in fencedReadRefusal.
+    return replication.requests().isServingWithoutMaster() ? null : staleReadRefusal(client);
+  }
+
+  private Refusal staleReadRefusal(Session client) {
     if (awaitsRole()) {
       return isLoading() ? null : control.refusal(0);
     }
@@ -171,6 +176,9 @@ public final class ServingState implements CopyState, Subsystem {
     Refusal syncing = control == null ? null : control.site().readRefusal();
     if (syncing != null) {
       return syncing;
+    }
+    if (replication.requests().isServingWithoutMaster()) {
+      return staleReadRefusal(client);
     }
     return control != null
             && control.isHandingOver()
@@ -277,6 +285,11 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public boolean holdsCommands() {
     return diskHoldsCommands() || shutdown.holdsCommands();
+  }
+
+  @Override
+  public boolean awaitsFsync() {
+    return aof.awaitsFsync();
   }
 
   @Override

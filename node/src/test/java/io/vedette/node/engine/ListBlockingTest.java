@@ -245,7 +245,7 @@ class ListBlockingTest {
     rig.state.holdsReplies = true;
     assertThat(writer.send("RPUSH k a")).isEmpty();
     assertThat(first.take()).isEmpty();
-    rig.held.onDurable(rig.log.offset());
+    rig.held.onStored(rig.log.offset());
     assertThat(first.take()).isEqualTo("*2 $1 k $1 a");
     assertThat(writer.take()).isEqualTo(":1");
   }

@@ -61,6 +61,11 @@ public final class SetCopyState implements CopyState {
   }
 
   @Override
+  public boolean awaitsFsync() {
+    return holdsReplies;
+  }
+
+  @Override
   public boolean holdsReplies() {
     return holdsReplies;
   }

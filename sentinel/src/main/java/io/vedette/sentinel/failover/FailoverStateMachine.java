@@ -33,6 +33,8 @@ import java.util.Optional;
  *   <tr><th>From</th><th>Event</th><th>To</th></tr>
  *   <tr><td>Fencing</td><td>enough replies (see {@link FenceQuorum})</td><td>Selected: the copy
  *     with the most data</td></tr>
+ *   <tr><td>Fencing</td><td>that copy has priority 0</td><td>Fencing: another copy catches up from
+ *     it</td></tr>
  *   <tr><td>Fencing</td><td>the copy that an operator has named replies</td><td>Selected: that
  *     copy</td></tr>
  *   <tr><td>Fencing (isolated master)</td><td>master fenced, a quorum of replicas
@@ -72,6 +74,7 @@ public final class FailoverStateMachine {
   private final Reason reason;
   private final Optional<CopyLocation> successor;
   private Optional<OperatorRequest.Promote> promotion = Optional.empty();
+  private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
 
   /**
@@ -126,7 +129,13 @@ public final class FailoverStateMachine {
   private void sendFences(Outbox out) {
     for (CopyLocation copy : shard.copies()) {
       if (shouldFence(copy)) {
-        out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, isPlanned()));
+        Optional<Fence.Source> source =
+            catchUp
+                .filter(it -> List.of(it.source().node(), it.follower()).contains(copy.node()))
+                .map(it -> new Fence.Source(it.source().node(), it.source().incarnation()));
+        out.toNode(
+            copy.control(),
+            new Fence(config.control(), shard.name(), epoch, isPlanned(), false, source));
       }
     }
   }
@@ -200,7 +209,10 @@ public final class FailoverStateMachine {
     if (next.isPresent()) {
       select(next.get(), out);
     } else if (verdict != FenceQuorum.Verdict.WAIT) {
-      transitionTo(new Aborted("no good replica"), out);
+      catchUp = selection.catchUp();
+      if (catchUp.isEmpty()) {
+        transitionTo(new Aborted("no good replica"), out);
+      }
     }
   }
 
@@ -212,7 +224,9 @@ public final class FailoverStateMachine {
     if (awaitsLateFenceAcks(fencing, nowMs)) {
       return;
     }
-    selection(replicaAnswers(fencing), nowMs)
+    MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
+    catchUp = selection.catchUp();
+    selection
         .selectSuccessor()
         .filter(best -> promotion.stream().allMatch(choice -> choice.node().equals(best.node())))
         .or(() -> promotion.flatMap(selection(fencing.answers().values(), nowMs)::force))

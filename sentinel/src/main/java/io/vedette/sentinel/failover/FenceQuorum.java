@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * Decides whether enough copies of a shard have answered a fence to elect a master.
  *
  * <p>A confirmed write is on a majority of the voters. If half of the voters are {@linkplain
- * ReplicationProgress#isTrusted trusted}, one of them has it. After a crash, the files of half of
- * the voters have it too, unless it was not yet synced. The election then gives the other voters
- * time to return. Without such files, any copy may be the write's last holder, so the election
- * waits for every copy that may hold data.
+ * ReplicationProgress#isTrusted trusted}, one of them has it. After a power failure, the files of
+ * half of the voters have it too, unless it was not yet synced. The election then gives the other
+ * voters time to return. Without such files, any copy may be the write's last holder, so the
+ * election waits for every copy that may hold data.
  */
 public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard shard) {
   public enum Verdict {
@@ -183,13 +183,20 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
                 it -> voters.stream().allMatch(voter -> it.progress.isAheadOf(voter.progress)));
   }
 
+  /** Returns whether the old master has answered with every write that it acknowledged. */
+  boolean hasCompleteMaster(List<Answer> answers) {
+    return answers.stream()
+        .filter(it -> it.node.equals(shard.master()))
+        .anyMatch(it -> isTrusted(it) || policy(it).wantsDisk() && hasOwnAof(it));
+  }
+
   private long trusted(List<Answer> answers) {
     return answers.stream().filter(this::isTrusted).count();
   }
 
   /**
-   * A replica's clean shutdown proves nothing if the policy lets the master go on without the
-   * voters, because the replica may have been stopped for hours.
+   * A replica's files prove nothing if the policy lets the master go on without the voters, because
+   * the replica may have been stopped for hours.
    */
   private boolean isTrusted(Answer answer) {
     ReplicationProgress progress = answer.progress;

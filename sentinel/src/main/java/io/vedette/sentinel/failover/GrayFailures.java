@@ -1,7 +1,6 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.CopyCondition;
-import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
@@ -52,7 +51,7 @@ final class GrayFailures {
     Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
     boolean isIsolated = master.filter(report -> isIsolated(shard, report, nowMs)).isPresent();
     boolean hasFailedDisk =
-        master.filter(report -> report.condition().disk() == DiskHealth.FAILED).isPresent();
+        master.filter(report -> !report.condition().disk().isWorking()).isPresent();
     if (!isIsolated && !hasFailedDisk) {
       suspicions.remove(shard.name());
       return Optional.empty();
@@ -70,17 +69,24 @@ final class GrayFailures {
     return isIsolated ? Optional.of(Reason.ISOLATION) : successor(shard).map(_ -> Reason.HANDOVER);
   }
 
-  /** Returns the replica that is to take over from a master with a failed disk. */
+  /**
+   * Returns the replica that is to take over from a master whose disk does not work. A disk that
+   * has been slow only ranks lower.
+   */
   Optional<CopyLocation> successor(Shard shard) {
     if (!suspicions.containsKey(shard.name())) {
       return Optional.empty();
     }
     return monitor
         .replicas()
-        .successors(shard)
+        .runningVoters(shard)
         .filter(report -> report.progress().isSyncedWith(shard))
-        .filter(report -> report.linkUp() && report.condition().disk() == DiskHealth.OK)
-        .max(Comparator.comparingLong(report -> report.progress().appliedOffset()))
+        .filter(
+            report ->
+                report.linkUp() && report.priority() != 0 && report.condition().disk().isWorking())
+        .min(
+            Comparator.comparing((HealthReport it) -> it.condition().disk())
+                .thenComparing(it -> it.progress().appliedOffset(), Comparator.reverseOrder()))
         .flatMap(report -> shard.copy(report.node()));
   }
 
@@ -96,7 +102,7 @@ final class GrayFailures {
       return false;
     }
     List<HealthReport> replicas =
-        monitor.replicas().disconnectedSuccessors(shard, ISOLATED_MS, nowMs).stream()
+        monitor.replicas().disconnectedVoters(shard, ISOLATED_MS, nowMs).stream()
             .filter(
                 it ->
                     it.progress().isSyncedWith(shard)
@@ -106,6 +112,7 @@ final class GrayFailures {
 
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;
     return canElect(shard, replicas, nowMs)
+        && replicas.stream().anyMatch(report -> report.priority() != 0)
         && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
   }
 
@@ -117,7 +124,6 @@ final class GrayFailures {
     int waitMs = quorum.majorityElectionAfterMs();
     return waitMs > 0
         && quorum.hasMajorityRecovered(
-            FenceQuorum.Answer.allOf(
-                monitor.replicas().disconnectedSuccessors(shard, waitMs, nowMs)));
+            FenceQuorum.Answer.allOf(monitor.replicas().disconnectedVoters(shard, waitMs, nowMs)));
   }
 }

@@ -25,12 +25,32 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     return switch (verdict) {
       case WAIT -> Optional.empty();
       case TRUSTED_HALF ->
-          ReplicaSelector.select(voters())
-              .map(best -> new Selected(best.node(), best.incarnation(), false, Optional.empty()));
+          !hasEligibleVoter()
+              ? newest().map(best -> recover(best, Set.of(), ""))
+              : ReplicaSelector.select(voters())
+                  .map(
+                      best ->
+                          new Selected(best.node(), best.incarnation(), false, Optional.empty()));
       case FSYNCED -> newest().map(best -> recover(best, Set.of(), lossOfSlots(best)));
       case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
     };
+  }
+
+  /** A copy that may be promoted once it has the data of one that may not. */
+  record CatchUp(FenceAck source, String follower) {}
+
+  /** Returns who must catch up before {@link #select} finds a master; empty if that cannot help. */
+  Optional<CatchUp> catchUp() {
+    Collection<FenceAck> candidates =
+        verdict() == FenceQuorum.Verdict.TRUSTED_HALF && hasEligibleVoter() ? voters() : answers;
+    return ReplicaSelector.newest(candidates)
+        .filter(source -> source.priority() == 0)
+        .flatMap(
+            source ->
+                ReplicaSelector.bestEligible(candidates)
+                    .filter(best -> source.progress().isAheadOf(best.progress()))
+                    .map(best -> new CatchUp(source, best.node())));
   }
 
   /**
@@ -92,7 +112,11 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     if (missingBytes > 0) {
       return describe(best, "without at least the last " + missingBytes + " bytes of writes");
     }
-    return lossOfSlots(best);
+    String ofSlots = lossOfSlots(best);
+    boolean mayLackWrites = !quorum.hasCompleteMaster(asAnswers());
+    return ofSlots.isEmpty() && mayLackWrites
+        ? describe(best, "from files that may lack the last writes before a crash")
+        : ofSlots;
   }
 
   /**
@@ -149,6 +173,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     return answers.stream()
         .map(ack -> new FenceQuorum.Answer(ack.node(), ack.incarnation(), ack.progress()))
         .toList();
+  }
+
+  private boolean hasEligibleVoter() {
+    return ReplicaSelector.bestEligible(voters()).isPresent();
   }
 
   private List<FenceAck> voters() {

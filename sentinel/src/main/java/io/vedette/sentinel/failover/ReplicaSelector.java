@@ -12,7 +12,7 @@ import java.util.Optional;
  * name only break ties.
  *
  * <p>A copy with priority 0 is never selected, but its data counts. If it is ahead of all other
- * copies, none is selected, because that would lose writes.
+ * copies, none is selected until it has caught up; see {@link MasterSelection#catchUp}.
  */
 public final class ReplicaSelector {
   private static final Comparator<ReplicationProgress> MAX_DATA =
@@ -29,8 +29,15 @@ public final class ReplicaSelector {
   private ReplicaSelector() {}
 
   public static Optional<FenceAck> select(Collection<FenceAck> acks) {
-    Optional<FenceAck> best = acks.stream().filter(s -> s.priority() != 0).max(BEST);
-    Optional<ReplicationProgress> maximum = acks.stream().map(FenceAck::progress).max(MAX_DATA);
-    return best.filter(s -> !maximum.orElseThrow().isAheadOf(s.progress()));
+    return bestEligible(acks)
+        .filter(best -> !newest(acks).orElseThrow().progress().isAheadOf(best.progress()));
+  }
+
+  static Optional<FenceAck> bestEligible(Collection<FenceAck> acks) {
+    return acks.stream().filter(ack -> ack.priority() != 0).max(BEST);
+  }
+
+  static Optional<FenceAck> newest(Collection<FenceAck> acks) {
+    return acks.stream().max(BEST);
   }
 }

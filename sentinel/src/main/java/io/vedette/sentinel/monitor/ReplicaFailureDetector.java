@@ -31,7 +31,7 @@ public final class ReplicaFailureDetector {
     /** The replica's process has stopped, or a quorum of sentinels gets no answer from it. */
     DOWN,
 
-    /** Its disk hangs or fails, and cross-shard commits would wait for it. */
+    /** Its disk has failed, and cross-shard commits would wait for it. */
     DISK,
 
     /** It has restarted or missed a failover, and does not follow the master yet. */
@@ -164,20 +164,19 @@ public final class ReplicaFailureDetector {
     return idleMs.getOrDefault(link(shard, node), -1L) >= durationMs;
   }
 
-  /** Returns the reports of the running voters that may be promoted, without the master's. */
-  public Stream<HealthReport> successors(Shard shard) {
+  /** Returns the reports of the running voters, without the master's. */
+  public Stream<HealthReport> runningVoters(Shard shard) {
     return shard.replicas().stream()
         .filter(copy -> shard.voters().isStaying(copy.node()))
-        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
-        .filter(report -> report.priority() != 0);
+        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream());
   }
 
   /**
-   * Returns the {@link #successors} that have been disconnected from the master for this long. A
+   * Returns the {@link #runningVoters} that have been disconnected from the master for this long. A
    * copy that loads its files or a snapshot is not disconnected.
    */
-  public List<HealthReport> disconnectedSuccessors(Shard shard, long durationMs, long nowMs) {
-    return successors(shard)
+  public List<HealthReport> disconnectedVoters(Shard shard, long durationMs, long nowMs) {
+    return runningVoters(shard)
         .filter(it -> it.progress().isSyncedWith(shard) || isIdle(it))
         .filter(
             it ->

@@ -11,6 +11,7 @@ import io.vedette.protocol.topology.Voters;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.ReplicaFailureDetector;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
  * a majority of the new voters, but none of those that it removes.
  *
  * <p>If the policy allows it, the same change excludes the voters that have failed, and readmits
- * them when they have caught up.
+ * them when they have caught up. The voters remain a majority of the members unless a write is
+ * waiting, because otherwise a majority of the members could not elect a master.
  *
  * @param forgotten nodes whose copies are removed even if nothing replaces them
  */
@@ -61,6 +63,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     if (inSync.minCopies() > 0
         && available.size() >= inSync.minCopies()
         && available.size() < voters.nodes().size()
+        && (2 * available.size() > voters.members().size() || inSync.isWriteWaiting())
         && hasMajority(shard, master, available)
         && !awaitsReplacement(shard)) {
 
@@ -110,8 +113,10 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
     long maxMs =
         REPLACEMENT_MS
             + (long) copies.monitor().desiredState().get(AgreedSetting.MAJORITY_ELECTION_AFTER_MS);
-    return detector.disconnectedSuccessors(shard, 0, nowMs).size() >= shard.voters().half()
-        && detector.disconnectedSuccessors(shard, maxMs, nowMs).isEmpty()
+    List<HealthReport> disconnected = detector.disconnectedVoters(shard, 0, nowMs);
+    return disconnected.size() >= shard.voters().half()
+        && disconnected.stream().anyMatch(it -> it.priority() != 0)
+        && detector.disconnectedVoters(shard, maxMs, nowMs).isEmpty()
         && !detector.isReachedByProxies(shard, nowMs);
   }
 
@@ -190,7 +195,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
             .liveReport(shard, node)
             .map(HealthReport::condition)
             .map(CopyCondition::disk)
-            .filter(disk -> disk != DiskHealth.FAILED)
+            .filter(DiskHealth::isWorking)
             .isPresent();
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.CopyActivity;
-import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -121,7 +120,8 @@ final class RecoveryDiagnosis {
       block(
           shard,
           false,
-          "the copy with the newest data has replica-priority 0; raise it, or " + RECOVER);
+          "the copy with the newest data has replica-priority 0, and no other copy has caught up from it; if that lasts, raise the priority, or "
+              + RECOVER);
     }
   }
 
@@ -239,8 +239,7 @@ final class RecoveryDiagnosis {
     monitor
         .copies(shard)
         .filter(CopyFailureDetector::isRunning)
-        .filter(
-            it -> it.reportedCondition().filter(now -> now.disk() == DiskHealth.FAILED).isPresent())
+        .filter(it -> it.reportedCondition().filter(now -> !now.disk().isWorking()).isPresent())
         .forEach(
             it ->
                 problems.add(

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
@@ -162,6 +161,6 @@ public final class StopCheck {
 
   private static boolean isWorking(CopyView copy) {
     HealthReport report = copy.report().orElseThrow();
-    return !copy.down() && report.linkUp() && report.condition().disk() != DiskHealth.FAILED;
+    return !copy.down() && report.linkUp() && report.condition().disk().isWorking();
   }
 }

@@ -143,7 +143,10 @@ class MultipleFailuresSimTest {
       assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
       cluster.isWriting = true;
       assertKeepsAcknowledged(cluster, seed);
-      assertThat(report(cluster).dataLosses()).isEmpty();
+      assertThat(report(cluster).dataLosses())
+          .singleElement()
+          .asString()
+          .contains("from files that may lack");
     }
   }
 
@@ -301,12 +304,16 @@ class MultipleFailuresSimTest {
     for (long seed : Seeds.range(SEEDS)) {
       Cluster cluster = ready(seed, 3, 3, Retention.DISK, 0);
       Topology before = cluster.topology();
-      cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);
+      cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.STALLED);
       cluster.node("node-1").diskHealth = DiskHealth.FAILED;
       cluster.world.runFor(LONG_MS);
       assertThat(cluster.topology()).isEqualTo(before);
-      assertThat(report(cluster).problems()).singleElement().asString().contains("disk of node-1");
-      cluster.node("node-3").diskHealth = DiskHealth.OK;
+      assertThat(report(cluster).problems())
+          .hasSize(3)
+          .first()
+          .asString()
+          .contains("disk of node-1");
+      cluster.node("node-3").diskHealth = DiskHealth.SLOW;
       cluster.world.runFor(1_500);
       assertThat(shard(cluster).master()).as("seed %d, %s", seed, cluster).isEqualTo("node-3");
       assertKeepsAcknowledged(cluster, seed);

@@ -132,9 +132,6 @@ class HostFaultIT {
   @Test
   @Order(4)
   void aPartitionedHostResyncsQuickly() {
-    // A connected replica can still be excluded, for example after a slow fsync of the large
-    // values.
-    assertThat(Await.until(START, hosts::areReplicasVoters)).as("the replicas vote").isTrue();
     int master = hosts.masterBySentinel(1);
     int other = master % TestHosts.COUNT + 1;
     hosts.cut(master);

@@ -333,23 +333,6 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** Returns whether every sentinel counts both replicas as voters, so that one can be promoted. */
-  boolean areReplicasVoters() {
-    try {
-      for (int host = 1; host <= COUNT; host++) {
-        Map<String, Reply> topology = ask(sentinel(host), "SENTINEL", "TOPOLOGY").fields();
-        Reply replicas = topology.get("shards").items().getFirst().fields().get("replicas");
-        if (!replicas.items().stream()
-            .allMatch(copy -> copy.fields().get("voter").equals(new Reply.Number(1)))) {
-          return false;
-        }
-      }
-      return true;
-    } catch (IOException | RuntimeException e) {
-      return false;
-    }
-  }
-
   /**
    * Returns the line before each logged stack trace. Ignores dumps of busy threads, which depend on
    * machine speed.

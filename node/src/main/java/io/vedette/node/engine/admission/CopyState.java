@@ -99,7 +99,12 @@ public interface CopyState {
     return holdsCommands() || holdsWrites() || publishRefusal() != null;
   }
 
-  /** Whether replies to writes wait until the writes are durable. */
+  /** Whether {@code appendfsync always} applies, so that held replies wait for an fsync. */
+  default boolean awaitsFsync() {
+    return false;
+  }
+
+  /** Whether replies to writes wait until the append-only file has the writes. */
   default boolean holdsReplies() {
     return false;
   }

@@ -90,10 +90,10 @@ final class ReplyFlusher {
       // Either there is no memory even for an error, or the process was paused between execution
       // and reply, and these writes must not be acknowledged.
       session.closeAfterReply(true);
-    } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isDurable(written)) {
-      // A write that was rolled back adds nothing to the log, so no fsync would release it.
-      boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
-      held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), undurable, awaited);
+    } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isStored(written)) {
+      // A write that was rolled back adds nothing to the log, so no disk task would release it.
+      boolean awaitsDisk = wrote && (copy.holdsReplies() || awaited.wantsDisk());
+      held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), awaitsDisk, awaited);
     } else if (reply.hasLargeValues()) {
       session.socket().send(reply);
     } else {

@@ -248,17 +248,20 @@ public final class BlockedClientHandler {
     int size = client.isMuted() ? 0 : reply.size();
     ConfirmPolicy awaited = held.requiredPolicy(session, wrote, shown, stream.writtenOffset());
     boolean unconfirmed = awaited != ConfirmPolicy.NO;
-    boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
+    boolean awaitsDisk =
+        wrote
+            && (copy.holdsReplies() && !held.isStored(stream.writtenOffset())
+                || awaited.wantsDisk());
     long offset = HeldReplies.offset(wrote, shown, stream.writtenOffset());
     if ((wrote || unconfirmed) && !copy.mayAcknowledge()) {
       // The process was paused after execution, so this write must not be acknowledged.
       session.socket().abort();
     } else if (proxied.has(session)) {
-      proxied.answer(session, reply, offset, undurable, awaited);
-    } else if ((undurable || unconfirmed) && size > 0) {
+      proxied.answer(session, reply, offset, awaitsDisk, awaited);
+    } else if ((awaitsDisk || unconfirmed) && size > 0) {
       ClientInputQueue waiting = clients.of(session);
       if (waiting != null) {
-        held.hold(waiting, reply.bytes(), size, offset, undurable, awaited);
+        held.hold(waiting, reply.bytes(), size, offset, awaitsDisk, awaited);
       }
       server.unblock(session, NO_REPLY);
     } else {

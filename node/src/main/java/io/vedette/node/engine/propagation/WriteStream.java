@@ -74,6 +74,9 @@ public interface WriteStream {
   /** Called when this copy's durable offset advances or becomes unknown. */
   void onDurabilityChanged(long nowMs);
 
+  /** Called when {@link Durability#storedOffset} advances. */
+  void onStored(long nowMs);
+
   /**
    * Called when an operator disables the append-only file, so that nothing more becomes durable.
    */

@@ -39,7 +39,7 @@ public interface Durability {
         }
 
         @Override
-        public boolean holdsWrites() {
+        public boolean pausesReplication() {
           return false;
         }
 
@@ -70,8 +70,23 @@ public interface Durability {
   /** Whether a future fsync can be expected to advance {@link #durableOffset}. */
   boolean canSync();
 
-  /** Whether the disk is so far behind, in bytes or time, that writes must wait (backpressure). */
-  boolean holdsWrites();
+  /**
+   * Whether a replica must stop reading, because a write has failed or too many bytes wait for the
+   * disk.
+   */
+  boolean pausesReplication();
+
+  /**
+   * Returns the offset up to which this copy may acknowledge: what the kernel has, and a crash of
+   * the process therefore keeps. Without a complete append-only file, it is not below the end of
+   * the log.
+   */
+  default long storedOffset() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
+  default void requestWrite(long offset) {}
 
   /** Returns why clients' writes are refused, or null. */
   Refusal writeRefusal();

@@ -18,10 +18,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds replies until the writes they depend on are safe: fsynced locally under {@code appendfsync
- * always}, and confirmed as {@link WriteConfirmation} requires. One fsync or replica acknowledgment
- * releases all the replies that it covers. A reply never waits for another policy's requirements.
- * Confined to the shard's thread.
+ * Holds replies until the writes they depend on are safe: in the append-only file (fsynced under
+ * {@code appendfsync always}), and confirmed as {@link WriteConfirmation} requires. One write,
+ * fsync or replica acknowledgment releases all the replies that it covers. A reply never waits for
+ * another policy's requirements. Confined to the shard's thread.
  */
 public final class HeldReplies {
   /**
@@ -29,12 +29,17 @@ public final class HeldReplies {
    */
   private static final long GRACE_MS = 1_500;
 
+  private static final Refusal NOT_STORED =
+      new Unconfirmed(
+          Unconfirmed.EXECUTED_FINAL + "it could not be written to the append-only file.");
+
   private final HeldReplyQueue[] queues =
       Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
   private final BooleanSupplier mayAcknowledge;
   private final Consumer<ClientInputQueue> resume;
   private WriteConfirmation confirmation = WriteConfirmation.NONE;
-  private long durableOffset = Durability.NOTHING;
+  private long storedOffset = Durability.NOTHING;
+  private long awaitedOffset = Durability.NOTHING;
 
   /** The time accumulated by {@link #advanceTime}, so that holding a reply reads no clock. */
   private long nowMs;
@@ -95,9 +100,9 @@ public final class HeldReplies {
     return wrote ? writtenOffset : Math.min(shown, writtenOffset);
   }
 
-  /** Whether the log is fsynced on this copy up to the offset. */
-  public boolean isDurable(long offset) {
-    return durableOffset >= offset;
+  /** Whether this copy's disk allows replies up to the offset. */
+  public boolean isStored(long offset) {
+    return storedOffset >= offset;
   }
 
   /**
@@ -130,10 +135,10 @@ public final class HeldReplies {
       ClientInputQueue client,
       ReplyBuffer reply,
       long offset,
-      boolean untilDurable,
+      boolean untilStored,
       ConfirmPolicy policy) {
     byte[] all = reply.hasLargeValues() ? reply.toByteArray() : reply.bytes();
-    hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
+    hold(client, all, (int) reply.totalBytes(), offset, untilStored, policy);
   }
 
   /** Holds a reply until the log is safe up to the offset. */
@@ -142,12 +147,13 @@ public final class HeldReplies {
       byte[] reply,
       int length,
       long offset,
-      boolean untilDurable,
+      boolean untilStored,
       ConfirmPolicy policy) {
     HeldReplyQueue queue = of(policy);
     try {
       OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
-      queue.add(new Held(client, part, offset, untilDurable, nowMs));
+      queue.add(new Held(client, part, offset, untilStored, nowMs));
+      awaitedOffset = untilStored ? offset : awaitedOffset;
     } catch (OutOfMemoryError e) {
       // Disconnect only this client instead of stopping the process, as when a socket runs out of
       // memory.
@@ -188,9 +194,9 @@ public final class HeldReplies {
 
   // ---- release
 
-  /** Called when the log is fsynced on this copy up to the offset. */
-  public void onDurable(long offset) {
-    durableOffset = offset;
+  /** Called when this copy's disk allows replies up to the offset. */
+  public void onStored(long offset) {
+    storedOffset = offset;
     for (HeldReplyQueue queue : queues) {
       release(queue);
     }
@@ -202,17 +208,22 @@ public final class HeldReplies {
     release(of(policy));
   }
 
+  /** Returns the offset of the last reply that has had to wait for the disk. */
+  public long awaitedOffset() {
+    return awaitedOffset;
+  }
+
   /** Whether any reply awaits confirmation under this policy. */
   public boolean isAwaited(ConfirmPolicy policy) {
     return of(policy).isAwaited();
   }
 
   private void release(HeldReplyQueue queue) {
-    if (!queue.hasReleasable(durableOffset)) {
+    if (!queue.hasReleasable(storedOffset)) {
       return;
     }
     boolean may = mayAcknowledge.getAsBoolean();
-    while (queue.hasReleasable(durableOffset)) {
+    while (queue.hasReleasable(storedOffset)) {
       Held next = queue.poll();
       // Reply even if the client has half-closed its connection, because it may still read. A push
       // message acknowledges nothing, so it needs no lease. This matters because a master briefly
@@ -246,12 +257,24 @@ public final class HeldReplies {
 
   // ---- failure
 
-  /** Disconnects, without a reply, the clients that wait for an fsync that may never succeed. */
-  public void drop() {
-    durableOffset = Durability.NOTHING;
+  /**
+   * Ends the waits for a disk that may never answer. A client that waits for an fsync is
+   * disconnected, and one that waits for a write gets an error.
+   *
+   * @param awaitsFsync whether {@code appendfsync always} applies
+   */
+  public void drop(boolean awaitsFsync) {
     for (HeldReplyQueue queue : queues) {
-      queue.takeUndurable().forEach(held -> held.client.session().socket().abort());
+      if (awaitsFsync || queue.policy.wantsDisk()) {
+        queue
+            .takeUnstored(Durability.NOTHING)
+            .forEach(held -> held.client.session().socket().abort());
+      } else {
+        queue.takeUnstored(storedOffset).forEach(held -> refuse(held, NOT_STORED, false));
+        release(queue);
+      }
     }
+    storedOffset = awaitsFsync ? Durability.NOTHING : storedOffset;
   }
 
   /** Advances the clock that measures how long replies have been held. */

@@ -24,7 +24,7 @@ final class HeldReplyQueue {
   static final class Held {
     final ClientInputQueue client;
     final OrderedSocket.Part reply;
-    final boolean untilDurable;
+    final boolean untilStored;
     final boolean isPush;
 
     /** Whether this entry has already been counted as timed out. */
@@ -37,12 +37,12 @@ final class HeldReplyQueue {
         ClientInputQueue client,
         OrderedSocket.Part reply,
         long offset,
-        boolean untilDurable,
+        boolean untilStored,
         long sinceMs) {
       this.client = client;
       this.reply = reply;
       this.offset = offset;
-      this.untilDurable = untilDurable;
+      this.untilStored = untilStored;
       this.sinceMs = sinceMs;
       this.isPush = offset == OPEN;
     }
@@ -110,10 +110,10 @@ final class HeldReplyQueue {
   }
 
   /** Returns whether the oldest entry can be released. */
-  boolean hasReleasable(long durableOffset) {
+  boolean hasReleasable(long storedOffset) {
     Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
     return next != null
-        && (!next.untilDurable || next.offset <= durableOffset)
+        && (!next.untilStored || next.offset <= storedOffset)
         && isConfirmed(next.offset);
   }
 
@@ -177,11 +177,12 @@ final class HeldReplyQueue {
     return all;
   }
 
-  /** Removes and returns the entries that wait for a local fsync. */
-  List<Held> takeUndurable() {
+  /** Removes and returns the entries that wait for the local disk to pass this offset. */
+  List<Held> takeUnstored(long storedOffset) {
     mergeOverdue();
-    List<Held> taken = waiting.stream().filter(held -> held.untilDurable).toList();
-    waiting.removeIf(held -> held.untilDurable);
+    Predicate<Held> isTaken = held -> held.untilStored && held.offset > storedOffset;
+    List<Held> taken = waiting.stream().filter(isTaken).toList();
+    waiting.removeIf(isTaken);
     return taken;
   }
 

@@ -30,4 +30,9 @@ public interface Quorum {
 
   /** Records that a client relies on the replicas, through WAIT or a confirmation policy. */
   void markAwaited();
+
+  /**
+   * Records that work cannot go on with the present voters, so that failed ones may be excluded.
+   */
+  void markNeeded();
 }

@@ -42,17 +42,14 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   }
 
   /**
-   * Creates the actor that does the I/O for one AOF directory. Spawn it on a dispatcher with a
-   * dedicated thread.
+   * Creates an actor that does I/O in one AOF directory. Spawn it on a dispatcher with a dedicated
+   * thread.
    *
    * @param shard receives the results
    * @param wait where the shard's thread waits for some of the results
    */
-  static Behavior<Message> create(
-      Path directory, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {
-    Behavior<Message> actor =
-        Behaviors.setup(
-            context -> new AofActor(context, new AofFiles(directory, fileName), shard, wait));
+  static Behavior<Message> create(AofFiles files, Consumer<AofTaskResult> shard, DiskWait wait) {
+    Behavior<Message> actor = Behaviors.setup(context -> new AofActor(context, files, shard, wait));
     return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
@@ -60,16 +57,27 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   public Behavior<Message> onMessage(Message message) {
     switch (message) {
       case Work work -> {
-        FaultPoints.diskTask();
-        shard.accept(files.run(work.chain, work.task));
+        AofTaskResult result = run(work.chain, work.task);
         if (work.awaited) {
           wait.answered();
         }
-        files.prepareNext(work.task);
-        files.takeUnlisted().forEach(this::delete);
+        if (result.separateSync() != null) {
+          run(work.chain, result.separateSync());
+        }
+        if (work.task.syncs()) {
+          files.prepareNext(work.task);
+          files.takeUnlisted().forEach(this::delete);
+        }
       }
     }
     return this;
+  }
+
+  private AofTaskResult run(long chain, AofTask task) {
+    FaultPoints.diskTask();
+    AofTaskResult result = files.run(chain, task);
+    shard.accept(result);
+    return result;
   }
 
   private void delete(Path path) {

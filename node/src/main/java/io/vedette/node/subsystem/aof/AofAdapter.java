@@ -10,18 +10,39 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends tasks from the shard's thread to {@link AofActor} and has the results sent to the copy. The
- * actor starts with the first task, so a copy without an append-only file has no disk thread.
+ * Sends tasks from the shard's thread to two {@link AofActor}s, so that a write never queues behind
+ * an fsync. The results go to the copy. Each actor starts with its first task, so a copy without an
+ * append-only file has no disk thread.
  */
 public final class AofAdapter implements AofDisk {
-  private final Path directory;
-  private final String fileName;
+  private final class Worker {
+    private final String name;
+    private final DiskWait wait = new DiskWait();
+    private ChildActorsAdapter.Child<AofActor.Message> actor;
+
+    Worker(String name) {
+      this.name = name;
+    }
+
+    void tell(AofActor.Work work) {
+      if (actor == null) {
+        actor =
+            children.spawn(
+                AofActor.create(files, inbox::tell, wait),
+                name,
+                DispatcherSelector.fromConfig(LoopDispatchers.DISK));
+      }
+      actor.tell(work);
+    }
+  }
+
+  private final AofFiles files;
   private final ChildActorsAdapter children;
   private final ScheduledExecutorService loop;
   private final ShardInbox inbox;
   private final Runnable wake;
-  private final DiskWait wait = new DiskWait();
-  private ChildActorsAdapter.Child<AofActor.Message> disk;
+  private final Worker syncs = new Worker("append-only-file");
+  private final Worker writes = new Worker("append-only-file-writes");
 
   /**
    * Creates the disk adapter for one AOF directory.
@@ -29,8 +50,7 @@ public final class AofAdapter implements AofDisk {
    * @param fileName the prefix of all file names
    */
   AofAdapter(Path directory, String fileName, ShardRuntime ports) {
-    this.directory = directory;
-    this.fileName = fileName;
+    this.files = new AofFiles(directory, fileName);
     this.children = ports.children();
     this.loop = ports.loop();
     this.inbox = ports.inbox();
@@ -39,26 +59,17 @@ public final class AofAdapter implements AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    wait.onAsyncTask();
-    disk().tell(new AofActor.Work(chain, task, false));
+    Worker worker = task.syncs() ? syncs : writes;
+    worker.wait.onAsyncTask();
+    worker.tell(new AofActor.Work(chain, task, false));
   }
 
   @Override
   public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
-    wait.begin();
-    disk().tell(new AofActor.Work(chain, task, true));
-    return wait.await(maxNs);
-  }
-
-  private ChildActorsAdapter.Child<AofActor.Message> disk() {
-    if (disk == null) {
-      disk =
-          children.spawn(
-              AofActor.create(directory, fileName, inbox::tell, wait),
-              "append-only-file",
-              DispatcherSelector.fromConfig(LoopDispatchers.DISK));
-    }
-    return disk;
+    Worker worker = task.syncs() ? syncs : writes;
+    worker.wait.begin();
+    worker.tell(new AofActor.Work(chain, task, true));
+    return worker.wait.await(maxNs);
   }
 
   @Override

@@ -19,7 +19,10 @@ public interface AofContext {
   /** Whether a snapshot is being written to a file, for any purpose. */
   boolean isSaving();
 
-  /** Returns the number of replies that wait for an fsync. */
+  /** Returns the highest offset that a reply has waited for on this disk. */
+  long awaitedOffset();
+
+  /** Returns the number of held replies. */
   int heldReplies();
 
   /** Monotonic nanoseconds. */

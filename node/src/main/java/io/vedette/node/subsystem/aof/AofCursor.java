@@ -78,10 +78,14 @@ final class AofCursor {
     return !cuts.isEmpty();
   }
 
-  /** Removes and returns the rotation point at the current position; null if there is none. */
-  AofRotationPoint takeCut() {
+  /** Returns the rotation point at the current position; null if there is none. */
+  AofRotationPoint reachedCut() {
     AofRotationPoint cut = cuts.peek();
-    return cut != null && cut.offset() == next.position() ? cuts.poll() : null;
+    return cut != null && cut.offset() == next.position() ? cut : null;
+  }
+
+  void removeCut() {
+    cuts.remove();
   }
 
   /** Returns the log offset at which the next block ends. */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Executes {@link AofTask}s with blocking I/O in the directory of an append-only file. The manifest
- * on disk always lists a complete chain of files. Confined to the disk thread.
+ * on disk always lists a complete chain of files. Two threads use it, but only as {@link AofTask}
+ * allows.
  */
 final class AofFiles {
   private static final String TEMPORARY = "temp-";
@@ -59,7 +60,7 @@ final class AofFiles {
     }
     AofManifest found = task instanceof AofTask.Prepare ? activeManifest : null;
     long fileBytes = open == null ? 0 : open.bytes();
-    long syncNs = open == null ? 0 : open.takeSyncNs();
+    long syncNs = open == null || !task.syncs() ? 0 : open.takeSyncNs();
     return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
   }
 
@@ -67,9 +68,9 @@ final class AofFiles {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  /** Preallocates space for the next block. Call it after sending a task's result. */
+  /** Preallocates space for the next block. Call it after sending the result of an fsync. */
   void prepareNext(AofTask done) {
-    if (open != null && done instanceof AofTask.Write write && write.sync()) {
+    if (open != null && done instanceof AofTask.Write) {
       open.reserve();
     }
   }
@@ -83,7 +84,7 @@ final class AofFiles {
 
   private void write(AofTask.Write write) throws IOException {
     open.append(write);
-    if (write.sync()) {
+    if (write.fsync() == AofTask.Fsync.INLINE) {
       open.sync();
     }
   }

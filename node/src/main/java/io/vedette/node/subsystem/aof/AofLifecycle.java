@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.state.ProtocolState;
 
@@ -57,12 +58,6 @@ final class AofLifecycle {
    */
   private boolean holdsRepliesDuringCreation;
 
-  /** The log offset at startup. Later writes are not on disk until the first chain exists. */
-  private long startOffset;
-
-  private long unpersistedSinceNs = FsyncScheduler.NEVER;
-  private boolean isFirstFileOverdue;
-
   /** Numbers the chains, to recognize results that belong to an abandoned one. */
   private long chainNumber;
 
@@ -70,6 +65,14 @@ final class AofLifecycle {
   private boolean prepared;
 
   private long durableOffset = Durability.NOTHING;
+  private long storedOffset;
+  private String storedId;
+
+  /** The latest history that the file does not have yet, or null. */
+  private AofAnnotation.History unwrittenHistory;
+
+  /** Where the first such history begins. */
+  private long unwrittenHistoryOffset;
 
   /**
    * @param onTaskAvailable called when there may be a new task for the disk thread
@@ -95,7 +98,6 @@ final class AofLifecycle {
   void start() {
     started = true;
     holdsRepliesDuringCreation = settings.enabled;
-    startOffset = log.offset();
   }
 
   /** Continues a chain that was loaded from disk; see {@link AppendOnlyFile#resume}. */
@@ -105,6 +107,7 @@ final class AofLifecycle {
     chain.recovered(read, baseBytes, incrementBytes, validBytes);
     chainNumber++;
     writer.open();
+    storedId = context.history().replicationId();
     transitionTo(State.ON);
     context.forceSelect();
     if (checksummed) {
@@ -120,10 +123,10 @@ final class AofLifecycle {
   /**
    * Reconciles the state with {@code appendonly}.
    *
-   * @param busy whether a disk task is in flight, so that no chain can begin
+   * @param tasks the tasks in flight, which can delay a new chain or a rewrite
    * @return a task that must run first, or null
    */
-  AofTask reconcile(boolean busy, long nowNs) {
+  AofTask reconcile(AofTaskScheduler tasks, long nowNs) {
     if (!started) {
       return null;
     }
@@ -133,7 +136,8 @@ final class AofLifecycle {
       }
       return null;
     }
-    if (busy) {
+    // Writes after the start of a rewrite would wait for the fsync.
+    if (state == State.ON ? tasks.isSyncing() : tasks.isBusy()) {
       return null;
     }
     boolean fresh =
@@ -229,6 +233,7 @@ final class AofLifecycle {
     cancelRewrite();
     writer.close();
     prepared = false;
+    unwrittenHistory = null;
     durableOffset = Durability.NOTHING;
     listener.onDurabilityLost();
   }
@@ -272,7 +277,9 @@ final class AofLifecycle {
   /** See {@link io.vedette.node.engine.reply.Durability#historyChanged}. */
   void historyChanged() {
     if (writer.isOpen() && state != State.ENDING) {
-      writer.cut(new AofRotationPoint.NewHistory(log.offset(), context.history()));
+      unwrittenHistoryOffset = unwrittenHistory == null ? log.offset() : unwrittenHistoryOffset;
+      unwrittenHistory = context.history();
+      writer.cut(new AofRotationPoint.NewHistory(log.offset(), unwrittenHistory));
     }
   }
 
@@ -282,6 +289,26 @@ final class AofLifecycle {
   void prepared(AofManifest activeManifest) {
     prepared = true;
     chain.skipTo(activeManifest);
+  }
+
+  /**
+   * Called when the kernel has the stream up to the offset.
+   *
+   * @param history the history that was written with it, or null
+   */
+  void onWritten(AofAnnotation.History history, long offset) {
+    if (history != null) {
+      storedId = history.replicationId();
+      if (unwrittenHistory != null
+          && storedId.equals(unwrittenHistory.replicationId())
+          && history.epoch() >= unwrittenHistory.epoch()) {
+        unwrittenHistory = null;
+      }
+    }
+    if (state == State.ON || state == State.ENDING) {
+      storedOffset = Math.max(storedOffset, offset);
+      listener.onStored();
+    }
   }
 
   /** Called when the stream is fsynced up to the offset. */
@@ -335,32 +362,31 @@ final class AofLifecycle {
     errorState.clearErrors();
   }
 
-  /** Tracks how long writes have been unpersisted while the first file is being created. */
-  void checkFirstWrites(long nowNs) {
-    if (!isCreatingFirstFiles() || log.offset() == startOffset) {
-      unpersistedSinceNs = FsyncScheduler.NEVER;
-    } else if (unpersistedSinceNs == FsyncScheduler.NEVER) {
-      unpersistedSinceNs = nowNs;
-    }
-    isFirstFileOverdue =
-        unpersistedSinceNs != FsyncScheduler.NEVER
-            && nowNs - unpersistedSinceNs > FsyncScheduler.HOLD_AFTER_NS;
-  }
+  // ---- state
 
-  private boolean isCreatingFirstFiles() {
+  /** Whether writes wait for the first file after a start, because nothing could store them yet. */
+  boolean holdsFirstWrites() {
     return started && holdsRepliesDuringCreation && settings.enabled && state != State.ON;
   }
 
-  // ---- state
+  /** Returns the offset that the kernel has of a file that is or was {@link #isOn on}. */
+  long storedOffset() {
+    return storedOffset;
+  }
 
   /**
-   * Whether writes wait for the first file: immediately if the confirmation policy needs the disk,
-   * or after a delay under {@code everysec}.
+   * Like {@link #storedOffset}, but short of an unwritten epoch, because an acknowledgment also
+   * promises the epoch.
    */
-  boolean holdsFirstWrites() {
-    return isCreatingFirstFiles()
-        && (settings.isForConfirmations
-            || isFirstFileOverdue && settings.policy == FsyncPolicy.EVERYSEC);
+  long confirmableOffset() {
+    return unwrittenHistory == null
+        ? storedOffset
+        : Math.clamp(unwrittenHistoryOffset - 1, 0, storedOffset);
+  }
+
+  /** Returns the replication ID that the files have at {@link #storedOffset}. */
+  String storedId() {
+    return storedId;
   }
 
   boolean isOn() {
@@ -426,6 +452,12 @@ final class AofLifecycle {
   }
 
   private void transitionTo(State next) {
+    boolean wasOn = isOn();
     state = state.transitionTo(next);
+    if (isOn() != wasOn) {
+      // Whatever came before may have been acknowledged from memory.
+      storedOffset = isOn() ? log.offset() : storedOffset;
+      listener.onStored();
+    }
   }
 }

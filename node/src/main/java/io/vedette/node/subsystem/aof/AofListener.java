@@ -5,6 +5,9 @@ public interface AofListener {
   /** Everything up to the offset is durable: {@link AppendOnlyFile#durableOffset} has grown. */
   void onDurable(long offset);
 
+  /** Called when {@link AppendOnlyFile#storedOffset} has grown, or has begun or ceased to apply. */
+  void onStored();
+
   /** Called when writes that were not yet durable may be lost and must not be acknowledged. */
   void onDurabilityLost();
 

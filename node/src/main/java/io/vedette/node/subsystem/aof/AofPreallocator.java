@@ -9,7 +9,7 @@ import java.nio.channels.FileChannel;
  * Preallocates space at the end of an incremental AOF file, in the format of {@link
  * AofPreallocation}. It does so only during a run of small blocks that are each fsynced, where
  * preallocation saves most of the fsync time. With large blocks or rare fsyncs, it would only write
- * the space twice. Confined to the disk thread.
+ * the space twice. Guarded by its {@link IncrAofFile}.
  */
 final class AofPreallocator {
   /** The number of consecutive small fsynced blocks after which space is preallocated. */

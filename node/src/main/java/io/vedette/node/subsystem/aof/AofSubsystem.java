@@ -39,6 +39,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private final AppendOnlyFile aof;
   private FsyncPolicy configured;
   private boolean confirms;
+  private Runnable storedListener = () -> {};
+  private long unstoredReplyOffset;
 
   /**
    * Creates the subsystem.
@@ -120,6 +122,22 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     aof.settingsChanged();
   }
 
+  /**
+   * Sets the action that runs whenever {@link #acknowledgedOffset} changes, before anything is
+   * acknowledged.
+   */
+  public void setStoredListener(Runnable listener) {
+    storedListener = listener;
+  }
+
+  /**
+   * Returns an offset beyond which this copy has acknowledged nothing; {@link Long#MAX_VALUE} if
+   * there is no such limit.
+   */
+  public long acknowledgedOffset() {
+    return Math.max(aof.writtenOffset(), unstoredReplyOffset);
+  }
+
   /** Returns the location of the AOF; empty while none is active. */
   public Optional<AofLocation> place() {
     return aof.isManifestCommitted()
@@ -178,13 +196,26 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   @Override
   public void onDurable(long offset) {
-    copy.held().onDurable(offset);
+    copy.held().onStored(aof.replyOffset());
     diskChanged();
   }
 
   @Override
+  public void onStored() {
+    unstoredReplyOffset = aof.isManifestCommitted() ? unstoredReplyOffset : 0;
+    storedListener.run();
+    copy.held().onStored(aof.replyOffset());
+    stream.onStored(copy.clock().monotonicMs());
+  }
+
+  @Override
   public void onDurabilityLost() {
-    copy.held().drop();
+    copy.held().drop(aof.promisesFsync());
+    if (!stream.isReplica() && aof.isManifestCommitted()) {
+      // A proxy can now fetch the reply to a write that is only in memory.
+      unstoredReplyOffset = stream.writtenOffset();
+      storedListener.run();
+    }
     diskChanged();
   }
 
@@ -230,6 +261,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public boolean isSaving() {
     return snapshots.isOpen();
+  }
+
+  @Override
+  public long awaitedOffset() {
+    return copy.held().awaitedOffset();
   }
 
   @Override

@@ -6,13 +6,22 @@ import io.vedette.protocol.aof.AofManifest;
 import java.util.List;
 
 /**
- * An I/O operation for the disk thread. Tasks run one at a time, and each produces one {@link
- * AofTaskResult}. Immutable except for the arrays, which must not be modified until the result
- * arrives.
+ * An I/O operation for a disk thread, which produces one {@link AofTaskResult}. A {@link Write}
+ * without an fsync can run beside a {@link Sync} or an {@link Install}; any other task runs alone.
+ * Immutable except for the arrays, which must not be modified until the result arrives.
  */
 public sealed interface AofTask {
   /** A range of the log's bytes, in a large value or else in an array. */
   record Piece(PagedBytes pages, byte[] bytes, int from, int length) {}
+
+  /** What follows a write. */
+  enum Fsync {
+    NONE,
+    /** An fsync that is part of the write's result. */
+    INLINE,
+    /** A {@link Sync} with its own result, which the same thread runs unless the write fails. */
+    SEPARATE
+  }
 
   /**
    * Appends one block to the open incremental file. A failure leaves the file unchanged.
@@ -20,15 +29,24 @@ public sealed interface AofTask {
    * @param history a changed history to write before the block, or null
    * @param unixSeconds a timestamp to write before the block, or -1
    * @param endOffset the replication offset after the block
-   * @param sync whether to fsync afterwards
    */
   record Write(
       AofAnnotation.History history,
       long unixSeconds,
       List<Piece> stream,
       long endOffset,
-      boolean sync)
-      implements AofTask {}
+      Fsync fsync)
+      implements AofTask {
+    @Override
+    public boolean syncs() {
+      return fsync != Fsync.NONE;
+    }
+  }
+
+  /** Whether the task can wait for an fsync. */
+  default boolean syncs() {
+    return true;
+  }
 
   /** Fsyncs the data written up to the offset. */
   record Sync(long offset) implements AofTask {}

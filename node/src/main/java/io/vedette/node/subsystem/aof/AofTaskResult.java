@@ -25,4 +25,13 @@ public record AofTaskResult(
   boolean succeeded() {
     return failure == null;
   }
+
+  /** Returns the fsync that the disk thread runs next, or null. */
+  public AofTask.Sync separateSync() {
+    return succeeded()
+            && task instanceof AofTask.Write write
+            && write.fsync() == AofTask.Fsync.SEPARATE
+        ? new AofTask.Sync(write.endOffset())
+        : null;
+  }
 }

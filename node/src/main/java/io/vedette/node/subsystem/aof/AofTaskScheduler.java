@@ -1,16 +1,21 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * Chooses the next {@link AofTask} for the disk thread and processes its result. At most one task
- * is in flight. Confined to the shard's thread.
+ * Chooses the next {@link AofTask} and processes its result. At most one write and one fsync are in
+ * flight. Confined to the shard's thread.
  */
 final class AofTaskScheduler {
   private final AofLifecycle lifecycle;
   private final AofWriter writer;
   private final AofDisk disk;
   private final AofListener listener;
-  private boolean busy;
   private long submitted;
+
+  /** The number of the task in flight that prevents a write, counted from 1; 0 if there is none. */
+  private long writeTask;
+
+  /** The same for an fsync. */
+  private long syncTask;
 
   /** The rewrite for which an incremental file is being started; 0 for none. */
   private long switchingFor;
@@ -24,25 +29,46 @@ final class AofTaskScheduler {
 
   /** Whether a task is in flight. */
   boolean isBusy() {
-    return busy;
+    return writeTask != 0 || syncTask != 0;
   }
 
-  /** Returns the number of the task in flight, counted from 1; 0 if there is none. */
+  boolean canWrite() {
+    return writeTask == 0;
+  }
+
+  boolean isSyncing() {
+    return syncTask != 0;
+  }
+
+  /** Returns the number of the oldest task in flight; 0 if there is none. */
   long runningTask() {
-    return busy ? submitted : 0;
+    return syncTask != 0 ? syncTask : writeTask;
+  }
+
+  /** Returns the number of the task that prevents a write; 0 if there is none. */
+  long runningWrite() {
+    return writeTask;
   }
 
   void submit(AofTask task) {
-    busy = true;
-    submitted++;
+    onSubmitted(task);
     disk.submit(lifecycle.chainNumber(), task);
   }
 
   /** Submits a task and blocks for at most {@code maxNs}; returns whether it has finished. */
   boolean submitAndAwait(AofTask task, long maxNs) {
-    busy = true;
-    submitted++;
+    onSubmitted(task);
     return disk.submitAndAwait(lifecycle.chainNumber(), task, maxNs);
+  }
+
+  private void onSubmitted(AofTask task) {
+    submitted++;
+    writeTask = allowsWrites(task) ? writeTask : submitted;
+    syncTask = task.syncs() ? submitted : syncTask;
+  }
+
+  private static boolean allowsWrites(AofTask task) {
+    return task instanceof AofTask.Sync || task instanceof AofTask.Install;
   }
 
   /**
@@ -51,7 +77,7 @@ final class AofTaskScheduler {
    * @param timed false while the fsync policy is suspended
    */
   AofTask next(boolean timed, long nowNs) {
-    AofTask task = writer.mustRepeat() ? null : nextOfChain();
+    AofTask task = writer.mustRepeat() || isSyncing() ? null : nextOfChain();
     return task == null ? writer.next(timed, nowNs) : task;
   }
 
@@ -78,14 +104,16 @@ final class AofTaskScheduler {
     return null;
   }
 
-  /** Handles the result of the task in flight. */
+  /** Handles the result of a task in flight. */
   void done(AofTaskResult done) {
-    busy = false;
+    boolean endsSync = done.task().syncs() && done.separateSync() == null;
+    writeTask = allowsWrites(done.task()) ? writeTask : 0;
+    syncTask = endsSync ? 0 : syncTask;
     writer.synced(done.syncNs());
     if (done.chain() != lifecycle.chainNumber()) {
       return;
     }
-    if (!done.succeeded()) {
+    if (endsSync && !done.succeeded()) {
       writer.fsyncScheduler().syncFailed();
     }
     if (done.syncFailed()) {
@@ -150,7 +178,8 @@ final class AofTaskScheduler {
     if (writer.written(write)) {
       listener.logInfo("AOF write error looks solved, the server can write again.");
     }
-    if (write.sync()) {
+    lifecycle.onWritten(write.history(), write.endOffset());
+    if (write.fsync() == AofTask.Fsync.INLINE) {
       lifecycle.onSynced(write.endOffset());
     }
   }
@@ -172,6 +201,7 @@ final class AofTaskScheduler {
   private void began(AofTask.Increment increment, long fileBytes) {
     lifecycle.chain().continued(increment.manifest(), fileBytes);
     lifecycle.rewrite().switched(switchingFor);
+    lifecycle.onWritten(increment.head(), increment.head().streamOffset());
     if (lifecycle.chain().isManifestCommitted()) {
       // The previous file was fsynced completely.
       lifecycle.onSynced(writer.fsyncScheduler().writtenOffset());

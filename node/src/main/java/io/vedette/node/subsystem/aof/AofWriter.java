@@ -88,17 +88,22 @@ final class AofWriter {
 
   /** Returns a reached rotation point that the caller must handle, or null. */
   AofRotationPoint takeRotationPoint() {
-    for (AofRotationPoint cut = cursor.takeCut(); cut != null; cut = cursor.takeCut()) {
-      if (cut instanceof AofRotationPoint.NewHistory changed) {
-        newHistory = changed.history();
-      } else {
-        // Drop the pending history annotation: a new file's header records the history, and a file
-        // that is being closed does not need it.
-        newHistory = null;
-        return cut;
-      }
+    if (!isAtEndOfFile()) {
+      return null;
     }
-    return null;
+    AofRotationPoint cut = cursor.reachedCut();
+    cursor.removeCut();
+    // A new file's header records the history, and a file that is being closed does not need it.
+    newHistory = null;
+    return cut;
+  }
+
+  private boolean isAtEndOfFile() {
+    while (cursor.reachedCut() instanceof AofRotationPoint.NewHistory changed) {
+      newHistory = changed.history();
+      cursor.removeCut();
+    }
+    return cursor.reachedCut() != null;
   }
 
   /** Whether a write has failed, so that it must be repeated before anything else. */
@@ -113,7 +118,16 @@ final class AofWriter {
    */
   AofTask next(boolean timed, long nowNs) {
     if (failed != null) {
-      return errorState.mayRetry(nowNs) ? failed : null;
+      if (!errorState.mayRetry(nowNs)) {
+        return null;
+      }
+      if (failed.syncs()) {
+        fsyncScheduler.onSyncStarted();
+      }
+      return failed;
+    }
+    if (isAtEndOfFile()) {
+      return null;
     }
     FsyncScheduler.Step step = fsyncScheduler.next(settings.policy, timed, nowNs);
     boolean mustWriteNow =
@@ -121,7 +135,11 @@ final class AofWriter {
     if (step == FsyncScheduler.Step.WRITE || mustWriteNow) {
       long end = cursor.blockEnd();
       boolean sync = fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
-      AofTask.Write write = new AofTask.Write(newHistory, timestamp(), cursor.take(end), end, sync);
+      AofTask.Fsync kind =
+          settings.policy == FsyncPolicy.ALWAYS ? AofTask.Fsync.INLINE : AofTask.Fsync.SEPARATE;
+      AofTask.Write write =
+          new AofTask.Write(
+              newHistory, timestamp(), cursor.take(end), end, sync ? kind : AofTask.Fsync.NONE);
       newHistory = null;
       fsyncScheduler.onWriteStarted(end, sync, nowNs);
       return write;
@@ -135,8 +153,11 @@ final class AofWriter {
 
   /** Returns the time at which {@link #next} must be called again even without new events. */
   long nextTimeNs(boolean timed) {
-    return failed != null
-        ? errorState.retryAtNs()
+    if (failed != null) {
+      return errorState.retryAtNs();
+    }
+    return isAtEndOfFile()
+        ? FsyncScheduler.NEVER
         : fsyncScheduler.nextTimeNs(settings.policy, timed);
   }
 

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
- * offset. The I/O runs on another thread, one task at a time, so a slow disk delays a read-only
- * client by at most {@link FsyncWaitPolicy#MAX_NS}.
+ * offset. A write is acknowledged only after the kernel has it. The I/O runs on other threads, so a
+ * slow disk delays a read-only client by at most {@link FsyncWaitPolicy#MAX_NS}.
  *
  * <p>All side effects go through {@link AofDisk}, {@link AofListener} and {@link BaseSnapshots}.
  * Confined to the shard's thread. Call {@link #afterBatch} after each message, but never inside a
@@ -33,7 +33,9 @@ public final class AppendOnlyFile implements Durability {
   private final AofWriter writer;
   private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
   private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
+  private final RetryThrottle writeWaits = new RetryThrottle();
   private final DiskMonitor monitor = new DiskMonitor();
+  private final DiskMonitor writeMonitor = new DiskMonitor();
   private long wakeAtNs = FsyncScheduler.NEVER;
   private boolean needsReconcile;
 
@@ -90,8 +92,11 @@ public final class AppendOnlyFile implements Durability {
   /** Called after each message that the shard handles. Cheap if nothing was written. */
   public void afterBatch() {
     fsyncWaitPolicy.handled();
-    if (writer.pollGrowth() && !tasks.isBusy()) {
+    if (writer.pollGrowth() && tasks.canWrite()) {
       grown();
+    }
+    if (holdsReplies() && !awaitsFsync()) {
+      requestWrite(context.awaitedOffset());
     }
     if (needsReconcile) {
       needsReconcile = false;
@@ -132,7 +137,7 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     reconcile(nowNs);
     pump();
-    lifecycle.checkFirstWrites(nowNs);
+
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
@@ -154,6 +159,7 @@ public final class AppendOnlyFile implements Durability {
         tasks.runningTask(),
         !lifecycle.errorState().isHealthy(),
         TimeUnit.NANOSECONDS.toMillis(nowNs));
+    writeMonitor.tick(tasks.runningWrite(), false, TimeUnit.NANOSECONDS.toMillis(nowNs));
     if (isHung() && !wasHung) {
       listener.warn("The disk of the AOF does not respond. Writes are refused until it does.");
       listener.onDurabilityLost();
@@ -164,20 +170,25 @@ public final class AppendOnlyFile implements Durability {
     return settings.refusesWhileHung && monitor.isHung(tasks.runningTask());
   }
 
+  /** Whether nothing could be written for seconds, as opposed to an fsync that is slow. */
+  public boolean areWritesBlocked() {
+    return !writeMonitor.health().isWorking();
+  }
+
   public DiskHealth diskHealth() {
     return settings.enabled ? monitor.health() : DiskHealth.OK;
   }
 
   private void reconcile(long nowNs) {
-    AofTask first = lifecycle.reconcile(tasks.isBusy(), nowNs);
+    AofTask first = lifecycle.reconcile(tasks, nowNs);
     if (first != null) {
       tasks.submit(first);
     }
   }
 
-  /** Submits the next task, if there is one and the disk is idle. */
+  /** Submits the next task, if there is one that can start. */
   private void pump() {
-    if (tasks.isBusy() || !writer.isOpen()) {
+    if (!tasks.canWrite() || !writer.isOpen()) {
       return;
     }
     long nowNs = context.nowNs();
@@ -187,9 +198,10 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     boolean timed = isTimed();
+    boolean isWriteWanted = writer.fsyncScheduler().isWriteWanted();
     AofTask task = tasks.next(timed, nowNs);
     if (task != null) {
-      submit(task);
+      submit(task, isWriteWanted);
       return;
     }
     long atNs = writer.nextTimeNs(timed);
@@ -198,10 +210,14 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
-  private void submit(AofTask task) {
-    boolean syncs = task instanceof AofTask.Write write && write.sync();
-    if (syncs && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
+  private void submit(AofTask task, boolean isWriteWanted) {
+    AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
+    if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
+    } else if (fsync == AofTask.Fsync.NONE && isWriteWanted && writeWaits.isDue()) {
+      // The disk thread starts sooner on the CPU that this thread frees, and need not wake it
+      // again.
+      writeWaits.ended(!tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
     } else {
       tasks.submit(task);
     }
@@ -239,6 +255,15 @@ public final class AppendOnlyFile implements Durability {
   public void requestSync(long offset) {
     writer.fsyncScheduler().requestSync(Math.min(offset, log.offset()));
     if (!tasks.isBusy() && writer.isOpen()) {
+      wake(0, SOON);
+    }
+  }
+
+  @Override
+  public void requestWrite(long offset) {
+    if (writer.fsyncScheduler().requestWrite(Math.min(offset, log.offset()))
+        && tasks.canWrite()
+        && lifecycle.isOn()) {
       wake(0, SOON);
     }
   }
@@ -285,19 +310,48 @@ public final class AppendOnlyFile implements Durability {
     return lifecycle.canSync();
   }
 
-  /** Whether every client's reply to a write must wait until the write is durable. */
-  public boolean holdsReplies() {
-    return settings.policy == FsyncPolicy.ALWAYS
-        && !settings.isForConfirmations
-        && settings.enabled
-        && isTimed()
-        && lifecycle.holdsReplies();
+  @Override
+  public long storedOffset() {
+    return lifecycle.isOn() ? lifecycle.confirmableOffset() : Long.MAX_VALUE;
   }
 
-  /** Whether the log must stop growing until the disk catches up (backpressure). */
+  /** Like {@link #storedOffset}, but it never falls while the file is in use. */
+  long writtenOffset() {
+    return lifecycle.isOn() ? lifecycle.storedOffset() : Long.MAX_VALUE;
+  }
+
+  /** Returns the replication ID that the files have at {@link #storedOffset}. */
+  public String storedId() {
+    return lifecycle.storedId();
+  }
+
+  /** Whether a reply to a write must wait for {@link #replyOffset}. */
+  public boolean
+      holdsReplies() { // Commands that change data are refused after a disk error, but a proxy must
+    // be able to connect.
+    return lifecycle.isOn() && writeRefusal() == null || awaitsFsync();
+  }
+
+  /** Returns the offset up to which this disk allows replies to writes. */
+  long replyOffset() {
+    return promisesFsync() ? durableOffset() : lifecycle.storedOffset();
+  }
+
+  /** Whether every client's reply to a write must wait until the write is durable. */
+  public boolean awaitsFsync() {
+    return promisesFsync() && settings.enabled && lifecycle.holdsReplies();
+  }
+
+  /**
+   * Whether the replies that are already held need an fsync, even if the file has been lost since.
+   */
+  boolean promisesFsync() {
+    return settings.policy == FsyncPolicy.ALWAYS && !settings.isForConfirmations && isTimed();
+  }
+
   @Override
-  public boolean holdsWrites() {
-    return writer.holdsWrites();
+  public boolean pausesReplication() {
+    return writer.mustRepeat() || writer.isOpen() && writer.fsyncScheduler().isBufferFull();
   }
 
   /** Whether clients' writes wait for the disk. After a disk error they are refused instead. */

@@ -16,8 +16,11 @@ final class DiskMonitor {
    */
   private static final long SLOW_MEMORY_MS = 30_000;
 
-  /** A task that takes this long marks the disk as failed. Writers are held from then on. */
-  private static final long FAILED_MS = 2_000;
+  /** A task that takes this long marks the disk as stalled. Writers are held from then on. */
+  private static final long STALLED_MS = 2_000;
+
+  /** A task that takes this long counts like an error. A blocked thread gets the same time. */
+  private static final long FAILED_MS = 10_000;
 
   /**
    * A task that takes this long marks the disk as hung. By then, the sentinels have moved the
@@ -50,6 +53,9 @@ final class DiskMonitor {
   DiskHealth health() {
     if (hasError || stalledMs >= FAILED_MS) {
       return DiskHealth.FAILED;
+    }
+    if (stalledMs >= STALLED_MS) {
+      return DiskHealth.STALLED;
     }
     return slowForMs > 0 ? DiskHealth.SLOW : DiskHealth.OK;
   }

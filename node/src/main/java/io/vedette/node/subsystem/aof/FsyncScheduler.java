@@ -5,10 +5,10 @@ package io.vedette.node.subsystem.aof;
  * written and fsynced offsets, and the age of the oldest pending byte.
  *
  * <p>With {@code always}, it writes and fsyncs as soon as the disk is free, and all pending writes
- * share one fsync (group commit). With {@code everysec}, it buffers for a millisecond or {@link
- * #COALESCE_BYTES}, and fsyncs early enough that a fast disk has every write within a second. Under
- * every policy, an explicit request for an offset triggers an immediate fsync. Does no I/O; times
- * are monotonic nanoseconds.
+ * share one fsync (group commit). With {@code everysec}, it writes at once what an acknowledgment
+ * waits for, buffers the rest for a millisecond or {@link #COALESCE_BYTES}, and fsyncs early enough
+ * that a fast disk has every write within a second. Under every policy, an explicit request for an
+ * offset triggers an immediate fsync. Does no I/O; times are monotonic nanoseconds.
  */
 final class FsyncScheduler {
   /** The number of buffered bytes that triggers a write. */
@@ -16,6 +16,9 @@ final class FsyncScheduler {
 
   /** The maximum time that bytes are buffered before a write. */
   static final long COALESCE_NS = 1_000_000;
+
+  /** The same during an fsync, after which one write can take all the bytes. */
+  private static final long COALESCE_DURING_SYNC_NS = 50_000_000;
 
   /** Age of the oldest unsynced byte at which {@code everysec} syncs. */
   static final long SYNC_AFTER_NS = 800_000_000;
@@ -43,6 +46,7 @@ final class FsyncScheduler {
   private long written;
   private long synced;
   private long wanted;
+  private long writeWanted;
   private long unwrittenSinceNs = NEVER;
   private long unsyncedSinceNs = NEVER;
   private boolean syncing;
@@ -55,6 +59,7 @@ final class FsyncScheduler {
     written = offset;
     synced = offset;
     wanted = offset;
+    writeWanted = offset;
     unwrittenSinceNs = NEVER;
     unsyncedSinceNs = NEVER;
     syncing = false;
@@ -91,13 +96,25 @@ final class FsyncScheduler {
     wanted = Math.max(wanted, offset);
   }
 
+  /** Returns whether the request is new, and needs another write. */
+  boolean requestWrite(long offset) {
+    boolean isNew = offset > Math.max(writeWanted, taken);
+    writeWanted = Math.max(writeWanted, offset);
+    return isNew;
+  }
+
+  /** Whether a requested write has not been submitted yet. */
+  boolean isWriteWanted() {
+    return writeWanted > taken;
+  }
+
   /** Whether a requested fsync has not completed yet. */
   boolean isWanted() {
     return wanted > synced;
   }
 
   /**
-   * Returns the next operation for an idle disk.
+   * Returns the next operation while no write is in flight.
    *
    * @param timed false while the fsync policy is suspended during a save
    */
@@ -106,15 +123,23 @@ final class FsyncScheduler {
     if (appended > taken) {
       boolean write =
           sync
-              || policy == FsyncPolicy.ALWAYS
+              || isWriteWanted()
+              || policy == FsyncPolicy.ALWAYS && !syncing
               || appended - taken >= COALESCE_BYTES
-              || nowNs - unwrittenSinceNs >= COALESCE_NS;
+              || nowNs - unwrittenSinceNs >= coalesceNs();
       return write ? Step.WRITE : Step.NOTHING;
     }
     return sync && written > synced ? Step.SYNC : Step.NOTHING;
   }
 
+  private long coalesceNs() {
+    return syncing ? COALESCE_DURING_SYNC_NS : COALESCE_NS;
+  }
+
   private boolean syncIsDue(FsyncPolicy policy, boolean timed, long nowNs) {
+    if (syncing) {
+      return false;
+    }
     if (wanted > synced) {
       return true;
     }
@@ -138,8 +163,8 @@ final class FsyncScheduler {
 
   /** Returns when {@link #next} must be called again without new events, or {@link #NEVER}. */
   long nextTimeNs(FsyncPolicy policy, boolean timed) {
-    long at = appended > taken ? unwrittenSinceNs + COALESCE_NS : NEVER;
-    if (timed && policy == FsyncPolicy.EVERYSEC && appended > synced) {
+    long at = appended > taken ? unwrittenSinceNs + coalesceNs() : NEVER;
+    if (!syncing && timed && policy == FsyncPolicy.EVERYSEC && appended > synced) {
       at = Math.min(at, unsyncedSinceNs + SYNC_AFTER_NS);
     }
     return at;
@@ -179,7 +204,11 @@ final class FsyncScheduler {
 
   /** Whether writers should wait for the disk. */
   boolean holdsWrites(FsyncPolicy policy, boolean timed, long nowNs) {
-    return appended - written > MAX_UNWRITTEN_BYTES || isLate(policy, timed, nowNs);
+    return isBufferFull() || isLate(policy, timed, nowNs);
+  }
+
+  boolean isBufferFull() {
+    return appended - written > MAX_UNWRITTEN_BYTES;
   }
 
   /** Whether an {@code everysec} fsync is overdue. */

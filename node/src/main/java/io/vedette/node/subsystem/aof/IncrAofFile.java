@@ -12,7 +12,8 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * Appends checksummed blocks to the open incremental AOF file. After a failed write, it truncates
- * the file to the last complete block. Confined to the disk thread.
+ * the file to the last complete block. One thread can append while another one fsyncs; the lock
+ * keeps a preallocation from overwriting a block.
  */
 final class IncrAofFile {
   private static final int BUFFER_BYTES = 256 * 1024;
@@ -30,7 +31,7 @@ final class IncrAofFile {
   private final AofPreallocator reserve;
 
   private AofBlock block;
-  private long wholeBytes;
+  private volatile long wholeBytes;
   private long syncNs;
   private long wholeOffset;
 
@@ -107,13 +108,13 @@ final class IncrAofFile {
   }
 
   /** Appends a block. A failure leaves the file unchanged. */
-  void append(AofTask.Write write) throws IOException {
+  synchronized void append(AofTask.Write write) throws IOException {
     if (mayHaveTornTail) {
       truncateToLastBlock();
     }
     try {
       long maxBytes = write.endOffset() - wholeOffset + MAX_LINES_BYTES;
-      if (!reserve.takes(wholeBytes, maxBytes, write.sync())) {
+      if (!reserve.takes(wholeBytes, maxBytes, write.syncs())) {
         reserve.giveUp(wholeBytes);
       }
       if (write.unixSeconds() >= 0) {
@@ -219,7 +220,7 @@ final class IncrAofFile {
   }
 
   /** Preallocates space. Call it when all data is fsynced and no task is waiting. */
-  void reserve() {
+  synchronized void reserve() {
     if (!mayHaveTornTail) {
       reserve.extend(wholeBytes);
     }

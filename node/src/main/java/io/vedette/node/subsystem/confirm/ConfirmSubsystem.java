@@ -286,7 +286,11 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     }
     held.advanceTime(passedMs);
     for (ConfirmedOffset each : thresholds) {
-      each.trackMissingReplicas(passedMs);
+      // The sentinels exclude a majority only for a waiting write, so the first one must not be
+      // refused.
+      boolean isUntried =
+          each.policy == ConfirmPolicy.IN_SYNC && hasEnoughCopies() && !held.isAwaited(each.policy);
+      each.trackMissingReplicas(isUntried ? 0 : passedMs);
       fallBackIfDue(each);
     }
     awaitHeldReplies();
@@ -321,8 +325,11 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   private long inSyncTimeoutMs() {
-    boolean hasEnoughCopies = replication.quorum().connectedReplicas() + 1 >= minInSyncCopies;
-    return timeoutMs + (hasEnoughCopies ? EXCLUSION_MS : RECONNECT_MS);
+    return timeoutMs + (hasEnoughCopies() ? EXCLUSION_MS : RECONNECT_MS);
+  }
+
+  private boolean hasEnoughCopies() {
+    return replication.quorum().connectedReplicas() + 1 >= minInSyncCopies;
   }
 
   /** Activates the fallback policy when it is due, and checks whether it is still needed. */
@@ -470,6 +477,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
             ? confirmed.lacksReplicas(timeoutMs) && confirmed.lacksReplicas(inSyncTimeoutMs())
                 || replication.quorum().size() < minInSyncCopies
             : confirmed.lacksReplicas(timeoutMs);
+    if (lacksReplicas) {
+      replication.quorum().markNeeded();
+    }
     return lacksReplicas ? Refusals.NO_REPLICAS : null;
   }
 

@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The methods block, and run only while the copy serves nothing: at its start and at its exit.
  */
-public final class CleanShutdownFile {
+final class CleanShutdownFile {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Path file;
 
-  public CleanShutdownFile(Path directory) {
+  CleanShutdownFile(Path directory) {
     this.file = directory.resolve("clean-shutdown");
   }
 

@@ -45,6 +45,32 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
+  public void serveCatchUp(Endpoint master) {
+    if (!replication.isReplica()) {
+      // A restarted copy has no role yet, and only a replica leaves its stream unchanged.
+      follow(master, dataEpoch());
+    }
+    replication.cutLink();
+    replication.requests().serveWithoutMaster();
+  }
+
+  @Override
+  public void catchUpFrom(Endpoint source) {
+
+    replication.catchUpFrom(source, clock.monotonicMs());
+  }
+
+  @Override
+  public boolean isCatchingUp() {
+    return replication.replicaRole().isCatchingUp();
+  }
+
+  @Override
+  public boolean isReplicating() {
+    return replication.replicaRole().isReplicating(clock.monotonicMs());
+  }
+
+  @Override
   public void discardData(boolean mayBeUnique) {
     replication.discardData(mayBeUnique);
   }

@@ -18,6 +18,7 @@ import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import java.util.ArrayList;
@@ -46,6 +47,8 @@ public final class ConditionReporter implements Subsystem {
   private final BooleanSupplier savesAtShutdown;
   private final IsolationDetector isolation = new IsolationDetector();
   private Retention retention = Retention.CACHE;
+  private boolean hasStalledAsMaster;
+  private FeatureLevel level = FeatureLevel.RELEASE_0_6;
 
   /** Null until a topology names the shard. */
   private Shard shard;
@@ -75,7 +78,8 @@ public final class ConditionReporter implements Subsystem {
   }
 
   /** Applies the shard's voters from a new topology. The copy has already taken its role. */
-  void follow(Shard newShard, boolean isMaster) {
+  void follow(Shard newShard, boolean isMaster, FeatureLevel newLevel) {
+    level = newLevel;
     Shard before = shard;
     shard = newShard;
     if (!isMaster) {
@@ -148,7 +152,7 @@ public final class ConditionReporter implements Subsystem {
     }
     return new CopyCondition(
         retention,
-        diskHealth(),
+        reportedDiskHealth(),
         isLoading,
         isolation.isIsolated(),
         voterChange != null && voterChange.isComplete(),
@@ -173,6 +177,23 @@ public final class ConditionReporter implements Subsystem {
     return nodes;
   }
 
+  private DiskHealth reportedDiskHealth() {
+    DiskHealth health = diskHealth();
+    hasStalledAsMaster =
+        health == DiskHealth.STALLED && (hasStalledAsMaster || !replication.isReplica());
+    if (health != DiskHealth.STALLED) {
+      return health;
+    }
+    if (replication.isReplica() && hasStalledAsMaster && aof.areWritesBlocked()) {
+      // The successor would wait for the same disk that has caused the handover.
+      return DiskHealth.FAILED;
+    }
+    if (level.isAtLeast(FeatureLevel.RELEASE_0_7)) {
+      return health;
+    }
+    return replication.isReplica() ? DiskHealth.SLOW : DiskHealth.FAILED;
+  }
+
   private DiskHealth diskHealth() {
     if (saver.writeRefusal() != null) {
       return DiskHealth.FAILED;
@@ -184,7 +205,7 @@ public final class ConditionReporter implements Subsystem {
   @Override
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
-      out.flag("disk_failed", diskHealth() == DiskHealth.FAILED);
+      out.flag("disk_failed", !diskHealth().isWorking());
     } else if (section == InfoSection.CLIENTS) {
       out.flag("confirm_master_alone", inSync != null && shard.voters().isMasterAlone());
     }

@@ -6,14 +6,12 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
-import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Published;
-import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
@@ -32,7 +30,6 @@ import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
 import java.util.List;
@@ -63,7 +60,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
   private final ConditionReporter conditions;
-  private final CleanShutdownFile cleanShutdown;
+  private final RestartRecords restarts;
   private final ProxySubscribers subscribers;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
@@ -101,7 +98,7 @@ public final class ControlSubsystem implements Subsystem {
       ReplicationSubsystem replicationSubsystem,
       ConfirmSubsystem confirm,
       ConditionReporter conditions,
-      CleanShutdownFile cleanShutdown,
+      RestartRecords restarts,
       ProxySubscribers subscribers,
       AccessSubsystem access,
       UserReplication shared,
@@ -111,7 +108,7 @@ public final class ControlSubsystem implements Subsystem {
     this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
     this.conditions = conditions;
-    this.cleanShutdown = cleanShutdown;
+    this.restarts = restarts;
     this.subscribers = subscribers;
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
@@ -171,7 +168,11 @@ public final class ControlSubsystem implements Subsystem {
     ProxyHandlers.register(copy.commands(), control, replication, waits, subscribers, clock);
     ProxyWaits.register(copy, replication);
     confirm.enableProxyNotifications();
-    replicationSubsystem.onSynced(control::onSynced);
+    replicationSubsystem.onSynced(
+        () -> {
+          control.onSynced();
+          restarts.update();
+        });
     replication.addListener(
         new ReplicationListener() {
           @Override
@@ -182,19 +183,14 @@ public final class ControlSubsystem implements Subsystem {
           @Override
           public void onDataReloaded() {
             control.onDataReloaded();
+            restarts.update();
           }
         });
   }
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    // A copy that was retired while it loaded acknowledges no writes, so the clean shutdown file
-    // stays valid.
-    long predecessor =
-        control.isRetired()
-            ? ReplicationProgress.NO_PREDECESSOR
-            : cleanShutdown.take(data.map(RecoveredState::history));
-    data.ifPresent(read -> control.onRecovered(read.epoch(), predecessor));
+    restarts.onStart(control, data);
     takeDeferred();
   }
 
@@ -223,17 +219,7 @@ public final class ControlSubsystem implements Subsystem {
   @Override
   public void retire() {
     control.retire();
-    if (conditions.condition().retention() == Retention.DISK) {
-      control
-          .dataHolder()
-          .ifPresent(
-              holder ->
-                  cleanShutdown.write(
-                      holder,
-                      replication.history().id(),
-                      replication.writtenOffset(),
-                      replication.offset()));
-    }
+    restarts.onRetired(conditions.condition().retention());
   }
 
   // ---- sentinel messages
@@ -323,9 +309,13 @@ public final class ControlSubsystem implements Subsystem {
         boolean changed =
             control.onTopology(update.topology(), clock.leaseMs())
                 || wasRelay != replication.isRelay();
+        restarts.onTopology(update.topology());
         replication.settings().acknowledgesAll = !control.site().role().ownsStreams();
         boolean isMaster = control.role() == CopyRole.MASTER;
-        control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
+        control
+            .shard()
+            .ifPresent(
+                shard -> conditions.follow(shard, isMaster, update.topology().featureLevel()));
         OptionalLong masterEpoch =
             isMaster ? OptionalLong.of(control.epoch()) : OptionalLong.empty();
         subscribers.onTopology(update.topology(), control.shardName(), masterEpoch, dataEpoch);
@@ -389,7 +379,7 @@ public final class ControlSubsystem implements Subsystem {
         && delayedHandovers.tryDelay(
             fence.epoch(),
             copy.held().holdsMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
-                && conditions.condition().disk() != DiskHealth.FAILED);
+                && conditions.condition().disk().isWorking());
   }
 
   private boolean isDataInconsistent() {

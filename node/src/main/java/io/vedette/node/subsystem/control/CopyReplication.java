@@ -21,6 +21,21 @@ public interface CopyReplication {
   /** Disconnects from the master, and does not reconnect until told to follow one. */
   void cutLink();
 
+  /** Disconnects from the shard's master, and serves the data to a copy that catches up. */
+  void serveCatchUp(Endpoint master);
+
+  /**
+   * Replicates from a fenced copy, without confirming any write, until the role changes or the link
+   * is cut.
+   */
+  void catchUpFrom(Endpoint source);
+
+  /** Whether the link belongs to {@link #catchUpFrom}. */
+  boolean isCatchingUp();
+
+  /** Whether a replica is loading a snapshot or has just received data. */
+  boolean isReplicating();
+
   /**
    * Stops following any master and deletes the data.
    *

@@ -7,7 +7,6 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
-import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.AssignedRole.Master;
 import io.vedette.node.subsystem.control.AssignedRole.Replica;
@@ -15,11 +14,13 @@ import io.vedette.node.subsystem.control.AssignedRole.Unassigned;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.topology.Voters;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,7 +57,7 @@ public final class CopyRoleController {
   private final Lease lease;
   private final HeartbeatResponder responder;
 
-  private final DataCompleteness data = new DataCompleteness();
+  private final DataCompleteness data;
   private final SiteGuard site = new SiteGuard();
 
   private AssignedRole role = AssignedRole.OUTSIDE;
@@ -92,6 +93,7 @@ public final class CopyRoleController {
     this.shardName = shardName;
     this.node = node;
     this.incarnation = incarnation;
+    this.data = new DataCompleteness(incarnation);
     this.runId = runId;
     this.replication = replication;
     this.lease = new Lease(sentinels);
@@ -168,6 +170,9 @@ public final class CopyRoleController {
     if (shard != null && shard.copy(node).isEmpty()) {
       return leaveShard(topology, shard);
     }
+    if (shard != null) {
+      data.onRecorded(shard.voters().current().getOrDefault(node, Voters.NO_PROCESS));
+    }
     if (shard == null || shard.epoch() < promisedEpoch) {
       return false;
     }
@@ -215,7 +220,7 @@ public final class CopyRoleController {
       return;
     }
     transitionTo(new Master(shard.epoch(), nowMs + FIRST_LEASE_MS));
-    data.onSynced(shard.epoch());
+    data.onSynced(shard.epoch(), replication.appliedOffset());
     lease.appoint(shard.epoch());
     if (site.role().ownsStreams()) {
       replication.becomeMaster(shard.epoch());
@@ -255,7 +260,7 @@ public final class CopyRoleController {
   public void retire() {
     retired = true;
     lease.revoke();
-    if (role instanceof Replica) {
+    if (!(role instanceof Master)) {
       replication.cutLink();
     }
   }
@@ -266,14 +271,27 @@ public final class CopyRoleController {
 
   /** Returns the incarnation of the last process whose data this copy has in full, if any. */
   OptionalLong dataHolder() {
-    return data.holder(incarnation);
+    return data.holder();
+  }
+
+  /** See {@link DataCompleteness#holders}. */
+  List<Long> dataHolders(long storedOffset) {
+    return data.holders(storedOffset);
+  }
+
+  boolean awaitsRecording() {
+    return data.awaitsRecording();
   }
 
   /**
    * Called when this replica has all the data that the master had when the link was established.
    */
   public void onSynced() {
-    data.onSynced(replication.dataEpoch());
+    if (replication.isCatchingUp()) {
+      data.onCaughtUp();
+      return;
+    }
+    data.onSynced(replication.dataEpoch(), replication.appliedOffset());
     setCaughtUp(true);
   }
 
@@ -310,10 +328,10 @@ public final class CopyRoleController {
    * acknowledged may be missing, so the copy does not count as intact. Masters of older epochs are
    * no longer followed, so that their data cannot replace the recovered data.
    *
-   * @param predecessor see {@link ReplicationProgress#predecessor}
+   * @param predecessors see {@link DataCompleteness#onRecovered}
    */
-  public void onRecovered(long epoch, long predecessor) {
-    data.onRecovered(predecessor);
+  public void onRecovered(long epoch, List<Long> predecessors) {
+    data.onRecovered(predecessors);
     promisedEpoch = Math.max(promisedEpoch, epoch);
   }
 
@@ -339,7 +357,7 @@ public final class CopyRoleController {
         promisedEpoch,
         known,
         data.progressOf(replication),
-        role instanceof Master || replication.isLinkUp(),
+        role instanceof Master || replication.isLinkUp() && !replication.isCatchingUp(),
         role instanceof Replica ? replication.linkDownMs() : 0,
         role instanceof Replica replica ? Optional.of(replica.master()) : Optional.empty(),
         priority,
@@ -352,8 +370,8 @@ public final class CopyRoleController {
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
-      if (role instanceof Replica && role.epoch() < promisedEpoch && !fence.handover()) {
-        replication.cutLink();
+      if (!(role instanceof Master) && role.epoch() < promisedEpoch && !fence.handover()) {
+        leaveMaster(fence.source());
       }
     }
     return new FenceAck(
@@ -366,6 +384,26 @@ public final class CopyRoleController {
         role(),
         data.progressOf(replication),
         priority);
+  }
+
+  private void leaveMaster(Optional<Fence.Source> source) {
+    Optional<CopyLocation> location =
+        source.flatMap(it -> knownShard.flatMap(shard -> shard.copy(it.node())));
+    if (location.isEmpty() || retired) {
+      // A full resync can take longer than one election.
+      if (!replication.isCatchingUp() || !replication.isReplicating()) {
+        replication.cutLink();
+      }
+    } else if (!location.get().node().equals(node)) {
+      if (!replication.isCatchingUp()) {
+        data.onCatchUpStarted();
+      }
+      replication.catchUpFrom(location.get().endpoint());
+    } else if (source.get().incarnation() == incarnation) {
+      replication.serveCatchUp(knownShard.orElseThrow().masterCopy().endpoint());
+    } else {
+      replication.cutLink();
+    }
   }
 
   /**

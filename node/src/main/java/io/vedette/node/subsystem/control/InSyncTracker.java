@@ -19,6 +19,9 @@ final class InSyncTracker {
   /** The time that replicas have to connect to a new master, unless a client needs them earlier. */
   private static final long CONNECT_MS = 1_500;
 
+  /** How long a write counts as waiting after it was last seen. Callers retry within this time. */
+  private static final long WAITING_MS = 1_500;
+
   private static final long MAX_TICK_MS = 200;
 
   private final Replication replication;
@@ -27,6 +30,7 @@ final class InSyncTracker {
   private final long startOffset;
   private final long startMs;
   private long tickedMs;
+  private long waitingUntilMs;
 
   InSyncTracker(Replication replication, ConfirmSubsystem confirm, long nowMs) {
     this.replication = replication;
@@ -44,6 +48,7 @@ final class InSyncTracker {
             || nowMs - startMs >= CONNECT_MS;
     long passedMs = isNeeded ? Math.min(nowMs - tickedMs, MAX_TICK_MS) : 0;
     tickedMs = nowMs;
+    waitingUntilMs = replication.quorum().takeNeeded() ? nowMs + WAITING_MS : waitingUntilMs;
     // Keep tracking while any copy is out of sync, even if the operator has switched to another
     // policy, so that the copy can become a voter again.
     if (confirm.minInSyncCopies() == 0 && shard.voters().outOfSync().isEmpty()) {
@@ -63,14 +68,14 @@ final class InSyncTracker {
     }
   }
 
-  /** Whether every tracked replica is connected and acknowledges in time. */
+  /** Whether every tracked replica is connected and acknowledges in time, and no write waits. */
   boolean isIdle() {
     for (ReplicaLagDetector detector : detectors.values()) {
       if (!detector.isCaughtUp()) {
         return false;
       }
     }
-    return true;
+    return tickedMs >= waitingUntilMs;
   }
 
   /**
@@ -94,7 +99,8 @@ final class InSyncTracker {
         : new InSyncReport(
             confirm.minInSyncCopies(),
             nodes(ReplicaLagDetector::isLagging),
-            nodes(ReplicaLagDetector::isCaughtUp));
+            nodes(ReplicaLagDetector::isCaughtUp),
+            tickedMs < waitingUntilMs);
   }
 
   private List<String> nodes(Predicate<ReplicaLagDetector> test) {

@@ -53,6 +53,11 @@ public final class CutSubsystem implements Subsystem {
   private final BooleanSupplier isSnapshotInProgress;
   private TopologyVersion version = Topology.none().version();
 
+  /** The highest offset that a majority has held in {@link #confirmedEpoch}. */
+  private long confirmedOffset;
+
+  private long confirmedEpoch = -1;
+
   public CutSubsystem(
       ShardCopyContext copy,
       CutHolds holds,
@@ -120,9 +125,21 @@ public final class CutSubsystem implements Subsystem {
    * request, which would itself extend the stream.
    */
   private long confirmedOffset() {
-    return confirmation.writePolicy(null).countsCopies()
-        ? Math.min(replication.offset(), replication.quorum().heldOffset(ConfirmPolicy.IN_SYNC))
-        : replication.offset();
+    if (!confirmation.writePolicy(null).countsCopies()) {
+      return replication.offset();
+    }
+    long heldOffset =
+        Math.min(replication.offset(), replication.quorum().heldOffset(ConfirmPolicy.IN_SYNC));
+    confirmedOffset =
+        confirmedEpoch == replication.epoch() ? Math.max(confirmedOffset, heldOffset) : heldOffset;
+    confirmedEpoch = replication.epoch();
+    if (confirmedOffset < replication.offset()
+        && !replication
+            .quorum()
+            .hasEnoughReplicas(ConfirmPolicy.IN_SYNC, copy.clock().monotonicMs())) {
+      replication.quorum().markNeeded();
+    }
+    return confirmedOffset;
   }
 
   private void begin(long session, long limitMs) {

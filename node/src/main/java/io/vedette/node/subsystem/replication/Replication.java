@@ -302,18 +302,33 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
    */
   @Override
   public void follow(Endpoint endpoint, long inEpoch, long nowMs) {
-    if (replicaRole.alreadyFollows(endpoint) && inEpoch == epoch()) {
-      return;
+    if (replicaRole.isCatchingUp() || !replicaRole.alreadyFollows(endpoint) || inEpoch != epoch()) {
+      startFollowing(new MasterView(endpoint, nowMs), inEpoch);
     }
+  }
+
+  /**
+   * Replicates from a fenced copy whose data is at least of this copy's epoch, but confirms
+   * nothing.
+   */
+  public void catchUpFrom(Endpoint source, long nowMs) {
+    if (!replicaRole.isCatchingUp() || !replicaRole.alreadyFollows(source)) {
+      MasterView view = new MasterView(source, nowMs);
+      view.markFenced();
+      startFollowing(view, history.epoch());
+    }
+  }
+
+  private void startFollowing(MasterView master, long inEpoch) {
     state.setEpoch(inEpoch);
     state.setAwaitsRole(false);
     if (!isReplica()) {
       log.endTransaction();
       keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     }
-    port.logInfo("Replicating from master " + endpoint);
-    onRoleChanged(Optional.of(endpoint));
-    replicaRole.startFollowing(endpoint, nowMs);
+    port.logInfo("Replicating from master " + master.endpoint());
+    onRoleChanged(Optional.of(master.endpoint()));
+    replicaRole.startFollowing(master);
   }
 
   /**
@@ -440,6 +455,15 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   public void onDurabilityChanged(long nowMs) {
     if (isReplica()) {
       replicaRole.onFsynced(durableOffset(), nowMs);
+    } else {
+      waits.recheck(nowMs);
+    }
+  }
+
+  @Override
+  public void onStored(long nowMs) {
+    if (isReplica()) {
+      replicaRole.onStored(nowMs);
     } else {
       waits.recheck(nowMs);
     }

@@ -89,6 +89,9 @@ public final class SiteSubsystem implements Subsystem {
     boolean isDurable =
         replication.waits().isMet(new OffsetCondition.MajorityDurable(), offset)
             && replication.quorum().isMajority(ReplicaProgress::hasAcknowledged);
+    if (!isDurable) {
+      replication.quorum().markNeeded();
+    }
     out.array(2);
     out.bulk(replication.history().path(offset));
     out.integer(isDurable ? 1 : 0);

@@ -345,7 +345,11 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    */
   private boolean isReplicaLagLow() {
     long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
-    return held >= replication.offset() - MAX_BEHIND_BYTES;
+    boolean isLow = held >= replication.offset() - MAX_BEHIND_BYTES;
+    if (!isLow) {
+      replication.quorum().markNeeded();
+    }
+    return isLow;
   }
 
   @Override

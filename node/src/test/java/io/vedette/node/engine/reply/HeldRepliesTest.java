@@ -20,12 +20,12 @@ class HeldRepliesTest {
     hold(first, "a", 10);
     hold(second, "b", 20);
     hold(first, "c", 30);
-    held.onDurable(9);
+    held.onStored(9);
     assertThat(first.sent).isEmpty();
-    held.onDurable(20);
+    held.onStored(20);
     assertThat(first.sent).isEqualTo("a");
     assertThat(second.sent).isEqualTo("b");
-    held.onDurable(30);
+    held.onStored(30);
     assertThat(first.sent).isEqualTo("ac");
     assertThat(held.size()).isZero();
   }
@@ -38,10 +38,10 @@ class HeldRepliesTest {
     hold(peer, "b", 20);
     send(peer, "late");
     peer.client.session().socket().close();
-    held.onDurable(10);
+    held.onStored(10);
     assertThat(peer.sent).isEqualTo("aread");
     assertThat(peer.closed).isFalse();
-    held.onDurable(20);
+    held.onStored(20);
     assertThat(peer.sent).isEqualTo("areadblate");
     assertThat(peer.closed).isTrue();
   }
@@ -50,14 +50,14 @@ class HeldRepliesTest {
   void lostWritesAreNotRevealed() {
     TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
-    held.drop();
-    held.onDurable(10);
+    held.drop(true);
+    held.onStored(10);
     assertThat(peer.sent).isEmpty();
     assertThat(peer.aborted).isTrue();
     TestPeer leaseless = new TestPeer(2, "here");
     hold(leaseless, "a", 20);
     mayAcknowledge = false;
-    held.onDurable(20);
+    held.onStored(20);
     assertThat(leaseless.sent).isEmpty();
     assertThat(leaseless.aborted).isTrue();
   }
@@ -121,7 +121,7 @@ class HeldRepliesTest {
     assertThat(peer.client.session().socket().isWritable()).isFalse();
     assertThat(peer.client.session().socket().hasOutputCapacity()).isFalse();
     assertThat(peer.client.session().socket().outputBytes()).isEqualTo(large.length);
-    held.onDurable(10);
+    held.onStored(10);
     assertThat(peer.client.session().socket().isWritable()).isTrue();
     assertThat(peer.client.session().socket().hasOutputCapacity()).isTrue();
   }

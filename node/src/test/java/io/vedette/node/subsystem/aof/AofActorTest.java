@@ -43,7 +43,8 @@ class AofActorTest {
     TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
     try (InputStream reader = Files.newInputStream(old)) {
       assertThat(reader.read()).isZero();
-      kit.spawn(AofActor.create(directory, NAME, shard.getRef()::tell, new DiskWait()))
+      kit.spawn(
+              AofActor.create(new AofFiles(directory, NAME), shard.getRef()::tell, new DiskWait()))
           .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
       assertThat(shard.receiveMessage().failure()).isNull();
       await().until(() -> !Files.exists(old));
@@ -57,7 +58,8 @@ class AofActorTest {
     Path obstacle = Files.createFile(directory.resolve("appendonlydir"));
     TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
     ActorRef<AofActor.Message> actor =
-        kit.spawn(AofActor.create(obstacle, NAME, shard.getRef()::tell, new DiskWait()));
+        kit.spawn(
+            AofActor.create(new AofFiles(obstacle, NAME), shard.getRef()::tell, new DiskWait()));
     actor.tell(new AofActor.Work(1, new AofTask.Prepare(), false));
     assertThat(shard.receiveMessage().failure()).contains("appendonlydir");
     Files.delete(obstacle);
@@ -76,7 +78,8 @@ class AofActorTest {
           }
         };
     ActorRef<AofActor.Message> actor =
-        kit.spawn(AofActor.create(directory, NAME, failsAfterFirstResult, new DiskWait()));
+        kit.spawn(
+            AofActor.create(new AofFiles(directory, NAME), failsAfterFirstResult, new DiskWait()));
     AofManifest manifest = AofManifest.empty().withNextIncrement(NAME);
     AofAnnotation.History head =
         new AofAnnotation.History("a".repeat(40), 0, AofAnnotation.NO_ID, -1, 1, 0);

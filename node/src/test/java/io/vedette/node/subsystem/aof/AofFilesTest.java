@@ -226,7 +226,13 @@ class AofFilesTest {
     stream.writeBytes(bytes);
     AofTask.Piece first = new AofTask.Piece(null, bytes, 0, 5);
     AofTask.Piece second = new AofTask.Piece(null, bytes, 5, bytes.length - 5);
-    AofTask.Write task = new AofTask.Write(null, -1, List.of(first, second), stream.size(), sync);
+    AofTask.Write task =
+        new AofTask.Write(
+            null,
+            -1,
+            List.of(first, second),
+            stream.size(),
+            sync ? AofTask.Fsync.INLINE : AofTask.Fsync.NONE);
     run(task);
     files.prepareNext(task);
   }

@@ -8,15 +8,17 @@ import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates random sequences of writes, disk results, failures and setting changes. It checks four
- * invariants: data reported as durable survives a power loss; a power loss leaves a prefix of the
- * stream; replies are sent in order, and never after the file that they depend on was lost; and
- * everything becomes durable once the disk recovers.
+ * Simulates random sequences of writes, disk results, failures and setting changes. It checks five
+ * invariants: data reported as stored survives a crash of the process; data reported as durable
+ * survives a power loss; a power loss leaves a prefix of the stream; replies are sent in order, and
+ * never after the file that they depend on was lost; and everything becomes durable once the disk
+ * recovers.
  */
 class AppendOnlyFileSimTest {
   private static final int SEEDS = 250;
@@ -68,6 +70,10 @@ class AppendOnlyFileSimTest {
     private boolean foreignSnapshot;
     private int histories = 1;
     private int sickPercent;
+
+    /** The end of the log when the file became complete. */
+    private long completeFrom = -1;
+
     private long lastDurable = -1;
     private long releasedUpTo = -1;
     private int durableCalls;
@@ -107,7 +113,7 @@ class AppendOnlyFileSimTest {
       assertThat(aof.durableOffset()).as("in the end").isEqualTo(log.offset());
       assertThat(held).isEmpty();
       assertThat(aof.writeRefusal()).isNull();
-      assertThat(aof.holdsWrites()).isFalse();
+      assertThat(aof.holdsClients()).isFalse();
     }
 
     private void step() {
@@ -157,20 +163,20 @@ class AppendOnlyFileSimTest {
 
     /** Submits a client's batch, which is refused, delayed by the disk or executed. */
     private void write(int bytes) {
-      if (aof.writeRefusal() != null || aof.holdsWrites()) {
+      if (aof.writeRefusal() != null || aof.writer().holdsWrites()) {
         return;
       }
       byte[] command = new byte[bytes];
       random.nextBytes(command);
       log.appendRaw(command, 0, bytes);
       stream.writeBytes(command);
-      if (aof.holdsReplies()) {
+      if (aof.awaitsFsync()) {
         held.add(log.offset());
       }
     }
 
     private void answer() {
-      Submitted next = submitted.poll();
+      Submitted next = random.nextBoolean() ? submitted.pollFirst() : submitted.pollLast();
       if (next == null) {
         return;
       }
@@ -178,7 +184,11 @@ class AppendOnlyFileSimTest {
       if (random.nextInt(100) < sickPercent) {
         fate = random.nextBoolean() ? FakeAofDisk.Fate.CANNOT_WRITE : FakeAofDisk.Fate.CANNOT_SYNC;
       }
-      aof.done(disk.run(next.chain, next.task, fate));
+      AofTaskResult result = disk.run(next.chain, next.task, fate);
+      if (result.separateSync() != null) {
+        submit(next.chain, result.separateSync());
+      }
+      aof.done(result);
     }
 
     private void finishSnapshot(boolean well) {
@@ -207,7 +217,15 @@ class AppendOnlyFileSimTest {
         byte[] expected = Arrays.copyOfRange(stream.toByteArray(), at, at + safe.length);
         assertThat(safe).as("what a power cut leaves").isEqualTo(expected);
       }
-      assertThat(submitted.size()).as("tasks in flight").isLessThanOrEqualTo(1);
+      List<AofTask> tasks = submitted.stream().map(Submitted::task).toList();
+      if (tasks.size() > 1) {
+        assertThat(tasks)
+            .as("tasks in flight")
+            .satisfiesExactlyInAnyOrder(
+                task -> assertThat(task.syncs()).isFalse(),
+                task ->
+                    assertThat(task).isInstanceOfAny(AofTask.Sync.class, AofTask.Install.class));
+      }
     }
 
     // ---- port
@@ -240,6 +258,29 @@ class AppendOnlyFileSimTest {
         assertThat(released).isGreaterThanOrEqualTo(releasedUpTo);
         releasedUpTo = released;
       }
+    }
+
+    @Override
+    public void onStored() {
+      if (aof.promisesFsync()) {
+        assertThat(aof.replyOffset())
+            .as("replies under always")
+            .isLessThanOrEqualTo(aof.durableOffset());
+      }
+      if (!aof.isManifestCommitted()) {
+        completeFrom = -1;
+      } else if (completeFrom < 0) {
+        completeFrom = log.offset();
+      } else {
+        assertThat(aof.storedOffset())
+            .as("stored")
+            .isLessThanOrEqualTo(Math.max(completeFrom, disk.writtenOffset()));
+      }
+    }
+
+    @Override
+    public long awaitedOffset() {
+      return random.nextBoolean() ? log.offset() : 0;
     }
 
     @Override

@@ -13,16 +13,20 @@ class DiskMonitorTest {
   private long nowMs;
 
   @Test
-  void aTaskThatNeverFinishesMarksTheDiskSlowThenFailedThenHung() {
+  void aTaskThatNeverFinishesMarksTheDiskSlowThenStalledThenHungThenFailed() {
     run(1, 1_000);
     assertThat(monitor.health()).isEqualTo(DiskHealth.SLOW);
     run(1, 2_000);
-    assertThat(monitor.health()).isEqualTo(DiskHealth.FAILED);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.STALLED);
     assertThat(monitor.isHung(1)).isFalse();
     run(1, 2_000);
     assertThat(monitor.isHung(1)).isTrue();
     assertThat(monitor.isHung(2)).isFalse();
     assertThat(monitor.isHung(IDLE)).isFalse();
+    run(1, 4_500);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.STALLED);
+    run(1, 1_000);
+    assertThat(monitor.health()).isEqualTo(DiskHealth.FAILED);
   }
 
   @Test

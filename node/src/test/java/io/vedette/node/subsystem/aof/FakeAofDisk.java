@@ -46,7 +46,7 @@ final class FakeAofDisk {
 
   AofTaskResult run(long chain, AofTask task, Fate fate) {
     boolean writes = !(task instanceof AofTask.Sync);
-    boolean syncs = !(task instanceof AofTask.Write write) || write.sync();
+    boolean syncs = !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
     if (fate == Fate.CANNOT_WRITE && writes) {
       return new AofTaskResult(
           chain, task, "No space left on device", false, 0, size(), activeManifest);
@@ -71,7 +71,7 @@ final class FakeAofDisk {
     switch (task) {
       case AofTask.Write write -> {
         write(write);
-        if (write.sync()) {
+        if (write.fsync() == AofTask.Fsync.INLINE) {
           open.sync();
         }
       }
@@ -152,5 +152,13 @@ final class FakeAofDisk {
   /** Returns the names of the files that are loaded at startup. */
   List<String> loaded() {
     return new ArrayList<>(activeManifest.toLoad().stream().map(AofFile::name).toList());
+  }
+
+  /**
+   * Returns the offset that would survive a crash of the process; -1 if there is no active base
+   * file.
+   */
+  long writtenOffset() {
+    return activeManifest.lastIncrement().map(file -> end(increments.get(file.name()))).orElse(-1L);
   }
 }

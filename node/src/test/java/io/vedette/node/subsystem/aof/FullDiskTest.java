@@ -39,12 +39,12 @@ class FullDiskTest {
       run(100);
     }
     // The replication stream is paused, because it would otherwise fill the memory.
-    assertThat(aof.holdsWrites()).isTrue();
+    assertThat(aof.pausesReplication()).isTrue();
     fate = FakeAofDisk.Fate.SUCCEEDS;
     run(1000);
     assertThat(aof.writeRefusal()).isNull();
     assertThat(aof.holdsClients()).isFalse();
-    assertThat(aof.holdsWrites()).isFalse();
+    assertThat(aof.pausesReplication()).isFalse();
     assertThat(aof.durableOffset()).isEqualTo(log.offset());
   }
 
@@ -62,13 +62,12 @@ class FullDiskTest {
 
   /** Until the first file exists, a crash would lose all writes, however old. */
   @Test
-  void aSlowFirstFileCausesBackpressure() {
+  void writesWaitForTheFirstFile() {
     settings.enabled = true;
     settings.policy = FsyncPolicy.EVERYSEC;
     aof.start();
-    write();
     for (int i = 0; i < 30; i++) {
-      assertThat(aof.holdsClients()).as("after %d ms", 100 * i).isEqualTo(i > 21);
+      assertThat(aof.holdsClients()).as("after %d ms", 100 * i).isTrue();
       around.nowNs += STEP_NS;
       aof.tick();
     }
@@ -154,6 +153,16 @@ class FullDiskTest {
     @Override
     public void onDurable(long offset) {
       assertThat(offset).isLessThanOrEqualTo(disk.safeOffset());
+    }
+
+    @Override
+    public void onStored() {
+      // These tests check only what is durable.
+    }
+
+    @Override
+    public long awaitedOffset() {
+      return 0;
     }
 
     @Override

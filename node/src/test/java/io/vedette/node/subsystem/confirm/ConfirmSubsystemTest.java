@@ -149,14 +149,20 @@ class ConfirmSubsystemTest {
     vote(fiveVoters());
     confirm("in-sync");
     after(10_000);
-    assertThat(rig.confirm.writeRefusal(null)).isNull();
-    for (long silentMs = 0; silentMs < 14_500; silentMs += TICK_MS) {
-      rig.nowMs += TICK_MS;
-      rig.tick();
-    }
+    passInSilence(14_500);
+    assertThat(rig.confirm.writeRefusal(null)).as("the write that asks for an exclusion").isNull();
+    client.send("SET k a");
+    passInSilence(12_500);
     assertThat(rig.confirm.writeRefusal(null).reply()).startsWith("NOREPLICAS");
     after(TICK_MS);
     assertThat(rig.confirm.writeRefusal(null)).isNull();
+  }
+
+  private void passInSilence(long durationMs) {
+    for (long silentMs = 0; silentMs < durationMs; silentMs += TICK_MS) {
+      rig.nowMs += TICK_MS;
+      rig.tick();
+    }
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicaReport;
-import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -50,7 +49,7 @@ class CopyRoleControllerTest {
   @Test
   void aReplicaHasItsSlotDataOnlyWhileDataAndTopologyEpochsMatch() {
     dataEpoch = 5;
-    copy.onRecovered(5, ReplicationProgress.NO_PREDECESSOR);
+    copy.onRecovered(5, List.of());
     copy.onTopology(appointing("node-2", 5), 0);
     assertThat(copy.hasDataOfOwnSlots()).as("recovered files may lack keys").isFalse();
     copy.onSynced();
@@ -247,6 +246,26 @@ class CopyRoleControllerTest {
 
   /** A fake that records its calls. */
   private final class Told implements CopyReplication {
+    @Override
+    public void serveCatchUp(Endpoint master) {
+      told.add("serve");
+    }
+
+    @Override
+    public void catchUpFrom(Endpoint source) {
+      told.add("catch up from " + source);
+    }
+
+    @Override
+    public boolean isCatchingUp() {
+      return false;
+    }
+
+    @Override
+    public boolean isReplicating() {
+      return false;
+    }
+
     @Override
     public void becomeMaster(long epoch) {
       told.add("master " + epoch);

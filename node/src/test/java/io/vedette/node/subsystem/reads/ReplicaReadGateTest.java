@@ -35,7 +35,12 @@ class ReplicaReadGateTest {
             Proxy.newProxyInstance(
                 CopyReplication.class.getClassLoader(),
                 new Class<?>[] {CopyReplication.class},
-                (_, method, _) -> method.getName().equals("dataEpoch") ? 1L : null);
+                (_, method, _) ->
+                    switch (method.getName()) {
+                      case "dataEpoch", "appliedOffset" -> 1L;
+                      case "isCatchingUp" -> false;
+                      default -> null;
+                    });
     CopyRoleController control =
         new CopyRoleController(
             new Endpoint("b", 2), "shard-0", "b", 1, "run", 3, new HeartbeatResponder(), idle);

@@ -265,7 +265,7 @@ class WaitAofTest {
     }
 
     @Override
-    public boolean holdsWrites() {
+    public boolean pausesReplication() {
       return held;
     }
 

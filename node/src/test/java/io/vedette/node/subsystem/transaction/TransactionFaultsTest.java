@@ -128,7 +128,7 @@ class TransactionFaultsTest {
     String script = "redis.call('incr','b') redis.call('get','a')";
     rig.ask(0, "SCRIPT", "LOAD", script);
     shardB.state.holdsReplies = true;
-    shardB.held.onDurable(shardB.log.offset());
+    shardB.held.onStored(shardB.log.offset());
 
     assertThat(rig.ask(0, "EVAL", script, "1", "b")).contains("non local key");
   }

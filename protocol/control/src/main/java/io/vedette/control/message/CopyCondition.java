@@ -75,6 +75,21 @@ public record CopyCondition(
     return followers.contains(node) && !inSync.lagging().contains(node);
   }
 
+  CopyCondition withWriteWaiting(boolean isWaiting) {
+    return new CopyCondition(
+        retention,
+        disk,
+        loading,
+        isolated,
+        nextVotersReady,
+        followers,
+        soloOffset,
+        writtenOffset,
+        inSync.withWriteWaiting(isWaiting),
+        policy,
+        activity);
+  }
+
   static void write(WireWriter out, CopyCondition condition) {
     out.writeByte(condition.retention.ordinal());
     out.writeByte(condition.disk.ordinal());

@@ -1,10 +1,19 @@
 package io.vedette.control.message;
 
+import io.vedette.protocol.topology.FeatureLevel;
+
 /** The state of a shard copy's disk. */
 public enum DiskHealth {
   OK,
   /** An operation was slow or failed recently, so the copy is a poor choice for a handover. */
   SLOW,
-  /** An operation hangs, or the last one failed. */
-  FAILED
+  /** The last operation failed, or one has not ended in 10 s. */
+  FAILED,
+  /** An operation has not ended in 2 s. Reported from {@link FeatureLevel#RELEASE_0_7} on. */
+  STALLED;
+
+  /** Whether operations complete at present. */
+  public boolean isWorking() {
+    return this == OK || this == SLOW;
+  }
 }

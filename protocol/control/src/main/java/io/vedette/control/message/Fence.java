@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
+import java.util.Optional;
 
 /**
  * Tells a shard copy to fence off all epochs older than the sentinel leader's. The copy records the
@@ -18,9 +19,23 @@ import io.vedette.protocol.topology.Endpoint;
  *     replica disconnects from its master before it replies.
  * @param mayMoveSlots whether slots may change their owner behind this fence. The master then
  *     answers only when no transaction has locked their keys
+ * @param source if present, that copy serves its data, and any other receiver catches up from it
  */
-public record Fence(Endpoint from, String shard, long epoch, boolean handover, boolean mayMoveSlots)
+public record Fence(
+    Endpoint from,
+    String shard,
+    long epoch,
+    boolean handover,
+    boolean mayMoveSlots,
+    Optional<Source> source)
     implements ToMember {
+  /** The process whose fenced copy has the newest data, but may not be promoted. */
+  public record Source(String node, long incarnation) {}
+
+  public Fence(Endpoint from, String shard, long epoch, boolean handover, boolean mayMoveSlots) {
+    this(from, shard, epoch, handover, mayMoveSlots, Optional.empty());
+  }
+
   /** Creates a fence for a change of master. */
   public Fence(Endpoint from, String shard, long epoch, boolean handover) {
     this(from, shard, epoch, handover, false);

@@ -10,14 +10,22 @@ import java.util.List;
  * @param minCopies the smallest allowed number of voters; 0 if no voter may be excluded
  * @param lagging the nodes whose replicas owe an acknowledgment and have stopped making progress
  * @param caughtUp the nodes whose replicas are connected and acknowledge in time
+ * @param isWriteWaiting whether a write waits for the voters, or was just refused for lack of them.
+ *     It ends the encoding of a {@link HealthReport}, and is true if a process of release 0.6 omits
+ *     it
  */
-public record InSyncReport(int minCopies, List<String> lagging, List<String> caughtUp) {
+public record InSyncReport(
+    int minCopies, List<String> lagging, List<String> caughtUp, boolean isWriteWaiting) {
   /** The report of a replica, and of a master that does not use the policy. */
-  public static final InSyncReport NONE = new InSyncReport(0, List.of(), List.of());
+  public static final InSyncReport NONE = new InSyncReport(0, List.of(), List.of(), false);
 
   public InSyncReport {
     lagging = List.copyOf(lagging);
     caughtUp = List.copyOf(caughtUp);
+  }
+
+  InSyncReport withWriteWaiting(boolean isWaiting) {
+    return new InSyncReport(minCopies, lagging, caughtUp, isWaiting);
   }
 
   void write(WireWriter out) {
@@ -28,6 +36,9 @@ public record InSyncReport(int minCopies, List<String> lagging, List<String> cau
 
   static InSyncReport read(WireReader in) {
     return new InSyncReport(
-        in.readInt(), in.readList(WireReader::readString), in.readList(WireReader::readString));
+        in.readInt(),
+        in.readList(WireReader::readString),
+        in.readList(WireReader::readString),
+        true);
   }
 }

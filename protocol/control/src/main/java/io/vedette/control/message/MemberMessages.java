@@ -110,6 +110,7 @@ final class MemberMessages {
     out.writeLong(m.progress().syncedEpoch());
     CopyCondition.write(out, m.condition());
     out.writeLong(m.progress().predecessor());
+    out.writeBoolean(m.condition().inSync().isWriteWaiting());
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
@@ -133,7 +134,9 @@ final class MemberMessages {
             i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean()));
     HealthReport.More more = readMore(in);
     long syncedEpoch = in.readLong();
-    more = more.with(CopyCondition.read(in));
+    CopyCondition condition = CopyCondition.read(in);
+    long predecessor = in.readLong();
+    more = more.with(condition.withWriteWaiting(!in.hasMore() || in.readBoolean()));
     return new HealthReport(
         from,
         shard,
@@ -145,7 +148,7 @@ final class MemberMessages {
         role,
         epoch,
         known,
-        progress.withSync(syncedEpoch, in.readLong()),
+        progress.withSync(syncedEpoch, predecessor),
         linkUp,
         linkDownMs,
         master,
@@ -177,10 +180,25 @@ final class MemberMessages {
     out.writeLong(m.epoch());
     out.writeBoolean(m.handover());
     out.writeBoolean(m.mayMoveSlots());
+    out.writeBoolean(m.source().isPresent());
+    m.source()
+        .ifPresent(
+            source -> {
+              out.writeString(source.node());
+              out.writeFixedLong(source.incarnation());
+            });
   }
 
   static Fence readFence(Endpoint from, WireReader in) {
-    return new Fence(from, in.readString(), in.readLong(), in.readBoolean(), in.readBoolean());
+    return new Fence(
+        from,
+        in.readString(),
+        in.readLong(),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.hasMore() && in.readBoolean()
+            ? Optional.of(new Fence.Source(in.readString(), in.readFixedLong()))
+            : Optional.empty());
   }
 
   static void write(WireWriter out, FenceAck m) {

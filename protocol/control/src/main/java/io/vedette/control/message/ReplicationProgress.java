@@ -16,8 +16,8 @@ import io.vedette.protocol.topology.Voters;
  * @param intact whether the copy still has everything that it acknowledged in dataEpoch; false from
  *     process start until it is appointed master or completes a resync
  * @param syncedEpoch the epoch of the last master that this process has caught up with, or has been
- * @param predecessor the incarnation of an earlier process that shut down cleanly and left this one
- *     all its data; or {@link #NO_PREDECESSOR}
+ * @param predecessor the incarnation of an earlier process that left this one every write that it
+ *     had acknowledged; or {@link #NO_PREDECESSOR}
  */
 public record ReplicationProgress(
     String replId,
@@ -70,8 +70,8 @@ public record ReplicationProgress(
   /**
    * Returns whether this is a voter that holds every write that its node has ever confirmed. A
    * resync proves that only if it came from the current master, not from a deposed one. Files prove
-   * it only if the recorded process left them in a clean shutdown, because other files can lack the
-   * last writes or come from an older directory.
+   * it only if the recorded process left them in a clean shutdown or in the same boot, because
+   * other files can lack the last writes or come from an older directory.
    */
   public boolean isTrusted(Shard shard, String node, long incarnation) {
     Voters voters = shard.voters();

@@ -87,7 +87,20 @@ class MessageCodecTest {
   private static int appendedBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
-      case Announce m -> out.writeLong(m.notices().release().featureLevel().number());
+      case Announce m -> {
+        out.writeLong(m.notices().release().featureLevel().number());
+        out.writeBoolean(m.notices().isTakingOver());
+      }
+      case HealthReport m -> out.writeBoolean(m.condition().inSync().isWriteWaiting());
+      case Fence m -> {
+        out.writeBoolean(m.source().isPresent());
+        m.source()
+            .ifPresent(
+                source -> {
+                  out.writeString(source.node());
+                  out.writeFixedLong(source.incarnation());
+                });
+      }
       case DownVotes m -> {
         out.writeLong(m.standing().release().featureLevel().number());
         out.writeLong(m.standing().readyLevel().number());

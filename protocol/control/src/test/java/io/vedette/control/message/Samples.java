@@ -62,7 +62,15 @@ final class Samples {
             number(),
             List.of(new HeartbeatReply.Unchanged(text(), number(), random.nextLong())),
             List.of(report(from).withRevision(random.nextLong()), report(from))),
-        new Fence(from, text(), number(), random.nextBoolean()),
+        new Fence(
+            from,
+            text(),
+            number(),
+            random.nextBoolean(),
+            false,
+            random.nextBoolean()
+                ? Optional.of(new Fence.Source(text(), random.nextLong()))
+                : Optional.empty()),
         new FenceAck(
             from,
             text(),
@@ -178,14 +186,15 @@ final class Samples {
   private CopyCondition condition() {
     return new CopyCondition(
         Retention.values()[random.nextInt(3)],
-        DiskHealth.values()[random.nextInt(3)],
+        DiskHealth.values()[random.nextInt(4)],
         random.nextBoolean(),
         random.nextBoolean(),
         random.nextBoolean(),
         List.of(text()),
         number(),
         number(),
-        new InSyncReport(random.nextInt(3), List.of(text()), List.of(text(), text())),
+        new InSyncReport(
+            random.nextInt(3), List.of(text()), List.of(text(), text()), random.nextBoolean()),
         ConfirmPolicy.values()[random.nextInt(6)],
         CopyActivity.values()[random.nextInt(3)]);
   }

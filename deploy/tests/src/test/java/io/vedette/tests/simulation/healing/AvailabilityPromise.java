@@ -25,13 +25,14 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
   }
 
   /**
-   * The sentinels may wait for missing copies only if a crash has left fewer than half of them with
-   * all their writes. Under {@code majority-disk}, no unsynced write is worth waiting for.
+   * The sentinels may wait for missing copies only if a power failure has left fewer than half of
+   * them with all their writes. Under {@code majority-disk}, no unsynced write is worth waiting
+   * for.
    */
   long maxOutageMs(Shard shard) {
     List<SimNode> running =
         shard.voters().nodes().stream().map(cluster::node).filter(failures::isIntact).toList();
-    long complete = running.stream().filter(node -> !failures.hasStoppedUncleanly(node)).count();
+    long complete = running.stream().filter(node -> !failures.hasLostPower(node)).count();
     boolean mayWait =
         !scenario.confirmsOnDisk()
             && complete < shard.voters().half()

@@ -22,26 +22,26 @@ final class FailureInjector {
   private final SimCluster cluster;
   private final SimNetwork network;
   private final SimFaultLog log;
-  private final Function<List<? extends SimProcess>, Runnable> beforeUncleanStop;
+  private final Function<List<? extends SimProcess>, Runnable> beforePowerFailure;
   private final Map<SimProcess, List<SimProcess>> unreachablePeers = new LinkedHashMap<>();
   private final Set<SimProcess> stopping = new HashSet<>();
   private final Set<SimProcess> withOtherDirectory = new HashSet<>();
-  private final Set<SimProcess> stoppedUncleanly = new HashSet<>();
+  private final Set<SimProcess> poweredOff = new HashSet<>();
   private boolean hasInjected;
   private long lastFailureMs;
 
   /**
-   * @param beforeUncleanStop gets the victims, and returns the action to run after the failure
+   * @param beforePowerFailure gets the victims, and returns the action to run after the failure
    */
   FailureInjector(
       SimCluster cluster,
       SimNetwork network,
       SimFaultLog log,
-      Function<List<? extends SimProcess>, Runnable> beforeUncleanStop) {
+      Function<List<? extends SimProcess>, Runnable> beforePowerFailure) {
     this.cluster = cluster;
     this.network = network;
     this.log = log;
-    this.beforeUncleanStop = beforeUncleanStop;
+    this.beforePowerFailure = beforePowerFailure;
   }
 
   /** Whether a failure has occurred since the cluster was last healthy. */
@@ -61,15 +61,15 @@ final class FailureInjector {
         && !unreachablePeers.containsKey(process);
   }
 
-  boolean hasStoppedUncleanly(SimProcess process) {
-    return stoppedUncleanly.contains(process);
+  boolean hasLostPower(SimProcess process) {
+    return poweredOff.contains(process);
   }
 
   /** Forgets past failures. Call it when the cluster is healthy. */
   void reset() {
     hasInjected = false;
     withOtherDirectory.clear();
-    stoppedUncleanly.clear();
+    poweredOff.clear();
   }
 
   void stop(StopMode mode, SimProcess victim) {
@@ -81,14 +81,11 @@ final class FailureInjector {
     record(mode + " of " + SimProcess.hosts(victims));
     switch (mode) {
       case SHUTDOWN -> shutDown(victims);
-      case CRASH, POWER_FAILURE -> {
-        Runnable after = beforeUncleanStop.apply(victims);
-        if (mode == StopMode.CRASH) {
-          kill(victims);
-        } else {
-          victims.forEach(SimProcess::powerOff);
-        }
-        stoppedUncleanly.addAll(victims);
+      case CRASH -> kill(victims);
+      case POWER_FAILURE -> {
+        Runnable after = beforePowerFailure.apply(victims);
+        victims.forEach(SimProcess::powerOff);
+        poweredOff.addAll(victims);
         after.run();
       }
     }

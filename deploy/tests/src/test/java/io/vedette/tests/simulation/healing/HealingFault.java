@@ -12,6 +12,8 @@ enum HealingFault {
   CPU_STALLS(false),
   /** Bursts of writes, while the event loops of the nodes are busy most of the time. */
   OVERLOAD(false),
+  /** An fsync of up to 8 s on some nodes. */
+  SLOW_FSYNC(false),
   /** A healthy replica must load a snapshot over a slow link. */
   FULL_SYNC(false),
   /** A new node replaces another one, and loads its first snapshot over a slow link. */

@@ -60,7 +60,7 @@ final class HealingSimulation {
     clients = new SimProcess(network, "clients");
     log = new SimFaultLog(scheduler);
     writes = new NumberedWrites(cluster, clients, MAX_WRITE_PAUSE_MS);
-    failures = new FailureInjector(cluster, network, log, this::beforeUncleanStop);
+    failures = new FailureInjector(cluster, network, log, this::beforePowerFailure);
     slowness = new SlownessInjector(cluster, clients, writes, log);
     promise = new AvailabilityPromise(scenario, cluster, failures);
   }
@@ -190,18 +190,17 @@ final class HealingSimulation {
     requireHealthy();
     writes.start(_ -> {});
     for (Shard shard : shards()) {
-      checkers.put(
-          shard.name(), new AcknowledgedWriteChecker(scenario, cluster, scheduler, writes, shard));
+      checkers.put(shard.name(), new AcknowledgedWriteChecker(scenario, cluster, writes, shard));
       promisedSinceMs.put(shard.name(), scheduler.nowMs());
     }
     poll();
     scheduler.runFor(scheduler.random().nextInt(500, 2_000));
   }
 
-  private Runnable beforeUncleanStop(List<? extends SimProcess> victims) {
+  private Runnable beforePowerFailure(List<? extends SimProcess> victims) {
     observe();
     List<Runnable> after =
-        checkers.values().stream().map(checker -> checker.beforeUncleanStop(victims)).toList();
+        checkers.values().stream().map(checker -> checker.beforePowerFailure(victims)).toList();
     return () -> after.forEach(Runnable::run);
   }
 

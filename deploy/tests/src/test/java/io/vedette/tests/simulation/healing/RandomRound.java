@@ -120,6 +120,7 @@ final class RandomRound {
       case SLOW_COMMAND -> slowness.runSlowWrite(anyShard(), between(300, 5_000));
       case CPU_STALLS -> slowness.stall(someOf(cluster.processes()), between(2_000, 10_000));
       case OVERLOAD -> slowness.overload(someOf(cluster.nodes()), between(2_000, 10_000));
+      case SLOW_FSYNC -> slowness.stallFsyncs(someOf(cluster.nodes()), between(600, 8_000));
       case FULL_SYNC -> forceFullSync();
       case FIRST_SYNC -> {
         slowness.writeLargeValues(anyShard(), between(1, 6));

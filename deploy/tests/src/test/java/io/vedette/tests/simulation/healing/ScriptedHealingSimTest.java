@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripted stops, restarts and lost directories. */
 class ScriptedHealingSimTest extends HealingScripts {
@@ -38,7 +39,7 @@ class ScriptedHealingSimTest extends HealingScripts {
   }
 
   @ParameterizedTest
-  @CsvSource({"in-sync,4500", "majority,4500", "majority-disk,0"})
+  @CsvSource({"in-sync,4500", "in-sync,0", "majority,4500", "majority,0", "majority-disk,0"})
   void writesResumeAfterAMasterRestartWhileOneOfThreeNodesIsDown(String policy, long downMs) {
     run(
         new HealingScenario(policy, 3, 1),
@@ -69,12 +70,12 @@ class ScriptedHealingSimTest extends HealingScripts {
 
   /** The dead replica still votes, and may be the only copy that has the last writes. */
   @Test
-  void aMasterThatCrashesTogetherWithAReplicaWaitsAndReportsAPossibleLoss() {
+  void aMasterThatLosesPowerTogetherWithAReplicaWaitsAndReportsAPossibleLoss() {
     run(
         HealingScenario.inSync(3),
         () -> {
-          failures.stop(StopMode.CRASH, replica());
-          restart(StopMode.CRASH, master());
+          failures.stop(StopMode.POWER_FAILURE, replica());
+          restart(StopMode.POWER_FAILURE, master());
           simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
           assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
         });
@@ -103,6 +104,9 @@ class ScriptedHealingSimTest extends HealingScripts {
           stopDuringWrites(mode);
           failures.repairAll();
           simulation.requireWrites(MAX_OUTAGE_MS);
+          assertThat(shard().dataLoss().isEmpty())
+              .as("no loss is reported")
+              .isEqualTo(mode != StopMode.POWER_FAILURE);
         });
   }
 
@@ -122,7 +126,7 @@ class ScriptedHealingSimTest extends HealingScripts {
           scheduler.pick(cluster.nodes(), 2).forEach(failures::start);
           scheduler.pick(cluster.sentinels(), 2).forEach(failures::start);
           cluster.proxies().forEach(failures::start);
-          if (mode != StopMode.SHUTDOWN && !simulation.scenario().confirmsOnDisk()) {
+          if (mode == StopMode.POWER_FAILURE && !simulation.scenario().confirmsOnDisk()) {
             simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
             assertThat(shard().dataLoss()).as("the reported loss").isNotEmpty();
           } else {
@@ -290,7 +294,123 @@ class ScriptedHealingSimTest extends HealingScripts {
           stopDuringWrites(StopMode.POWER_FAILURE);
           failures.repairAll();
           simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
-          simulation.requireNoReportedLoss();
+          assertThat(shard().dataLoss())
+              .contains("from files that may lack")
+              .doesNotContain("only");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 20, 100, 300, 1_500})
+  void aSecondCrashOfAllNodesKeepsThemTrusted(long uptimeMs) {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          failures.stop(StopMode.CRASH, cluster.nodes());
+          cluster.nodes().forEach(failures::start);
+          scheduler.runFor(uptimeMs);
+          failures.stop(StopMode.CRASH, cluster.nodes());
+          scheduler.pick(cluster.nodes(), 2).forEach(failures::start);
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @Test
+  void idleHostsThatShutDownInTurnDoNotNeedTheLastOne() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          List<SimNode> replicas = simulation.replicasOf(shard());
+          simulation.writes().stop();
+          scheduler.runFor(1_000);
+          for (SimNode replica : replicas) {
+            failures.stop(StopMode.SHUTDOWN, replica);
+            scheduler.runFor(4_000);
+          }
+          failures.stop(StopMode.SHUTDOWN, master());
+          replicas.forEach(failures::start);
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaCatchesUpFromOneWithPriorityZero(boolean needsFullSync) {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode eligible = replica();
+          simulation.replicasOf(shard()).getLast().configure("replica-priority", "0");
+          if (needsFullSync) {
+            // The snapshot takes longer than one election.
+            slowness.writeLargeValues(shard(), 8);
+            slowness.limitBandwidth(125_000);
+          }
+          simulation.network().block(master(), eligible);
+          simulation.requireWrites(1_000);
+          failures.stop(StopMode.CRASH, master());
+          if (needsFullSync) {
+            eligible.forceFullSync(shard().name());
+          }
+          requireWritesWithoutLoss();
+          assertThat(master()).isSameAs(eligible);
+        });
+  }
+
+  @Test
+  void aReplicaCatchesUpFromARestartedMasterWithPriorityZero() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode former = master();
+          SimNode eligible = replica();
+          simulation.network().block(former, eligible);
+          simulation.requireWrites(1_000);
+          failures.stop(StopMode.CRASH, cluster.nodes());
+          simulation.network().reset(socket -> socket.owner() == eligible);
+          simulation.network().heal();
+          failures.start(former);
+          former.configure("replica-priority", "0");
+          failures.start(eligible);
+          requireWritesWithoutLoss();
+          assertThat(master()).isSameAs(eligible);
+        });
+  }
+
+  @Test
+  void anExcludedCopyCatchesUpIfTheLastVoterHasPriorityZero() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode eligible = replica();
+          simulation.replicasOf(shard()).getLast().configure("replica-priority", "0");
+          failures.stop(StopMode.CRASH, eligible);
+          scheduler.runFor(OUTAGE_MS);
+          failures.stop(StopMode.CRASH, master());
+          failures.start(eligible);
+          requireWritesWithoutLoss();
+          assertThat(master()).isSameAs(eligible);
+        });
+  }
+
+  /** A replica that reconnects asks for the stream from the offset that it has in memory. */
+  @Test
+  void aReplicaThatCannotWriteConfirmsNothingWhenItReconnects() {
+    run(
+        HealingScenario.inSync(2),
+        () -> {
+          SimNode replica = replica();
+          replica.setDiskHung(true);
+          scheduler.runFor(10);
+          long hungMs = scheduler.nowMs();
+          simulation.writes().burst();
+          scheduler.runFor(100);
+          simulation
+              .network()
+              .reset(socket -> socket.owner() == replica && socket.remote() == master());
+          scheduler.runFor(3_000);
+          assertThat(simulation.writes().lastSuccessMs(shard().name())).isLessThan(hungMs);
+          replica.setDiskHung(false);
         });
   }
 

@@ -47,6 +47,33 @@ class SlowOrCutOffSimTest extends HealingScripts {
   }
 
   @Test
+  void repliesDoNotWaitForTheStalledFsyncsOfReplicas() {
+    runSlowness(
+        3,
+        () -> {
+          simulation.replicasOf(shard()).forEach(replica -> replica.stallFsyncs(9_000));
+          for (int second = 0; second < 9; second++) {
+            simulation.requireWrites(100);
+            scheduler.runFor(1_000);
+          }
+        });
+  }
+
+  @Test
+  void aReplicaWhoseDiskWasSlowReplacesAMasterWhoseDiskHangs() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          SimNode former = master();
+          slowness.stallFsyncs(simulation.replicasOf(shard()), 2_000);
+          former.setDiskHung(true);
+          simulation.requireWrites(3_000);
+          assertThat(master()).isNotSameAs(former);
+          former.setDiskHung(false);
+        });
+  }
+
+  @Test
   void overloadExcludesNoReplica() {
     runSlowness(3, () -> slowness.overload(simulation.replicasOf(shard()), 30_000));
   }
@@ -71,6 +98,7 @@ class SlowOrCutOffSimTest extends HealingScripts {
   @CsvSource({
     "in-sync,SHUTDOWN",
     "in-sync,CRASH",
+    "in-sync,POWER_FAILURE",
     "majority,CRASH",
     "majority-disk,SHUTDOWN",
     "majority-disk,CRASH"
@@ -83,7 +111,7 @@ class SlowOrCutOffSimTest extends HealingScripts {
           failures.stop(mode, restarted);
           failures.cutOffDataPort(master());
           failures.start(restarted);
-          if (mode == StopMode.CRASH && !simulation.scenario().confirmsOnDisk()) {
+          if (mode == StopMode.POWER_FAILURE && !simulation.scenario().confirmsOnDisk()) {
             simulation.requireWrites(MAX_OUTAGE_WITHOUT_TRUST_MS);
           } else {
             requireWritesWithoutLoss();

@@ -142,6 +142,12 @@ final class SlownessInjector {
     }
   }
 
+  void stallFsyncs(List<SimNode> nodes, long durationMs) {
+    log.add("stall the fsyncs of " + SimProcess.hosts(nodes) + " for " + durationMs + " ms");
+    nodes.forEach(node -> node.stallFsyncs(durationMs));
+    scheduler.runFor(durationMs);
+  }
+
   /** Makes a replica reconnect and load a snapshot. */
   void forceFullSync(Shard shard, SimNode replica) {
     log.add("force a full sync of " + shard.name() + " on " + replica.host());

@@ -4,8 +4,8 @@ package io.vedette.tests.simulation.healing;
 enum StopMode {
   /** SIGTERM. A node syncs its files before it exits. */
   SHUTDOWN,
-  /** SIGKILL. The page cache survives, and the boot ID stays the same. */
+  /** SIGKILL. The page cache and shared memory survive. */
   CRASH,
-  /** The host loses unsynced data, and gets a new boot ID. */
+  /** The host loses unsynced data and shared memory. */
   POWER_FAILURE
 }

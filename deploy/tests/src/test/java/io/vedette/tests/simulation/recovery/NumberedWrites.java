@@ -64,7 +64,8 @@ public final class NumberedWrites {
     appenders.forEach(Appender::loop);
   }
 
-  void stop() {
+  /** Ends the steady load. {@link #burst} still writes. */
+  public void stop() {
     isStopped = true;
   }
 

@@ -96,6 +96,7 @@ class InSyncSimTest {
     start(2);
     SimNode replica = replicas().getFirst();
     replica.freeze();
+    client.call(List.of(List.of("SET", "waiting", "1")), 1);
     assertThat(scheduler.runUntil(() -> shard().voters().isChanging(), OUTAGE_MS)).isTrue();
     master().setDiskHung(true);
     scheduler.runFor(2);

@@ -6,13 +6,12 @@ import io.vedette.node.subsystem.aof.AofTask;
 import io.vedette.node.subsystem.aof.AofTaskResult;
 import java.nio.file.Path;
 
-/** Runs the tasks of the real append-only file on the simulated disk, in order and with latency. */
+/** Runs the tasks of the real append-only file on the simulated disk, with latency. */
 final class SimAofDisk implements AofDisk {
   private static final long WRITE_US = 50;
 
   private final SimCopy copy;
   private final AofFilesAccess files;
-  private long busyUntilUs;
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
@@ -21,20 +20,23 @@ final class SimAofDisk implements AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    boolean isSynced = !(task instanceof AofTask.Write write) || write.sync();
-    long syncUs = isSynced ? copy.node().fsyncUs() : 0;
-    long nowUs = copy.node().scheduler().nowUs();
-    busyUntilUs = Math.max(busyUntilUs, nowUs) + WRITE_US + syncUs;
-    long dueUs = busyUntilUs;
+    boolean isSynced =
+        !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
+    long syncUs = isSynced ? copy.node().fsyncUs() + copy.node().fsyncStallUs() : 0;
+    long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
     copy.afterDiskAccess(
-        dueUs - nowUs,
+        WRITE_US + syncUs,
         () -> {
           // The disk has its own thread, so a long command does not make an fsync look slow.
           long lateUs = copy.node().scheduler().nowUs() - dueUs;
           long waitedForLoopUs = copy.node().totalBusyUs() - loopBusyUs;
           long stalledUs = isSynced ? Math.max(0, lateUs - waitedForLoopUs) : 0;
-          complete(files.run(chain, task), syncUs + stalledUs);
+          AofTaskResult done = files.run(chain, task);
+          if (done.separateSync() != null) {
+            submit(chain, done.separateSync());
+          }
+          complete(done, syncUs + stalledUs);
         });
   }
 

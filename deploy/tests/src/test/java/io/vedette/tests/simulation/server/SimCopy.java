@@ -106,7 +106,8 @@ final class SimCopy implements ShardClock, CopyHost {
             Optional.of(new SimSnapshotFiles(this)),
             Optional.of(new SimAofDisk(this, directory)),
             Optional.of(task -> afterDiskAccess(0, task)),
-            Optional.of(new SimLoader(this)));
+            Optional.of(new SimLoader(this)),
+            Optional.of(node.crashRecord(shard)));
     this.parts = new CopyAssembly(copy, environment, adapters);
     parts.control().slots(new CachedWeight(parts.slots()));
     this.duties = parts.start();

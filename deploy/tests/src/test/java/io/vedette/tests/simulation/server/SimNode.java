@@ -18,6 +18,7 @@ import io.vedette.control.wire.SettingsReplicationAccess;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.CrashRecord;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
@@ -42,6 +43,7 @@ import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.world.SimNetwork;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,6 +76,8 @@ public final class SimNode extends SimStatefulProcess {
   private Topology topology;
   private StoredTopology stored;
   private SimShutdown shutdown;
+  private final Map<String, ByteBuffer> sharedMemory = new HashMap<>();
+  private long fsyncsStalledUntilUs;
   private boolean isDiskHung;
   private long loadDelayMs;
   private Consumer<String> snapshotListener = _ -> {};
@@ -194,6 +198,30 @@ public final class SimNode extends SimStatefulProcess {
     }
   }
 
+  /** Delays the fsyncs of append-only files that start within this time until its end. */
+  public void stallFsyncs(long durationMs) {
+    fsyncsStalledUntilUs = scheduler.nowUs() + durationMs * 1000;
+  }
+
+  long fsyncStallUs() {
+    return Math.max(0, fsyncsStalledUntilUs - scheduler.nowUs());
+  }
+
+  CrashRecord crashRecord(String shard) {
+    return new CrashRecord(
+        sharedMemory.computeIfAbsent(shard, _ -> ByteBuffer.allocate(CrashRecord.BYTES)),
+        () -> sharedMemory.remove(shard));
+  }
+
+  /** Changes a directive until the process restarts. */
+  public void configure(String directive, String value) {
+    try {
+      config.change(List.of(directive, value), false);
+    } catch (InvalidValueException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
   /** Adds a delay to every load that starts from now on. */
   public void setLoadDelayMs(long delayMs) {
     loadDelayMs = delayMs;
@@ -249,6 +277,7 @@ public final class SimNode extends SimStatefulProcess {
   @Override
   protected void onPowerLoss() {
     disk.losePower(scheduler.random());
+    sharedMemory.clear();
   }
 
   @Override

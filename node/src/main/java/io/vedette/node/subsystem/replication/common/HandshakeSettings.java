@@ -37,6 +37,11 @@ public record HandshakeSettings(
         : CommandText.of("AUTH", user, password);
   }
 
+  public HandshakeSettings withoutNode() {
+    return new HandshakeSettings(
+        user, password, listeningPort, announcedHost, runId, "", knownEpoch, slots, historyPath);
+  }
+
   /** Omits the password, to keep it out of logs. */
   @Override
   public String toString() {

@@ -32,6 +32,7 @@ public final class MasterView {
   public static final Endpoint ARCHIVE = new Endpoint("archive", 0);
 
   private final Endpoint endpoint;
+  private boolean isFenced;
   private Link link = Link.CONNECT;
   private long downSinceMs;
   private long lastInputMs;
@@ -108,5 +109,14 @@ public final class MasterView {
   /** Returns the known run IDs of the master and of its upstream masters. */
   public List<String> upstream() {
     return upstream;
+  }
+
+  /** Marks this as a fenced copy from which the replica catches up during an election. */
+  public void markFenced() {
+    isFenced = true;
+  }
+
+  public boolean isFenced() {
+    return isFenced;
   }
 }

@@ -60,6 +60,11 @@ public final class ReplicationState {
     return disk.isEnabled() ? disk.durableOffset() : Durability.NOTHING;
   }
 
+  /** See {@link Durability#storedOffset}. */
+  public long storedOffset() {
+    return Math.min(disk.storedOffset(), log.offset());
+  }
+
   public ReplicationListener[] listeners() {
     return listeners;
   }

@@ -180,6 +180,9 @@ public final class OffsetWaits implements Waits {
     for (AckRequests requests : ackRequests) {
       requests.tick(nowMs);
     }
+    for (AwaitOffset request : pending) {
+      progress.onUnmet(request.condition());
+    }
     onTimer(nowMs);
   }
 

@@ -178,14 +178,22 @@ public final class ReplicaProgress {
     requireState(State.ANNOUNCED);
     transitionTo(State.ONLINE);
     reader = from;
-    appliedOffset = from.position();
+    resumeAt(from.position());
     lastAckMs = nowMs;
   }
 
   /** Starts a partial resync from the AOF, which covers the stream up to the reader. */
   public void startAofCatchUp(LogReader behind, long fromOffset, long nowMs) {
     startPartialResync(behind, nowMs);
-    appliedOffset = fromOffset;
+    resumeAt(fromOffset);
+  }
+
+  /**
+   * A copy of the shard requests the stream from what it has in memory, which may not be stored
+   * yet.
+   */
+  private void resumeAt(long offset) {
+    appliedOffset = isShardCopy() ? 0 : offset;
   }
 
   public void closed() {

@@ -47,6 +47,7 @@ public final class ReplicaQuorum implements Quorum {
   private Group members = current;
 
   private boolean wasAwaited;
+  private boolean wasNeeded;
 
   public ReplicaQuorum(ReplicationState state, ConnectedReplicas replicas) {
     this.state = state;
@@ -88,6 +89,18 @@ public final class ReplicaQuorum implements Quorum {
   }
 
   @Override
+  public void markNeeded() {
+    wasNeeded = true;
+  }
+
+  /** Returns whether {@link #markNeeded} has been called since the last call of this method. */
+  public boolean takeNeeded() {
+    boolean taken = wasNeeded;
+    wasNeeded = false;
+    return taken;
+  }
+
+  @Override
   public boolean isKnown() {
     return current.size > 0;
   }
@@ -124,7 +137,7 @@ public final class ReplicaQuorum implements Quorum {
 
   @Override
   public long confirmedOffset(ConfirmPolicy policy) {
-    long local = needsOwnDisk(policy) ? state.disk().durableOffset() : state.log().offset();
+    long local = needsOwnDisk(policy) ? state.disk().durableOffset() : state.storedOffset();
     return Math.min(local, heldOffset(policy));
   }
 

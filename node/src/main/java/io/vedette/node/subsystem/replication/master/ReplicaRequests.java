@@ -26,6 +26,9 @@ public final class ReplicaRequests {
   private final Supplier<MasterEpoch> masterEpoch;
   private Supplier<SlotSet> exportedSlots = () -> SlotSet.NONE;
 
+  /** The master without which this replica serves its data; null if there is none. */
+  private MasterView formerMaster;
+
   /** Null outside a cluster. */
   private LongFunction<CutSnapshot> cutSnapshots;
 
@@ -43,6 +46,15 @@ public final class ReplicaRequests {
     this.replicas = replicas;
     this.port = port;
     this.masterEpoch = masterEpoch;
+  }
+
+  /** Accepts replicas although this one is disconnected, until it follows another master. */
+  public void serveWithoutMaster() {
+    formerMaster = state.master();
+  }
+
+  public boolean isServingWithoutMaster() {
+    return formerMaster != null && formerMaster == state.master();
   }
 
   /** Sets how to describe a backup's snapshot, given the time of its cut. */
@@ -99,7 +111,8 @@ public final class ReplicaRequests {
           Refusal.of(
               ErrorCode.NOMASTERLINK, "Can't SYNC: this copy has not been given a role yet"));
     }
-    if (master.isPresent() && !master.get().isUp()) {
+    boolean needsMaster = master.isPresent() && !isServingWithoutMaster();
+    if (needsMaster && !master.get().isUp()) {
       return Optional.of(
           Refusal.of(ErrorCode.NOMASTERLINK, "Can't SYNC while not connected with my master"));
     }
@@ -127,7 +140,7 @@ public final class ReplicaRequests {
               ErrorCode.NOMASTERLINK,
               "Can't SYNC: this copy has not been told about the slot migration yet"));
     }
-    if (master.isPresent() && isSame(master.get(), progress)) {
+    if (needsMaster && isSame(master.get(), progress)) {
       return Optional.of(
           Refusal.of(
               ErrorCode.ERR, "Replication loop: this copy is a replica of the requesting server"));

@@ -85,15 +85,32 @@ public final class ShardProgress {
     switch (condition) {
       case Applied _ -> {}
       case Fsynced(int local, _) -> requestLocalFsync(local > 0, offset);
-      case Confirmed(ConfirmPolicy policy, boolean needsLocalFsync) ->
-          requestLocalFsync(needsLocalFsync || quorum.needsOwnDisk(policy), offset);
+      case Confirmed(ConfirmPolicy policy, boolean needsLocalFsync) -> {
+        state.disk().requestWrite(offset);
+        requestLocalFsync(needsLocalFsync || quorum.needsOwnDisk(policy), offset);
+      }
       case MajorityDurable() -> requestLocalFsync(state.disk().isEnabled(), offset);
       case Persisted(long snapshotOffset, _, _) -> {
+        onUnmet(condition);
         if (snapshotOffset >= 0) {
           persistence.requestSnapshot(snapshotOffset);
         }
         persistence.requestFsync(offset);
       }
+    }
+  }
+
+  /** Called while work waits for the condition. */
+  void onUnmet(OffsetCondition condition) {
+    boolean needsVoters =
+        switch (condition) {
+          case Applied _, Fsynced _ -> false;
+          case Confirmed(ConfirmPolicy policy, _) -> policy.countsCopies();
+          case MajorityDurable _ -> true;
+          case Persisted persisted -> !persisted.countsNextVoters();
+        };
+    if (needsVoters) {
+      quorum.markNeeded();
     }
   }
 

@@ -7,7 +7,7 @@ import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 
-/** Sends a replica's applied and fsynced offsets to its master. Confined to the shard's thread. */
+/** Sends a replica's stored and fsynced offsets to its master. Confined to the shard's thread. */
 final class AckSender {
   private static final long ACK_PERIOD_MS = 1000;
 
@@ -30,6 +30,9 @@ final class AckSender {
   /** The offset whose fsync the master waits for. */
   private long fsyncAskedAt = NOT_REQUESTED;
 
+  /** The offset whose acknowledgment waits for the kernel to have it. */
+  private long ackAskedAt = NOT_REQUESTED;
+
   AckSender(ReplicationState state, ReplicationPort port, LocalPersistence persistence) {
     this.state = state;
     this.port = port;
@@ -40,6 +43,7 @@ final class AckSender {
   /** Drops the requests that arrived on the previous link. */
   void reset() {
     ackEachBatchUntilMs = 0;
+    ackAskedAt = NOT_REQUESTED;
     fsyncAskedAt = NOT_REQUESTED;
   }
 
@@ -47,6 +51,9 @@ final class AckSender {
     reported = null;
     nextAckMs = nowMs;
     tick(nowMs);
+    if (state.storedOffset() < log.offset()) {
+      storeAndAcknowledge(nowMs);
+    }
     if (state.settings().acknowledgesAll) {
       fsyncAndAcknowledge(nowMs);
     }
@@ -74,7 +81,7 @@ final class AckSender {
     boolean wantsAck =
         applier.takeAcknowledgementWanted() || nowMs < ackEachBatchUntilMs || wantsAll;
     if (wantsAck) {
-      acknowledge(nowMs);
+      storeAndAcknowledge(nowMs);
     }
     boolean wantsFsync = applier.takeFsyncWanted() || wantsAll;
     if (wantsFsync) {
@@ -98,9 +105,25 @@ final class AckSender {
     acknowledge(nowMs);
   }
 
+  private void storeAndAcknowledge(long nowMs) {
+    ackAskedAt = log.offset();
+    if (state.storedOffset() >= ackAskedAt) {
+      onStored(nowMs);
+    } else {
+      state.disk().requestWrite(ackAskedAt);
+    }
+  }
+
+  void onStored(long nowMs) {
+    if (ackAskedAt != NOT_REQUESTED) {
+      ackAskedAt = state.storedOffset() >= ackAskedAt ? NOT_REQUESTED : ackAskedAt;
+      acknowledge(nowMs);
+    }
+  }
+
   private void acknowledge(long nowMs) {
     nextAckMs = nowMs + ACK_PERIOD_MS;
-    port.acknowledgeToMaster(log.offset(), fsyncedOffset());
+    port.acknowledgeToMaster(state.storedOffset(), fsyncedOffset());
   }
 
   /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */
@@ -111,7 +134,7 @@ final class AckSender {
     }
     reported = report;
     nextAckMs = nowMs + ACK_PERIOD_MS;
-    port.reportToMaster(log.offset(), fsyncedOffset(), report);
+    port.reportToMaster(state.storedOffset(), fsyncedOffset(), report);
     return true;
   }
 
@@ -128,8 +151,8 @@ final class AckSender {
       disk.requestSync(fsyncAskedAt);
     }
     if (!disk.canSync()) {
-      // No fsync is possible now, so report at least the applied offset.
-      acknowledge(nowMs);
+      // No fsync is possible now, so report at least the stored offset.
+      storeAndAcknowledge(nowMs);
     }
   }
 }

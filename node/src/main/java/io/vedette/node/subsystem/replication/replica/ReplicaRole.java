@@ -172,7 +172,7 @@ public final class ReplicaRole {
     return state != State.DISCONNECTED && master().endpoint().equals(endpoint);
   }
 
-  public void startFollowing(Endpoint endpoint, long nowMs) {
+  public void startFollowing(MasterView master) {
     if (!copy.isReplica()) {
       copy.setHasHistory(copy.hasHistory() || log.offset() > 0);
       applier.restart(Math.max(0, log.selectedDatabase()));
@@ -184,8 +184,13 @@ public final class ReplicaRole {
     tries = 0;
     memory.resetBackoff();
     errorLogFilter.forget();
-    copy.setMaster(new MasterView(endpoint, nowMs));
+    copy.setMaster(master);
     connect();
+  }
+
+  /** Whether the link leads to a fenced copy instead of a master. */
+  public boolean isCatchingUp() {
+    return state != State.DISCONNECTED && master().isFenced();
   }
 
   public void stopFollowing() {
@@ -313,7 +318,7 @@ public final class ReplicaRole {
    * result, the master disconnects it.
    */
   private void updateReading() {
-    boolean mustPause = !holds.isEmpty() || memory.isStalled() || copy.disk().holdsWrites();
+    boolean mustPause = !holds.isEmpty() || memory.isStalled() || copy.disk().pausesReplication();
     if (copy.isReplica() && isPaused != mustPause) {
       isPaused = mustPause;
       port.readFromMaster(!isPaused);
@@ -322,6 +327,10 @@ public final class ReplicaRole {
 
   public void onFsynced(long offset, long nowMs) {
     acks.onFsynced(offset, nowMs);
+  }
+
+  public void onStored(long nowMs) {
+    acks.onStored(nowMs);
   }
 
   public void onLink(LinkEvent event, long nowMs) {
@@ -481,12 +490,16 @@ public final class ReplicaRole {
   }
 
   private HandshakeSettings handshakeSettings() {
-    return copy.settings()
-        .handshake(
-            copy.runId(),
-            copy.epoch(),
-            SlotSet.NONE,
-            copy.hasHistory() ? history.path(log.offset()) : "");
+    HandshakeSettings settings =
+        copy.settings()
+            .handshake(
+                copy.runId(),
+                copy.epoch(),
+                SlotSet.NONE,
+                copy.hasHistory() ? history.path(log.offset()) : "");
+    // The link outlasts later fences, so it must not count as a vote if its source becomes a
+    // master.
+    return master().isFenced() ? settings.withoutNode() : settings;
   }
 
   private void transitionTo(State next) {

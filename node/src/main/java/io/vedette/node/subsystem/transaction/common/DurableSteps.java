@@ -78,7 +78,7 @@ public final class DurableSteps {
    */
   public Runnable afterPolicy(
       ConfirmPolicy policy, boolean wrote, long deadlineMs, Runnable action) {
-    OffsetCondition condition = new Confirmed(policy, wrote && copy.state().holdsReplies());
+    OffsetCondition condition = new Confirmed(policy, wrote && copy.state().awaitsFsync());
     long offset = stream.writtenOffset();
     return () -> {
       if (waits.isMet(condition, offset)) {
@@ -119,13 +119,16 @@ public final class DurableSteps {
 
   /** Returns why a record written now might not become durable; null if it would. */
   public Refusal refusal(String shard) {
-    if (!stream.quorum().isMajorityOnline()) {
-      return TransactionErrors.retry(shard + " has too few connected replicas for a majority");
+    boolean isOnline = stream.quorum().isMajorityOnline();
+    if (isOnline && stream.quorum().canMajorityFsync()) {
+      return null;
     }
-    return stream.quorum().canMajorityFsync()
-        ? null
-        : TransactionErrors.retry(
-            shard + " has no complete append-only file on a majority of its copies");
+    stream.quorum().markNeeded();
+    return TransactionErrors.retry(
+        shard
+            + (isOnline
+                ? " has no complete append-only file on a majority of its copies"
+                : " has too few connected replicas for a majority"));
   }
 
   /** Requests acknowledgments and an fsync for all steps that wait. */

@@ -369,7 +369,7 @@ public final class TransactionParticipant {
     }
     runner.commit(lock, commit);
     Committed result = new Committed(commit.id());
-    if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
+    if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().awaitsFsync()) {
       context.send(coordinator, result);
       context.durability.awaitMajorityLazily(
           () -> context.peers.sendLazily(coordinator, acknowledged));

@@ -1,0 +1,74 @@
+package io.vedette.node.subsystem.control;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Maps a {@link CrashRecord} from a file in shared memory, which a reboot empties. */
+public final class CrashRecordFile {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
+  private CrashRecordFile() {}
+
+  /** Opens the record of a shard copy. Without shared memory, the record ends with this process. */
+  public static CrashRecord open(String node, Path directory) {
+    String key = node + "\n" + directory.toAbsolutePath().normalize();
+    Path file =
+        SHARED_MEMORY.resolve(
+            "vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
+    try {
+      return new CrashRecord(map(file), () -> delete(file));
+    } catch (IOException e) {
+      LOG.info(
+          "Cannot use {}, so a crash of this process will count as a power failure: {}",
+          file,
+          e.toString());
+      return new CrashRecord(ByteBuffer.allocate(CrashRecord.BYTES), () -> {});
+    }
+  }
+
+  private static ByteBuffer map(Path file) throws IOException {
+    if (!Files.getFileStore(SHARED_MEMORY).type().equals("tmpfs")) {
+      throw new IOException("not a tmpfs");
+    }
+    try (FileChannel channel =
+        FileChannel.open(
+            file,
+            Set.of(
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+      // Any user can create files in the directory.
+      if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
+          .equals(Files.getOwner(Path.of("/proc/self/task")))) {
+        throw new IOException("another user owns the file");
+      }
+      if (channel.size() < CrashRecord.BYTES) {
+        // A full file system fails here, and not with a signal on the first store.
+        channel.write(ByteBuffer.allocate(CrashRecord.BYTES), 0);
+      }
+      return channel.map(FileChannel.MapMode.READ_WRITE, 0, CrashRecord.BYTES);
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOG.warn("Could not delete {}: {}", file, e.toString());
+    }
+  }
+}
