@@ -21,7 +21,7 @@ services:
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6379:6379"]
-    volumes: ["node-1:/var/lib/vedette"]
+    volumes: ["node-1:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
   node-2:
     <<: *process
     hostname: node-2
@@ -29,7 +29,7 @@ services:
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6380:6379"]
-    volumes: ["node-2:/var/lib/vedette"]
+    volumes: ["node-2:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
   node-3:
     <<: *process
     hostname: node-3
@@ -37,27 +37,37 @@ services:
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6381:6379"]
-    volumes: ["node-3:/var/lib/vedette"]
+    volumes: ["node-3:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
   sentinel-1:
     <<: *process
     hostname: sentinel-1
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-1, --announce-ip, sentinel-1, --bind, "*",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
-    volumes: ["sentinel-1:/var/lib/vedette"]
+    volumes: ["sentinel-1:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
   sentinel-2:
     <<: *process
     hostname: sentinel-2
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-2, --announce-ip, sentinel-2, --bind, "*",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
-    volumes: ["sentinel-2:/var/lib/vedette"]
+    volumes: ["sentinel-2:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
   sentinel-3:
     <<: *process
     hostname: sentinel-3
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-3, --announce-ip, sentinel-3, --bind, "*",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
-    volumes: ["sentinel-3:/var/lib/vedette"]
+    volumes: ["sentinel-3:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
 
-volumes: {node-1: , node-2: , node-3: , sentinel-1: , sentinel-2: , sentinel-3: }
+volumes:
+  node-1:
+  node-2:
+  node-3:
+  sentinel-1:
+  sentinel-2:
+  sentinel-3:
+  # Lets a restarted node prove that it has lost no write. A tmpfs volume is emptied when its last container stops, so the
+  # sentinels mount it too.
+  crash-records:
+    driver_opts: {type: tmpfs, device: tmpfs, o: "mode=1777"}

@@ -169,6 +169,29 @@ class ManifestsTest {
         .containsOnly(version.group(1));
   }
 
+  /** A tmpfs volume lasts while any container has it mounted. */
+  @Test
+  void composeKeepsTheCrashRecordsAcrossARestart() throws IOException {
+    JsonObject file = documents("image/compose.yaml").getFirst();
+    JsonObject services = at(file, "services");
+    for (String name : services.keySet()) {
+      assertThat(at(services, name).get("volumes").toString())
+          .contains("crash-records:/run/vedette-crash-records")
+          .doesNotContain("/dev/shm");
+    }
+    assertThat(at(file, "volumes").get("crash-records").toString()).contains("tmpfs");
+  }
+
+  /** The services share a user, so the last one to stop would delete a node's records. */
+  @Test
+  void systemdKeepsTheCrashRecords() {
+    for (String role : List.of("node", "proxy", "sentinel", "server")) {
+      assertThat(PACKAGE.resolve("systemd/vedette-" + role + ".service"))
+          .content()
+          .doesNotContain("RemoveIPC=yes");
+    }
+  }
+
   /** Docker and Podman start a container at boot only if its restart policy says so. */
   @Test
   void composeServicesAlwaysRestart() throws IOException {

@@ -19,14 +19,20 @@ public final class CrashRecordFile {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
+  /**
+   * Used if it exists, because a container's own shared memory ends with each run and holds
+   * secrets.
+   */
+  private static final Path CONTAINER_VOLUME = Path.of("/run/vedette-crash-records");
+
   private CrashRecordFile() {}
 
   /** Opens the record of a shard copy. Without shared memory, the record ends with this process. */
   public static CrashRecord open(String node, Path directory) {
     String key = node + "\n" + directory.toAbsolutePath().normalize();
+    Path parent = Files.isDirectory(CONTAINER_VOLUME) ? CONTAINER_VOLUME : SHARED_MEMORY;
     Path file =
-        SHARED_MEMORY.resolve(
-            "vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
+        parent.resolve("vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
     try {
       return new CrashRecord(map(file), () -> delete(file));
     } catch (IOException e) {
@@ -39,7 +45,7 @@ public final class CrashRecordFile {
   }
 
   private static ByteBuffer map(Path file) throws IOException {
-    if (!Files.getFileStore(SHARED_MEMORY).type().equals("tmpfs")) {
+    if (!Files.getFileStore(file.getParent()).type().equals("tmpfs")) {
       throw new IOException("not a tmpfs");
     }
     try (FileChannel channel =
