@@ -11,14 +11,18 @@ import java.util.stream.Stream;
  * process has acknowledged. Elections depend on it. Confined to the shard's thread.
  */
 final class DataCompleteness {
+  private record Trust(boolean isIntact, long predecessor) {
+    static final Trust NONE = new Trust(false, ReplicationProgress.NO_PREDECESSOR);
+  }
+
   private final long incarnation;
   private boolean isIntact;
-  private boolean wasIntactBeforeRelease;
-  private boolean wasIntactBeforeCatchUp;
+  private Trust beforeRelease = Trust.NONE;
+  private Trust beforeCatchUp = Trust.NONE;
   private long syncedEpoch;
   private long predecessor = ReplicationProgress.NO_PREDECESSOR;
 
-  /** The latest processes, newest first, whose acknowledged writes are all in this copy's files. */
+  /** The processes, this one first, whose acknowledged writes are all in this copy's files. */
   private List<Long> holders = List.of();
 
   /** The incarnation that the topology records for this copy. */
@@ -61,6 +65,9 @@ final class DataCompleteness {
     recorded = recordedIncarnation;
     if (recorded != incarnation && holders.contains(recorded)) {
       predecessor = recorded;
+      // A crash record keeps only the first few.
+      holders =
+          Stream.concat(Stream.of(incarnation, recorded), holders.stream()).distinct().toList();
     }
   }
 
@@ -81,28 +88,36 @@ final class DataCompleteness {
   }
 
   void onReleased() {
-    wasIntactBeforeRelease = isIntact;
+    beforeRelease = new Trust(isIntact, predecessor);
     holders = List.of();
     predecessor = ReplicationProgress.NO_PREDECESSOR;
     isIntact = false;
   }
 
   void onReloaded() {
-    isIntact = wasIntactBeforeRelease;
+    restore(beforeRelease);
   }
 
   /** Called before the copy replicates from a fenced one, which has more data than it has now. */
   void onCatchUpStarted() {
-    wasIntactBeforeCatchUp = isIntact;
+    beforeCatchUp = new Trust(isIntact, predecessor);
   }
 
   void onCaughtUp() {
-    isIntact = wasIntactBeforeCatchUp;
+    restore(beforeCatchUp);
+  }
+
+  private void restore(Trust earlier) {
+    isIntact = earlier.isIntact;
+    if (predecessor == ReplicationProgress.NO_PREDECESSOR) {
+      predecessor = earlier.predecessor;
+    }
   }
 
   void onDiscarded() {
     onReleased();
-    wasIntactBeforeRelease = false;
+    beforeRelease = Trust.NONE;
+    beforeCatchUp = Trust.NONE;
   }
 
   /** Returns the incarnation of the last process whose data this copy has in full, if any. */
