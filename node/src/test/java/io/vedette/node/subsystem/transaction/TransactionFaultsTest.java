@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
@@ -12,6 +13,7 @@ import io.vedette.store.event.EventSelection;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.transaction.TransactionRecords;
+import java.lang.reflect.Proxy;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,23 @@ class TransactionFaultsTest {
 
     assertThat(finish(client)).endsWith("*2|:107|:93");
     assertThat(rig.call(client, "MGET a b")).isEqualTo("*2|$3|107|$2|93");
+  }
+
+  @Test
+  void aReadWithoutConfirmationsDoesNotWaitForTheDisk() {
+    rig.call(client, "MSET a 1 b 2");
+    rig.awaitRest();
+    Durability blocked =
+        (Durability)
+            Proxy.newProxyInstance(
+                Durability.class.getClassLoader(),
+                new Class<?>[] {Durability.class},
+                (_, method, arguments) ->
+                    method.getName().equals("storedOffset")
+                        ? 0L
+                        : method.invoke(Durability.NONE, arguments));
+    rig.shards.forEach(shard -> shard.replication.setDisk(blocked));
+    assertThat(rig.call(client, "MULTI", "GET a", "GET b", "EXEC")).endsWith("*2|$1|1|$1|2");
   }
 
   @Test

@@ -89,6 +89,16 @@ public final class DurableSteps {
     };
   }
 
+  /** Runs the action once a policy allows a reply to a read, and never after the deadline. */
+  public void awaitReadable(ConfirmPolicy policy, long deadlineMs, Runnable action) {
+    if (policy == ConfirmPolicy.NO) {
+      // Without confirmations, a read may show writes that the kernel does not have yet.
+      action.run();
+    } else {
+      afterPolicy(policy, false, deadlineMs, action).run();
+    }
+  }
+
   private void await(Step step, long offset, long deadlineMs, boolean isLazy) {
     WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.TRANSACTION, ++lastNumber);
     waiting.put(lastNumber, step);

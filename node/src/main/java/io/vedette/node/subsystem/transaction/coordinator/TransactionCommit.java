@@ -165,10 +165,8 @@ final class TransactionCommit {
             branch.shard, new Commit(attempt.id(), false, call.policy(), Operation.encode(events)));
       }
     }
-    context
-        .durability
-        .afterPolicy(call.policy(), false, context.stepDeadlineMs(), () -> context.post(durable))
-        .run();
+    context.durability.awaitReadable(
+        call.policy(), context.stepDeadlineMs(), () -> context.post(durable));
   }
 
   /**

@@ -342,7 +342,7 @@ public final class TransactionParticipant {
     }
     abort(coordinator, id);
     Runnable reply = () -> context.send(coordinator, new Committed(id));
-    context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
+    context.durability.awaitReadable(commit.policy(), context.stepDeadlineMs(), reply);
   }
 
   public boolean hasDecisions() {
