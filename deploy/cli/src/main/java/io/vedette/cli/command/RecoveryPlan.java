@@ -55,7 +55,7 @@ final class RecoveryPlan {
       planForgetting();
       if (recovery.blocked().isEmpty() && !recovery.problems().isEmpty()) {
         line("");
-        line("No data has to be given up, but these problems remain:");
+        block("No data has to be given up, but these problems remain:");
         recovery.problems().forEach(problem -> line("  " + problem));
       }
     }

@@ -81,6 +81,17 @@ class RecoveryPlanTest {
     assertThat(plan.isBlocked()).isTrue();
   }
 
+  @Test
+  void aHungDiskIsAProblemThatNoStepSolves() {
+    String problem = "shard-0: the disk of node-1 hangs or fails";
+    RecoveryView recovery = new RecoveryView(List.of(problem), List.of(), List.of(), "", List.of());
+    RecoveryPlan plan =
+        new RecoveryPlan(
+            new Survey(List.of(), new Address("db1", 26379), true, true, recovery), Map.of());
+    assertThat(plan.text()).contains(problem);
+    assertThat(plan.isBlocked()).isTrue();
+  }
+
   private static List<String> requests(RecoveryPlan plan) {
     return plan.steps().stream().map(step -> String.join(" ", step.arguments())).toList();
   }
