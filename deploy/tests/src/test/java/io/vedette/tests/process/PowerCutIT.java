@@ -43,7 +43,7 @@ class PowerCutIT {
     long seed = Seeds.one();
     System.out.println("PowerCutIT: -Dvedette.seed=" + seed);
     try (LoopDisk disk = RealTools.requireLoopDisk(TestDirectory.of("powercut-" + policy))) {
-      new Survival(disk.root(), policy, seed)
+      new Survival(disk.root(), policy, true, seed)
           .prove(
               RUNS,
               server -> {

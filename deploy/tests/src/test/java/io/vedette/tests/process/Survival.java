@@ -37,17 +37,20 @@ final class Survival {
 
   private final Path directory;
   private final String policy;
+  private final boolean losesPower;
   private final Random random;
   private TestServer server;
 
   /**
    * @param directory the server's data directory
    * @param policy a value of {@code appendfsync}, or {@code disk} to confirm writes on disk
+   * @param losesPower whether the fault also discards what the kernel has not synced
    * @param seed selects the crash times
    */
-  Survival(Path directory, String policy, long seed) {
+  Survival(Path directory, String policy, boolean losesPower, long seed) {
     this.directory = directory;
     this.policy = policy;
+    this.losesPower = losesPower;
     this.random = new Random(seed);
   }
 
@@ -79,7 +82,11 @@ final class Survival {
           writer.awaitEnd();
         }
         server = TestServer.startIn(directory, directives);
-        long promised = losesNothing() ? struckAt : struckAt - EVERYSEC_LOSS.toNanos();
+        // Replies that arrive during a kill count too.
+        long promised =
+            !losesPower
+                ? System.nanoTime()
+                : losesNothing() ? struckAt : struckAt - EVERYSEC_LOSS.toNanos();
         try (RespClient client = server.connect()) {
           long before = survived;
           survived = check(client, writers, promised);
@@ -92,7 +99,7 @@ final class Survival {
   }
 
   private boolean losesNothing() {
-    return policy.equals("always") || policy.equals(DISK);
+    return !losesPower || policy.equals("always") || policy.equals(DISK);
   }
 
   /** Starts the load. In half of the runs, an AOF rewrite may be in progress. */
