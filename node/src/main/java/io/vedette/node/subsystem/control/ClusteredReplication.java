@@ -31,7 +31,7 @@ public final class ClusteredReplication implements CopyReplication {
 
   @Override
   public void becomeRelay(long epoch) {
-    replication.becomeRelay(epoch, clock.monotonicMs());
+    replication.roles().becomeRelay(epoch, clock.monotonicMs());
   }
 
   @Override
@@ -56,8 +56,7 @@ public final class ClusteredReplication implements CopyReplication {
 
   @Override
   public void catchUpFrom(Endpoint source) {
-
-    replication.catchUpFrom(source, clock.monotonicMs());
+    replication.roles().catchUpFrom(source, clock.monotonicMs());
   }
 
   @Override

@@ -14,7 +14,6 @@ import io.vedette.node.subsystem.control.AssignedRole.Unassigned;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
-import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -58,6 +57,7 @@ public final class CopyRoleController {
   private final HeartbeatResponder responder;
 
   private final DataCompleteness data;
+  private final FencedLink fencedLink;
   private final SiteGuard site = new SiteGuard();
 
   private AssignedRole role = AssignedRole.OUTSIDE;
@@ -94,6 +94,7 @@ public final class CopyRoleController {
     this.node = node;
     this.incarnation = incarnation;
     this.data = new DataCompleteness(incarnation);
+    this.fencedLink = new FencedLink(node, incarnation, replication, data);
     this.runId = runId;
     this.replication = replication;
     this.lease = new Lease(sentinels);
@@ -371,7 +372,7 @@ public final class CopyRoleController {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
       if (!(role instanceof Master) && role.epoch() < promisedEpoch && !fence.handover()) {
-        leaveMaster(fence.source());
+        fencedLink.leaveMaster(retired ? Optional.empty() : fence.source(), knownShard);
       }
     }
     return new FenceAck(
@@ -384,26 +385,6 @@ public final class CopyRoleController {
         role(),
         data.progressOf(replication),
         priority);
-  }
-
-  private void leaveMaster(Optional<Fence.Source> source) {
-    Optional<CopyLocation> location =
-        source.flatMap(it -> knownShard.flatMap(shard -> shard.copy(it.node())));
-    if (location.isEmpty() || retired) {
-      // A full resync can take longer than one election.
-      if (!replication.isCatchingUp() || !replication.isReplicating()) {
-        replication.cutLink();
-      }
-    } else if (!location.get().node().equals(node)) {
-      if (!replication.isCatchingUp()) {
-        data.onCatchUpStarted();
-      }
-      replication.catchUpFrom(location.get().endpoint());
-    } else if (source.get().incarnation() == incarnation) {
-      replication.serveCatchUp(knownShard.orElseThrow().masterCopy().endpoint());
-    } else {
-      replication.cutLink();
-    }
   }
 
   /**

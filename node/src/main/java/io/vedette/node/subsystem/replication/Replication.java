@@ -28,7 +28,6 @@ import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Voters;
-import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
@@ -39,14 +38,6 @@ import java.util.random.RandomGenerator;
  * Manages the replication of one shard copy: its role, its log, its master and its replicas. It is
  * the entry point for the shard's actor and for commands.
  *
- * <pre>
- * MASTER  --follow(endpoint)-->   REPLICA   (all waits end)
- * REPLICA --follow(another)-->    REPLICA   (keeps history and offset: partial resync if possible)
- * REPLICA --becomeMaster-->       MASTER    (a new history that branches off the old one)
- * any     --becomeRelay-->        REPLICA   (of the archive; see {@link MasterView#ARCHIVE})
- * REPLICA --cutLink-->            REPLICA   (without a link until told to follow)
- * </pre>
- *
  * <p>Call {@link #on} for each {@link ReplicationMessage}, {@link #append} for every write, {@link
  * #afterBatch} after each message of any kind, and {@link #tick} every 100 ms unless idle. Times
  * are monotonic milliseconds. Confined to the shard's thread.
@@ -56,9 +47,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   private final ReplicationState state;
   private final ReplicationLog log;
   private final ReplicationHistory history;
-  private final Keyspace keyspace;
   private final ReplicationPort port;
-  private final RandomGenerator random;
   private final ReplicationGuards guards;
 
   // The master's side.
@@ -73,8 +62,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   private final ReplicaRole replicaRole;
   private final ReleasedData released;
 
-  /** The log offset at which this copy became the master in this epoch. */
-  private long epochBeganAt;
+  private final RoleTransitions roles;
 
   private Optional<MasterView> expected = Optional.empty();
   private long tickedAtMs;
@@ -96,9 +84,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     this.state = new ReplicationState(runId, settings, random);
     this.log = state.log();
     this.history = state.history();
-    this.keyspace = keyspace;
     this.port = port;
-    this.random = random;
     LocalPersistence local = new LocalPersistence(state);
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
     this.guards = new ReplicationGuards(state, replicas.offsets());
@@ -111,6 +97,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     this.replicaRole =
         new ReplicaRole(state, port, replicas, failover, local, keyspace, executor, random);
     this.released = replicaRole.released();
+    this.roles = new RoleTransitions(state, keyspace, port, random, replicas, waits, replicaRole);
     replicas.onSlotSnapshot(() -> persistence.announceToImporter(keyspace));
   }
 
@@ -258,39 +245,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
    */
   @Override
   public void becomeMaster(long inEpoch) {
-    if (released.isReleased()) {
-      replicaRole.disconnect();
-      if (released.reloadThen(() -> becomeMaster(inEpoch))) {
-        return;
-      }
-    }
-    boolean unchanged = !isReplica() && inEpoch == epoch() && !state.awaitsRole();
-    state.setEpoch(inEpoch);
-    history.epoch(Math.max(history.epoch(), inEpoch));
-    state.setHasHistory(true);
-    released.markPresent();
-    if (unchanged) {
-      return;
-    }
-    epochBeganAt = log.offset();
-    openStream();
-    state.disk().historyChanged();
-    replicas.closeAll();
-  }
-
-  private void openStream() {
-    if (isReplica() || state.awaitsRole()) {
-      state.setAwaitsRole(false);
-      if (isReplica()) {
-        onRoleChanged(Optional.empty());
-        replicaRole.stopFollowing();
-      }
-      keyspace.expiryPolicy(ExpiryPolicy.DELETE);
-      history.branch(ReplicationHistory.newId(random), log.offset());
-      log.forgetDatabase();
-      port.logInfo(
-          "Master mode enabled; the previous replication ID is valid up to offset " + log.offset());
-    }
+    roles.becomeMaster(inEpoch);
   }
 
   /**
@@ -302,61 +257,15 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
    */
   @Override
   public void follow(Endpoint endpoint, long inEpoch, long nowMs) {
-    if (replicaRole.isCatchingUp() || !replicaRole.alreadyFollows(endpoint) || inEpoch != epoch()) {
-      startFollowing(new MasterView(endpoint, nowMs), inEpoch);
-    }
+    roles.follow(endpoint, inEpoch, nowMs);
   }
 
-  /**
-   * Replicates from a fenced copy whose data is at least of this copy's epoch, but confirms
-   * nothing.
-   */
-  public void catchUpFrom(Endpoint source, long nowMs) {
-    if (!replicaRole.isCatchingUp() || !replicaRole.alreadyFollows(source)) {
-      MasterView view = new MasterView(source, nowMs);
-      view.markFenced();
-      startFollowing(view, history.epoch());
-    }
-  }
-
-  private void startFollowing(MasterView master, long inEpoch) {
-    state.setEpoch(inEpoch);
-    state.setAwaitsRole(false);
-    if (!isReplica()) {
-      log.endTransaction();
-      keyspace.expiryPolicy(ExpiryPolicy.HIDE);
-    }
-    port.logInfo("Replicating from master " + master.endpoint());
-    onRoleChanged(Optional.of(master.endpoint()));
-    replicaRole.startFollowing(master);
-  }
-
-  /**
-   * Makes this copy the master of a shard that must not extend its history. It keeps the primary's
-   * replication ID and offsets, so its position in the archive is as durable as its data.
-   */
-  public void becomeRelay(long inEpoch, long nowMs) {
-    follow(MasterView.ARCHIVE, inEpoch, nowMs);
-    history.epoch(Math.max(history.epoch(), inEpoch));
-    state.setHasHistory(true);
-    state.disk().historyChanged();
+  public RoleTransitions roles() {
+    return roles;
   }
 
   public boolean isRelay() {
     return state.isRelay();
-  }
-
-  /**
-   * Runs before the role changes, so that no acknowledgment for the old role counts in the new one.
-   */
-  private void onRoleChanged(Optional<Endpoint> master) {
-    if (!isReplica()) {
-      waits.onDemoted();
-    }
-    replicas.closeAll();
-    for (ReplicationListener listener : state.listeners()) {
-      listener.onMasterChange(master);
-    }
   }
 
   /** Whether data was restored and the copy has not been given a role yet. */
@@ -429,11 +338,8 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     waits.onAck(ack.offset(), nowMs);
   }
 
-  /** Returns the epoch information that is sent to replicas. */
   private MasterEpoch masterEpoch() {
-    return isReplica()
-        ? replicaRole.catchUp().masterEpoch(epoch())
-        : new MasterEpoch(epoch(), epochBeganAt, offset());
+    return roles.masterEpoch();
   }
 
   public ManualFailover failover() {

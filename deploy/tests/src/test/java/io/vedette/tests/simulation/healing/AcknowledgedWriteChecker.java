@@ -21,7 +21,6 @@ import java.util.Map;
  * write may be missing.
  */
 final class AcknowledgedWriteChecker {
-
   private static final int MAX_NUMBERS_SHOWN = 8;
 
   private final HealingScenario scenario;
@@ -34,10 +33,8 @@ final class AcknowledgedWriteChecker {
 
   AcknowledgedWriteChecker(
       HealingScenario scenario, SimCluster cluster, NumberedWrites writes, Shard shard) {
-
     this.scenario = scenario;
     this.cluster = cluster;
-
     this.writes = writes;
     this.locator = new WriteLocator(cluster, writes.keys());
     this.shard = shard;
@@ -68,7 +65,6 @@ final class AcknowledgedWriteChecker {
       exempt.or(lostByAnyCopy);
     }
     if (current.epoch() != previous.epoch()) {
-
       check();
     }
   }
