@@ -19,6 +19,8 @@ public interface AofContext {
   /** Whether a snapshot is being written to a file, for any purpose. */
   boolean isSaving();
 
+  boolean isReplica();
+
   /** Returns the highest offset that a reply has waited for on this disk. */
   long awaitedOffset();
 

@@ -68,6 +68,12 @@ final class AofLifecycle {
   private long storedOffset;
   private String storedId;
 
+  /** The offset whose fsync an automatic rewrite waits for. */
+  private long rewriteAfterOffset = Durability.NOTHING;
+
+  /** Whether the data was replaced, and the new file is not complete yet. */
+  private boolean isReplacing;
+
   /** The latest history that the file does not have yet, or null. */
   private AofAnnotation.History unwrittenHistory;
 
@@ -170,7 +176,7 @@ final class AofLifecycle {
   }
 
   private void beginRewrite(long nowNs) {
-    if (!rewrite.isScheduled() && rewrite.isDue(settings, chain, nowNs)) {
+    if (rewrite.isDue(settings, chain, nowNs) && trySyncBeforeRewrite()) {
       listener.logInfo("Starting automatic rewriting of AOF at " + chain.size() + " bytes");
       rewrite.schedule();
     }
@@ -180,6 +186,24 @@ final class AofLifecycle {
     rewrite.begin(nowNs, true);
     cutToNextIncrement(rewrite.number());
     listener.logInfo("Background append only file rewriting started");
+  }
+
+  /**
+   * Returns whether a rewrite may begin. It blocks writes while it fsyncs the old file, so a plain
+   * fsync takes most of the bytes first.
+   */
+  private boolean trySyncBeforeRewrite() {
+    if (rewriteAfterOffset == Durability.NOTHING
+        && log.offset() - durableOffset > FsyncScheduler.MAX_UNSYNCED_BYTES) {
+      rewriteAfterOffset = log.offset();
+      writer.fsyncScheduler().requestSync(rewriteAfterOffset);
+    }
+    return durableOffset >= rewriteAfterOffset;
+  }
+
+  /** Whether {@link #reconcile} has a rewrite to begin. */
+  boolean wantsRewrite(long nowNs) {
+    return isOn() && (rewrite.isScheduled() || rewrite.isDue(settings, chain, nowNs));
   }
 
   private boolean beginBase() {
@@ -208,6 +232,7 @@ final class AofLifecycle {
   }
 
   private void cutToNextIncrement(long ofRewrite) {
+    rewriteAfterOffset = Durability.NOTHING;
     context.forceSelect();
     writer.cut(new AofRotationPoint.NextIncrement(log.offset(), context.history(), ofRewrite));
   }
@@ -364,9 +389,15 @@ final class AofLifecycle {
 
   // ---- state
 
-  /** Whether writes wait for the first file after a start, because nothing could store them yet. */
+  /**
+   * Whether writes wait for the first file after a start or a full resync, because nothing could
+   * store them yet.
+   */
   boolean holdsFirstWrites() {
-    return started && holdsRepliesDuringCreation && settings.enabled && state != State.ON;
+    return started
+        && settings.enabled
+        && state != State.ON
+        && (holdsRepliesDuringCreation || isReplacing && !context.isReplica());
   }
 
   /** Returns the offset that the kernel has of a file that is or was {@link #isOn on}. */
@@ -454,6 +485,7 @@ final class AofLifecycle {
   private void transitionTo(State next) {
     boolean wasOn = isOn();
     state = state.transitionTo(next);
+    isReplacing = next == State.REPLACED || isReplacing && next == State.FRESH;
     if (isOn() != wasOn) {
       // Whatever came before may have been acknowledged from memory.
       storedOffset = isOn() ? log.offset() : storedOffset;

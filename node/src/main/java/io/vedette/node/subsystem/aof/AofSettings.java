@@ -22,6 +22,9 @@ public final class AofSettings {
   /** Whether the write confirmation policy overrides the configured {@code appendfsync}. */
   boolean isForConfirmations;
 
+  /** Whether the write confirmation policy needs an fsync. */
+  boolean confirmsOnDisk;
+
   /**
    * Whether writes are refused instead of held while the disk hangs. In a cluster, a held write
    * would block the reads behind it on a proxy's shared connection.

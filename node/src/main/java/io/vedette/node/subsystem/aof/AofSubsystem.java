@@ -38,9 +38,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private final AofSettings own;
   private final AppendOnlyFile aof;
   private FsyncPolicy configured;
-  private boolean confirms;
   private Runnable storedListener = () -> {};
-  private long unstoredReplyOffset;
 
   /**
    * Creates the subsystem.
@@ -112,30 +110,22 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   /** Sets whether write confirmations need the disk, which forces {@code appendfsync always}. */
   public void confirms(boolean confirms) {
-    this.confirms = confirms;
+    own.confirmsOnDisk = confirms;
     choosePolicy();
   }
 
   private void choosePolicy() {
-    own.policy = confirms ? FsyncPolicy.ALWAYS : configured;
+    own.policy = own.confirmsOnDisk ? FsyncPolicy.ALWAYS : configured;
     own.isForConfirmations = own.policy != configured;
     aof.settingsChanged();
   }
 
   /**
-   * Sets the action that runs whenever {@link #acknowledgedOffset} changes, before anything is
-   * acknowledged.
+   * Sets the action that runs whenever {@link AppendOnlyFile#writtenOffset} changes, before
+   * anything is acknowledged.
    */
   public void setStoredListener(Runnable listener) {
     storedListener = listener;
-  }
-
-  /**
-   * Returns an offset beyond which this copy has acknowledged nothing; {@link Long#MAX_VALUE} if
-   * there is no such limit.
-   */
-  public long acknowledgedOffset() {
-    return Math.max(aof.writtenOffset(), unstoredReplyOffset);
   }
 
   /** Returns the location of the AOF; empty while none is active. */
@@ -202,7 +192,6 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   @Override
   public void onStored() {
-    unstoredReplyOffset = aof.isManifestCommitted() ? unstoredReplyOffset : 0;
     storedListener.run();
     copy.held().onStored(aof.replyOffset());
     stream.onStored(copy.clock().monotonicMs());
@@ -211,11 +200,6 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void onDurabilityLost() {
     copy.held().drop(aof.promisesFsync());
-    if (!stream.isReplica() && aof.isManifestCommitted()) {
-      // A proxy can now fetch the reply to a write that is only in memory.
-      unstoredReplyOffset = stream.writtenOffset();
-      storedListener.run();
-    }
     diskChanged();
   }
 
@@ -256,6 +240,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void forceSelect() {
     stream.forceSelect();
+  }
+
+  @Override
+  public boolean isReplica() {
+    return stream.isReplica();
   }
 
   @Override

@@ -14,7 +14,7 @@ final class AofTaskScheduler {
   /** The number of the task in flight that prevents a write, counted from 1; 0 if there is none. */
   private long writeTask;
 
-  /** The same for an fsync. */
+  /** The number of the task in flight that includes an fsync; 0 if there is none. */
   private long syncTask;
 
   /** The rewrite for which an incremental file is being started; 0 for none. */
@@ -201,6 +201,7 @@ final class AofTaskScheduler {
   private void began(AofTask.Increment increment, long fileBytes) {
     lifecycle.chain().continued(increment.manifest(), fileBytes);
     lifecycle.rewrite().switched(switchingFor);
+    writer.onIncrementCreated();
     lifecycle.onWritten(increment.head(), increment.head().streamOffset());
     if (lifecycle.chain().isManifestCommitted()) {
       // The previous file was fsynced completely.

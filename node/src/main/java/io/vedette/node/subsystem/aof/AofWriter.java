@@ -93,9 +93,12 @@ final class AofWriter {
     }
     AofRotationPoint cut = cursor.reachedCut();
     cursor.removeCut();
-    // A new file's header records the history, and a file that is being closed does not need it.
-    newHistory = null;
     return cut;
+  }
+
+  /** Called when the next file exists. Its header has the history that was still to be written. */
+  void onIncrementCreated() {
+    newHistory = null;
   }
 
   private boolean isAtEndOfFile() {
@@ -135,11 +138,13 @@ final class AofWriter {
     if (step == FsyncScheduler.Step.WRITE || mustWriteNow) {
       long end = cursor.blockEnd();
       boolean sync = fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
-      AofTask.Fsync kind =
-          settings.policy == FsyncPolicy.ALWAYS ? AofTask.Fsync.INLINE : AofTask.Fsync.SEPARATE;
       AofTask.Write write =
           new AofTask.Write(
-              newHistory, timestamp(), cursor.take(end), end, sync ? kind : AofTask.Fsync.NONE);
+              newHistory,
+              timestamp(),
+              cursor.take(end),
+              end,
+              sync ? fsyncKind() : AofTask.Fsync.NONE);
       newHistory = null;
       fsyncScheduler.onWriteStarted(end, sync, nowNs);
       return write;
@@ -159,6 +164,14 @@ final class AofWriter {
     return isAtEndOfFile()
         ? FsyncScheduler.NEVER
         : fsyncScheduler.nextTimeNs(settings.policy, timed);
+  }
+
+  /** An inline fsync blocks later writes, so it is used only if acknowledgments need the fsync. */
+  private AofTask.Fsync fsyncKind() {
+    return settings.policy == FsyncPolicy.ALWAYS
+            && (settings.confirmsOnDisk || !context.isReplica())
+        ? AofTask.Fsync.INLINE
+        : AofTask.Fsync.SEPARATE;
   }
 
   private long timestamp() {

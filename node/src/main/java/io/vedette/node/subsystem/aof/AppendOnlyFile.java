@@ -137,7 +137,6 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     reconcile(nowNs);
     pump();
-
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
@@ -234,7 +233,10 @@ public final class AppendOnlyFile implements Durability {
     if (writer.holdsWrites()) {
       writer.checkHolding(isTimed(), context.nowNs());
     }
-    pump();
+    // A rewrite begins in afterBatch, and only between two fsyncs.
+    if (!lifecycle.wantsRewrite(context.nowNs())) {
+      pump();
+    }
   }
 
   @Override
@@ -316,7 +318,7 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /** Like {@link #storedOffset}, but it never falls while the file is in use. */
-  long writtenOffset() {
+  public long writtenOffset() {
     return lifecycle.isOn() ? lifecycle.storedOffset() : Long.MAX_VALUE;
   }
 
@@ -326,9 +328,8 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /** Whether a reply to a write must wait for {@link #replyOffset}. */
-  public boolean
-      holdsReplies() { // Commands that change data are refused after a disk error, but a proxy must
-    // be able to connect.
+  public boolean holdsReplies() {
+    // A disk error refuses writes. Other commands that extend the log must not wait for the repair.
     return lifecycle.isOn() && writeRefusal() == null || awaitsFsync();
   }
 

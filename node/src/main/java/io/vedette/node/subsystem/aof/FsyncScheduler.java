@@ -17,7 +17,7 @@ final class FsyncScheduler {
   /** The maximum time that bytes are buffered before a write. */
   static final long COALESCE_NS = 1_000_000;
 
-  /** The same during an fsync, after which one write can take all the bytes. */
+  /** The buffering time during an fsync, after which one write can take all the bytes. */
   private static final long COALESCE_DURING_SYNC_NS = 50_000_000;
 
   /** Age of the oldest unsynced byte at which {@code everysec} syncs. */
@@ -30,7 +30,7 @@ final class FsyncScheduler {
   static final long MAX_UNWRITTEN_BYTES = 64L << 20;
 
   /** The maximum number of bytes per fsync while more are waiting to be written. */
-  private static final long MAX_UNSYNCED_BYTES = 8L << 20;
+  static final long MAX_UNSYNCED_BYTES = 8L << 20;
 
   static final long NEVER = Long.MAX_VALUE;
 

@@ -31,13 +31,17 @@ final class CleanShutdownFile {
   /**
    * Writes the file without an fsync, because a lost or torn file only makes the shutdown count as
    * unclean.
+   *
+   * @return whether it was written
    */
-  void write(long incarnation, String replicationId, long writtenOffset, long offset) {
+  boolean write(long incarnation, String replicationId, long writtenOffset, long offset) {
     String line = incarnation + " " + replicationId + " " + writtenOffset + " " + offset + "\n";
     try {
       Files.write(file, line.getBytes(StandardCharsets.US_ASCII));
+      return true;
     } catch (IOException e) {
       LOG.warn("Could not record the clean shutdown in {}: {}", file, e.toString());
+      return false;
     }
   }
 

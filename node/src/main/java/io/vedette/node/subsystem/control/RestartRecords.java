@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -70,7 +71,7 @@ public final class RestartRecords {
   void update() {
     if (control != null) {
       AppendOnlyFile file = aof.appendOnly();
-      long offset = isRollbackPossible ? Long.MAX_VALUE : aof.acknowledgedOffset();
+      long offset = isRollbackPossible ? Long.MAX_VALUE : file.writtenOffset();
       crashRecord.update(control.dataHolders(file.storedOffset()), file.storedId(), offset);
     }
   }
@@ -80,16 +81,16 @@ public final class RestartRecords {
     if (control == null) {
       return;
     }
-    if (retention == Retention.DISK) {
-      control
-          .dataHolder()
-          .ifPresent(
-              holder ->
-                  cleanShutdown.write(
-                      holder,
-                      replication.history().id(),
-                      replication.writtenOffset(),
-                      replication.offset()));
+    OptionalLong holder = control.dataHolder();
+    if (retention == Retention.DISK
+        && holder.isPresent()
+        && !cleanShutdown.write(
+            holder.getAsLong(),
+            replication.history().id(),
+            replication.writtenOffset(),
+            replication.offset())) {
+      // The crash record is the only proof that is left.
+      return;
     }
     // The file names only one process, and the sentinels may be about to record another.
     if (!control.awaitsRecording()) {

@@ -320,6 +320,11 @@ class AppendOnlyFileSimTest {
     }
 
     @Override
+    public boolean isReplica() {
+      return histories % 2 == 0;
+    }
+
+    @Override
     public boolean isSaving() {
       return isBusy();
     }

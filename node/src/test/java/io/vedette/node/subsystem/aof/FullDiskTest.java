@@ -100,6 +100,61 @@ class FullDiskTest {
     assertThat(aof.durableOffset()).isEqualTo(log.offset());
   }
 
+  @Test
+  void aNewEpochIsWrittenAlthoughTheNextFileCannotBeCreated() {
+    begin(FsyncPolicy.NO);
+    aof.historyChanged();
+    aof.requestRewrite();
+    aof.afterBatch();
+    fate = FakeAofDisk.Fate.CANNOT_WRITE;
+    run(100);
+    fate = FakeAofDisk.Fate.SUCCEEDS;
+    write();
+    run(1000);
+    assertThat(aof.storedOffset()).isEqualTo(log.offset());
+  }
+
+  @Test
+  void aCopyThatIsPromotedAfterAFullResyncHoldsWritesUntilItHasAFile() {
+    begin(FsyncPolicy.EVERYSEC);
+    around.isReplica = true;
+    aof.historyReplaced();
+    run(100);
+    assertThat(aof.holdsClients()).as("a replica refuses writes at once").isFalse();
+    around.isReplica = false;
+    assertThat(aof.holdsClients()).isTrue();
+    run(1000);
+    assertThat(aof.holdsClients()).isFalse();
+  }
+
+  @Test
+  void anAutomaticRewriteStartsAfterTheFsyncOfALargeWrite() {
+    begin(FsyncPolicy.NO);
+    settings.rewriteMinBytes = 1;
+    log.appendRaw(new byte[10 << 20], 0, 10 << 20);
+    aof.afterBatch();
+    around.answer();
+    aof.afterBatch();
+    assertThat(around.submitted.element().task()).isInstanceOf(AofTask.Sync.class);
+    run(100);
+    assertThat(aof.isRewriting()).isTrue();
+  }
+
+  @Test
+  void continuousFsyncsDoNotPostponeARewrite() {
+    around.isReplica = true;
+    begin(FsyncPolicy.ALWAYS);
+    write();
+    aof.onWakeUp();
+    aof.requestRewrite();
+    for (int i = 0; i < 10; i++) {
+      write();
+      around.answerNext();
+      aof.afterBatch();
+    }
+    assertThat(aof.isRewriting()).isTrue();
+  }
+
   private void write() {
     log.appendRaw(new byte[100], 0, 100);
     aof.afterBatch();
@@ -122,10 +177,20 @@ class FullDiskTest {
     private Runnable snapshot;
     private long nowNs = 1_000_000_000;
     private int losses;
+    private boolean isReplica;
+
+    void answerNext() {
+      Submitted next = submitted.remove();
+      AofTaskResult result = disk.run(next.chain, next.task, fate);
+      if (result.separateSync() != null) {
+        submit(next.chain, result.separateSync());
+      }
+      aof.done(result);
+    }
 
     void answer() {
-      for (Submitted next = submitted.poll(); next != null; next = submitted.poll()) {
-        aof.done(disk.run(next.chain, next.task, fate));
+      while (!submitted.isEmpty()) {
+        answerNext();
       }
       if (snapshot != null) {
         Runnable done = snapshot;
@@ -194,6 +259,11 @@ class FullDiskTest {
     @Override
     public void forceSelect() {
       // This test's stream does not select databases.
+    }
+
+    @Override
+    public boolean isReplica() {
+      return isReplica;
     }
 
     @Override
