@@ -1,13 +1,17 @@
 package io.vedette.tests.simulation.healing;
 
 import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_MS;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
+import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -49,6 +53,18 @@ abstract class HealingScripts {
   void requireWritesWithoutLoss() {
     simulation.requireWrites(MAX_OUTAGE_MS);
     simulation.requireNoReportedLoss();
+  }
+
+  /** Sends a command directly to a node's copy of the shard. */
+  Reply call(SimNode node, String line) {
+    SimRespConnection connection =
+        new SimRespConnection(
+            simulation.clients(), shard().copy(node.host()).orElseThrow().endpoint());
+    Reply reply =
+        connection.call(List.of(SimRespConnection.command(line)), 1_000).orElseThrow().getFirst();
+    connection.close();
+    assertThat(reply).isNotInstanceOf(Reply.Failure.class);
+    return reply;
   }
 
   Shard shard() {

@@ -103,6 +103,10 @@ final class HealingSimulation {
     return cluster;
   }
 
+  SimProcess clients() {
+    return clients;
+  }
+
   NumberedWrites writes() {
     return writes;
   }

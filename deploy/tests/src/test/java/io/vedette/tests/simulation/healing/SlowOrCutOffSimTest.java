@@ -46,16 +46,47 @@ class SlowOrCutOffSimTest extends HealingScripts {
         });
   }
 
-  @Test
-  void repliesDoNotWaitForTheStalledFsyncsOfReplicas() {
+  /** The start of a rewrite blocks the writes to the file, so the replicas cannot acknowledge. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aRewriteDuringAStalledFsyncExcludesNoReplica(int replicas) {
     runSlowness(
         3,
         () -> {
+          simulation.writes().stop();
+          scheduler.runFor(2_000);
+          for (SimNode replica : simulation.replicasOf(shard()).subList(0, replicas)) {
+            replica.stallFsyncs(9_000);
+            call(replica, "BGREWRITEAOF");
+          }
+          simulation.writes().burst();
+          scheduler.runFor(9_100);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"everysec", "always"})
+  void repliesDoNotWaitForTheStalledFsyncsOfReplicas(String policy) {
+    runSlowness(
+        3,
+        () -> {
+          cluster.nodes().forEach(node -> node.configure("appendfsync", policy));
+          scheduler.runFor(500);
           simulation.replicasOf(shard()).forEach(replica -> replica.stallFsyncs(9_000));
           for (int second = 0; second < 9; second++) {
             simulation.requireWrites(100);
             scheduler.runFor(1_000);
           }
+        });
+  }
+
+  @Test
+  void aMasterThatDiesDuringTheStalledFsyncsOfReplicasIsReplaced() {
+    runSlowness(
+        3,
+        () -> {
+          simulation.replicasOf(shard()).forEach(replica -> replica.stallFsyncs(9_000));
+          scheduler.runFor(6_000);
         });
   }
 

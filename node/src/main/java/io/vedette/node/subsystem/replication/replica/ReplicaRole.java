@@ -67,11 +67,6 @@ public final class ReplicaRole {
     }
   }
 
-  /** The first retries are quick, because a new master may not know its role yet. */
-  private static final int QUICK_TRIES = 40;
-
-  private static final long QUICK_RETRY_MS = 50;
-  private static final long RETRY_MS = 1000;
   private static final long MAX_IDLE_MS = 1000;
 
   private final ReplicationState copy;
@@ -101,12 +96,8 @@ public final class ReplicaRole {
   /** The shard's reasons to stop reading the master's stream. */
   private final Set<HoldReason> holds = EnumSet.noneOf(HoldReason.class);
 
-  /** The connection attempts since the link was last up. */
-  private int tries;
-
+  private final ReconnectSchedule retries = new ReconnectSchedule();
   private final LinkErrorLogFilter errorLogFilter = new LinkErrorLogFilter();
-
-  private long retryAtMs;
 
   public ReplicaRole(
       ReplicationState copy,
@@ -180,8 +171,7 @@ public final class ReplicaRole {
       disconnect();
     }
     log.keepBacklog();
-
-    tries = 0;
+    retries.reset();
     memory.resetBackoff();
     errorLogFilter.forget();
     copy.setMaster(master);
@@ -232,7 +222,7 @@ public final class ReplicaRole {
     if (released.isLoading()) {
       // Wait for the reload, which would overwrite whatever a new link had received.
       transitionTo(State.RETRYING);
-      retryAtMs = 0;
+      retries.scheduleAt(0);
       return;
     }
     transitionTo(State.LINKED);
@@ -262,7 +252,6 @@ public final class ReplicaRole {
     catchUp.stop();
     applier.dropUnfinished();
     applier.from(null);
-
     memory.forgetSnapshot();
     master().cut();
     port.disconnectFromMaster();
@@ -289,21 +278,23 @@ public final class ReplicaRole {
   }
 
   /**
-   * Returns whether this replica is syncing or has received input recently, or has itself paused or
-   * postponed replication.
+   * Returns whether this replica is syncing or has received input recently, or is itself the cause
+   * of the master's silence.
    */
   public boolean isReplicating(long nowMs) {
+    // A master has nothing to send while its clients wait for this replica's disk.
+    boolean isDelaying = isPaused || copy.storedOffset() < log.offset();
     return copy.isReplica()
         && (state == State.POSTPONED
             || master().link() == MasterView.Link.SYNC
-            || master().isUp() && (isPaused || master().idleMs(nowMs) < MAX_IDLE_MS));
+            || master().isUp() && (isDelaying || master().idleMs(nowMs) < MAX_IDLE_MS));
   }
 
   private boolean isRetryDue(long nowMs) {
     return switch (state) {
       case DISCONNECTED, LINKED -> false;
-      case RETRYING -> nowMs >= retryAtMs;
-      case POSTPONED -> nowMs >= retryAtMs && !memory.isAnotherCopyLoading();
+      case RETRYING -> retries.isDue(nowMs);
+      case POSTPONED -> retries.isDue(nowMs) && !memory.isAnotherCopyLoading();
     };
   }
 
@@ -359,21 +350,14 @@ public final class ReplicaRole {
           port.logInfo("Link to master " + master().endpoint() + " down: " + lost.reason());
         }
         if (master().link() == MasterView.Link.SYNC) {
-          // Skip the quick retries, because each attempt makes the master produce a snapshot.
-          tries = Math.max(tries, QUICK_TRIES);
+          retries.onFullResyncFailed();
         }
         master().changed(MasterView.Link.CONNECT, nowMs);
-        retryLater(nowMs);
+        transitionTo(State.RETRYING);
+        port.requestTick(retries.scheduleNext(nowMs));
         takeover.onLinkLost();
       }
     }
-  }
-
-  private void retryLater(long nowMs) {
-    long delayMs = tries++ < QUICK_TRIES ? QUICK_RETRY_MS : RETRY_MS;
-    transitionTo(State.RETRYING);
-    retryAtMs = nowMs + delayMs;
-    port.requestTick(delayMs);
   }
 
   private void applyStream(LinkEvent.Stream stream, long nowMs) {
@@ -424,7 +408,7 @@ public final class ReplicaRole {
   void postponeResync(long nowMs) {
     disconnect();
     transitionTo(State.POSTPONED);
-    retryAtMs = nowMs + RETRY_MS;
+    retries.scheduleAt(nowMs + ReconnectSchedule.RETRY_MS);
     port.logInfo(
         "Full resync from "
             + master().endpoint()
@@ -435,7 +419,7 @@ public final class ReplicaRole {
   void rejectSnapshot(long availableBytes, long delayMs, long nowMs) {
     disconnect();
     transitionTo(State.RETRYING);
-    retryAtMs = nowMs + delayMs;
+    retries.scheduleAt(nowMs + delayMs);
     port.logWarning(
         "Full resync from "
             + master().endpoint()
@@ -479,7 +463,7 @@ public final class ReplicaRole {
   private void linkUp(LinkEvent.Origin origin, long nowMs) {
     copy.setHasHistory(true);
     catchUp.start(origin.epoch());
-    tries = 0;
+    retries.reset();
     memory.resetBackoff();
     errorLogFilter.forget();
     master().upstream(origin.upstream());
