@@ -133,12 +133,15 @@ public final class CutSubsystem implements Subsystem {
     confirmedOffset =
         confirmedEpoch == replication.epoch() ? Math.max(confirmedOffset, heldOffset) : heldOffset;
     confirmedEpoch = replication.epoch();
-    if (confirmedOffset < replication.offset()
-        && !replication
-            .quorum()
-            .hasEnoughReplicas(ConfirmPolicy.IN_SYNC, copy.clock().monotonicMs())) {
-      replication.quorum().markNeeded();
+    if (replication.quorum().hasEnoughReplicas(ConfirmPolicy.IN_SYNC, copy.clock().monotonicMs())) {
+      return confirmedOffset;
     }
+    if (confirmedOffset >= replication.writtenOffset()) {
+      // A failover could discard only heartbeats, which justify neither an exclusion nor a stalled
+      // archive.
+      return replication.offset();
+    }
+    replication.quorum().markNeeded();
     return confirmedOffset;
   }
 

@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.node.subsystem.replication.replica.ReplicaRole;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 
@@ -89,7 +90,8 @@ public final class SiteSubsystem implements Subsystem {
     boolean isDurable =
         replication.waits().isMet(new OffsetCondition.MajorityDurable(), offset)
             && replication.quorum().isMajority(ReplicaProgress::hasAcknowledged);
-    if (!isDurable) {
+    // Only a promotion waits for the majority.
+    if (!isDurable && control.site().role() == SiteRole.PROMOTING) {
       replication.quorum().markNeeded();
     }
     out.array(2);

@@ -4,11 +4,14 @@ import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE
 import static io.vedette.tests.simulation.healing.AvailabilityPromise.MAX_OUTAGE_WITHOUT_TRUST_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.client.Reply;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -313,6 +316,57 @@ class ScriptedHealingSimTest extends HealingScripts {
           scheduler.pick(cluster.nodes(), 2).forEach(failures::start);
           requireWritesWithoutLoss();
         });
+  }
+
+  @Test
+  void aShutdownWithAFullDiskKeepsACopyTrusted() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          List<SimNode> replicas = simulation.replicasOf(shard());
+          simulation.writes().stop();
+          scheduler.runFor(2_000);
+          for (SimNode replica : replicas) {
+            replica.disk().setFull(true);
+            failures.stop(StopMode.SHUTDOWN, replica);
+            replica.disk().setFull(false);
+          }
+          failures.stop(StopMode.CRASH, master());
+          replicas.forEach(failures::start);
+          requireWritesWithoutLoss();
+        });
+  }
+
+  @Test
+  void theArchiverDoesNotShrinkAnIdleShard() {
+    run(
+        HealingScenario.inSync(3),
+        () -> {
+          Map<String, Reply> state = pollWithoutReplicas("VEDETTE CUT STATE").fields();
+          assertThat(state.get("confirmed-offset").text()).isEqualTo(state.get("offset").text());
+        });
+  }
+
+  @Test
+  void theSiteJobDoesNotShrinkAnIdleShard() {
+    run(
+        HealingScenario.inSync(3),
+        () -> pollWithoutReplicas("VEDETTE SITE STATE " + shard().epoch()));
+  }
+
+  private Reply pollWithoutReplicas(String command) {
+    simulation.writes().stop();
+    scheduler.runFor(2_000);
+    call(master(), command);
+    failures.stop(StopMode.SHUTDOWN, simulation.replicasOf(shard()));
+    // The heartbeat that an archiver's replication link causes.
+    master().replication(shard().name()).log().appendControl(CommandText.of("PING"));
+    for (int second = 0; second < 6; second++) {
+      call(master(), command);
+      scheduler.runFor(1_000);
+    }
+    assertThat(shard().voters().nodes()).hasSizeGreaterThan(1);
+    return call(master(), command);
   }
 
   @Test
