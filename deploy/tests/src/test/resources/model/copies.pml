@@ -37,15 +37,19 @@ inline deliverTopology() {
   && (!HAS(intact, c) || POSITION(c) != POSITION(m)))
 #define LINK(c, m) :: CAN_FOLLOW(c, m) -> copy = c; source = m
 
+inline copyData() {
+  /* An empty copy needs a full resync, which writes new files. */
+  fsynced = (data[copy] == EMPTY -> fsynced | ONLY(copy) : fsynced);
+  fsynced = (data[source] == WRITTEN -> fsynced : fsynced & ~ONLY(copy));
+  data[copy] = data[source];
+  dataEpoch[copy] = dataEpoch[source];
+  known[copy] = NONE
+}
+
 inline replicate() {
   if LINK(0, 1) LINK(0, 2) LINK(1, 0) LINK(1, 2) LINK(2, 0) LINK(2, 1) fi;
   d_step {
-    /* An empty copy needs a full resync, which writes new files. */
-    fsynced = (data[copy] == EMPTY -> fsynced | ONLY(copy) : fsynced);
-    fsynced = (data[source] == WRITTEN -> fsynced : fsynced & ~ONLY(copy));
-    data[copy] = data[source];
-    dataEpoch[copy] = dataEpoch[source];
-    known[copy] = NONE;
+    copyData();
     printf("copy %d catches up with master %d\n", copy, source);
     markSynced()
   }

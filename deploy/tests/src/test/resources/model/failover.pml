@@ -11,6 +11,7 @@
  *   - a copy restarts after a shutdown or crash, after a power failure, or with an empty directory;
  *   - one of three equal sentinels starts to miss commits;
  *   - a sentinel restarts with an empty directory (at most once);
+ *   - the copy that an election selects has priority 0;
  *   - the sentinels replace a running master, or exclude replicas that are in sync.
  *
  * These switches restore a faulty rule:
@@ -236,6 +237,27 @@ inline selectMaster() {
   chooseCopy(j)
 }
 
+/*
+ * MasterSelection.catchUp: the selected copy has priority 0, so another one takes its data before
+ * the next election. MasterSelection.newest passes over a source without a vote if it can. Otherwise
+ * a sole voter that has lost its writes could catch up, and then count as FSYNCED.
+ */
+#define IS_BEHIND(c) (POSITION(c) < best)
+
+inline catchUpFromSelected() {
+  faults + draft.isMasterRunning < FAULTS && (chosen & WHERE(IS_BEHIND)) != 0 &&
+    (HAS(draft.voters, copy) || !HAS_OWN_DATA_OF_HALF);
+  source = copy;
+  chooseCopy(chosen & WHERE(IS_BEHIND));
+  d_step {
+    printf("copy %d catches up with the fenced copy %d\n", copy, source);
+    faults++;
+    copyData();
+    promised[copy] = MAX(promised[copy], dataEpoch[copy]);
+    normalize()
+  }
+}
+
 /* MasterSelection.knownLoss */
 #define REPORTS_LOSS (verdict == ALL_COPIES && !HAS(chosen & draft.trusted, draft.master))
 
@@ -285,6 +307,10 @@ inline elect() {
   if
   :: verdict == WAIT || draft.isMasterRunning && faults == FAULTS -> goto done
   :: else -> selectMaster()
+  fi;
+  if
+  :: catchUpFromSelected(); goto done
+  :: skip
   fi;
   d_step { checkSafety() }
   /* The commit is skipped if the state after it would be IS_SETTLED. */
