@@ -24,9 +24,13 @@ public sealed interface Refusal {
     /** Starts the reason that a proxy passes on to its client. */
     public static final String EXECUTED_FINAL = "This command was executed, but ";
 
-    /** Returns whether the master executed the command, and only its confirmation is missing. */
-    public boolean wasExecuted() {
-      return reason.startsWith(EXECUTED) || reason.startsWith(EXECUTED_FINAL);
+    /** Follows either start if the write confirmation policy was not met in time. */
+    public static final String TIMED_OUT = "confirm-writes ";
+
+    /** Returns whether the master executed the command, and its confirmation timed out. */
+    public boolean hasTimedOut() {
+      return reason.startsWith(EXECUTED + TIMED_OUT)
+          || reason.startsWith(EXECUTED_FINAL + TIMED_OUT);
     }
 
     @Override

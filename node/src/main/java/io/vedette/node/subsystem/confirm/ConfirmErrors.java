@@ -34,7 +34,7 @@ final class ConfirmErrors {
   static String late(ConfirmPolicy policy, long timeoutMs) {
     return String.format(
         Locale.ROOT,
-        "confirm-writes (%s) was not met within %d ms. Its writes may be lost.",
+        Refusal.Unconfirmed.TIMED_OUT + "(%s) was not met within %d ms. Its writes may be lost.",
         policy.word(),
         timeoutMs);
   }

@@ -57,7 +57,7 @@ public final class ImportConfirmation {
         if (reply instanceof Reply.Failure error
             && (error.is(ErrorCode.NOREPLICAS)
                 || error.refusal() instanceof Refusal.Unconfirmed unknown
-                    && unknown.wasExecuted())) {
+                    && unknown.hasTimedOut())) {
           unconfirmed = error;
         }
       }

@@ -7,6 +7,8 @@ import io.vedette.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportConfirmationTest {
   private static final Reply OK = new Reply.Text("OK");
@@ -48,6 +50,18 @@ class ImportConfirmationTest {
     Reply denied = new Reply.Failure("NOPERM No permissions to access a key");
     receive(denied, 0);
     receive(denied, 2 * MAX_UNCONFIRMED_MS);
+    assertThat(confirmation.hasFallenBack()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UNKNOWN This command was executed, but it could not be written to the append-only file.",
+        "UNKNOWN The command was executed, but not confirmed before this copy stopped being the master."
+      })
+  void aFailureThatThePolicyDidNotCauseKeepsThePolicy(String error) {
+    receive(new Reply.Failure(error), 0);
+    receive(new Reply.Failure(error), MAX_UNCONFIRMED_MS);
     assertThat(confirmation.hasFallenBack()).isFalse();
   }
 }
