@@ -59,7 +59,7 @@ public record UpgradeView(
                             Map.of())));
   }
 
-  /** Returns whether a process can go back to the previous release. */
+  /** Returns whether a process can go back to the previous release, once the level is held. */
   public boolean isRollbackPossible() {
     return !level.isAtLeast(supportedLevel);
   }
@@ -69,7 +69,9 @@ public record UpgradeView(
         + level
         + (isHeld ? ", held until 'vedette upgrade finish'" : "")
         + (isRollbackPossible()
-            ? "; a rollback to " + level.oldestRelease() + " is possible"
+            ? "; a rollback to "
+                + level.oldestRelease()
+                + (isHeld ? " is possible" : " needs 'vedette upgrade hold' first")
             : "; a rollback to a release before " + level.oldestRelease() + " is not possible");
   }
 }

@@ -54,7 +54,10 @@ class MixedReleasesIT {
 
       replace(sentinel(0), current);
       assertThat(upgrade(0, "hold"))
-          .contains("feature level 1, held until 'vedette upgrade finish'; a rollback to 0.6 is possible");
+          .contains(
+              "feature level 1, held until 'vedette upgrade finish'; a rollback to 0.6 is possible");
+      assertThat(statusJson())
+          .contains("\"featureLevel\":1,\"upgradeHeld\":true,\"rollbackPossible\":true");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
@@ -69,6 +72,8 @@ class MixedReleasesIT {
       oneOfEachRole.forEach(process -> replace(process, current));
 
       assertThat(upgrade(0, "finish")).contains("feature level 2;", "not possible");
+      assertThat(statusJson())
+          .contains("\"featureLevel\":2,\"upgradeHeld\":false,\"rollbackPossible\":false");
       assertThat(upgrade(0, "defaults")).contains("No default is missing");
       assertEarlierReleaseIsRefused();
       writer.interrupt();
@@ -132,6 +137,12 @@ class MixedReleasesIT {
 
   private Path log(Running process) {
     return process.member().logFile(cluster.cluster().dir());
+  }
+
+  private String statusJson() {
+    return current
+        .run(WAIT_TIMEOUT, List.of("status", "--json", "--dir", cluster.cluster().dir().toString()))
+        .text();
   }
 
   private String upgrade(int expectedStatus, String step) {

@@ -1,0 +1,19 @@
+package io.vedette.cluster.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.topology.FeatureLevel;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class UpgradeViewTest {
+  @Test
+  void aRollbackNeedsAHold() {
+    UpgradeView view =
+        new UpgradeView(
+            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, List.of(), Map.of());
+    assertThat(view.summary())
+        .isEqualTo("feature level 1; a rollback to 0.6 needs 'vedette upgrade hold' first");
+  }
+}
