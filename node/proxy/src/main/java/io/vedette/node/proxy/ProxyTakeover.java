@@ -78,6 +78,7 @@ final class ProxyTakeover {
     acceptor.ifPresent(open -> HandoffReceiver.expect(open, port));
     Systemd.notifyMainPid(System.getenv());
     former.destroy();
+    port.markListening();
   }
 
   @Override

@@ -141,6 +141,7 @@ public final class ProxyPort implements AutoCloseable {
    */
   public void listen() throws IOException {
     listen(listener());
+    markListening();
   }
 
   /**
@@ -163,13 +164,17 @@ public final class ProxyPort implements AutoCloseable {
       if (tlsPort != 0 && tlsPort != number) {
         BindAddress.openAll(addresses, host -> open(bootstrap, host, tlsPort));
       }
-      isListening = true;
     } catch (IOException e) {
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       throw new IOException(
           "cannot listen on " + config.bind() + " port " + config.port() + ": " + e.getMessage(),
           e);
     }
+  }
+
+  /** Records that the start or takeover can no longer fail, so no old process goes on serving. */
+  public void markListening() {
+    isListening = true;
   }
 
   public boolean isListening() {
