@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = "Keep a rollback possible, finish a rolling upgrade, or adopt safer defaults.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       UpgradeCommand.Hold.class,
       UpgradeCommand.Finish.class,
@@ -56,8 +55,7 @@ final class UpgradeCommand implements Runnable {
   @Command(
       name = "hold",
       description =
-          "Keep the feature level, so that every process can go back to the previous release.",
-      mixinStandardHelpOptions = true)
+          "Keep the feature level, so that every process can go back to the previous release.")
   static final class Hold implements Runnable {
     @Mixin private ClusterSelection cluster;
 
@@ -74,8 +72,7 @@ final class UpgradeCommand implements Runnable {
   @Command(
       name = "finish",
       description =
-          "End a hold, and wait until the feature level is raised. This prevents a rollback.",
-      mixinStandardHelpOptions = true)
+          "End a hold, and wait until the feature level is raised. This prevents a rollback.")
   static final class Finish implements Runnable {
     @Mixin private ClusterSelection cluster;
 
@@ -97,8 +94,7 @@ final class UpgradeCommand implements Runnable {
   @Command(
       name = "defaults",
       description =
-          "Show the safer defaults of a new cluster that this one lacks, and apply them with --yes.",
-      mixinStandardHelpOptions = true)
+          "Show the safer defaults of a new cluster that this one lacks, and apply them with --yes.")
   static final class Defaults implements Callable<Integer> {
     /** The effects of the defaults, in the order in which to apply them. */
     private static final List<Map.Entry<String, String>> EFFECTS =

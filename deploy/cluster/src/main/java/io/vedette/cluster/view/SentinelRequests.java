@@ -1,5 +1,7 @@
 package io.vedette.cluster.view;
 
+import static io.vedette.cluster.Timeout.nowMs;
+
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
@@ -143,9 +145,5 @@ final class SentinelRequests {
     } catch (IOException _) {
       return null;
     }
-  }
-
-  static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

@@ -11,8 +11,7 @@ import java.util.List;
 public record ShardKeys(List<String> tags) {
 
   /**
-   * @param slotRanges each shard's slots as {@code first-last} ranges, separated by blanks or
-   *     commas
+   * @param slotRanges each shard's slots as {@code first-last} ranges, separated by commas
    */
   public static ShardKeys of(List<String> slotRanges) {
     return new ShardKeys(slotRanges.stream().map(ShardKeys::tagWithin).toList());
