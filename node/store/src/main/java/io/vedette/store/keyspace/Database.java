@@ -245,7 +245,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    long expiry = absolute(expiresAtMs, segment, slot);
+    long expiry = expiration.absolute(expiresAtMs, segment, slot);
     if (slot >= 0 && table.overwriteString(segment, slot, value, at, bytes, expiry)) {
       segment.recordAccess(slot, keyspace.accessClock());
     } else {
@@ -262,7 +262,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    long expiry = absolute(expiresAtMs, segment, slot);
+    long expiry = expiration.absolute(expiresAtMs, segment, slot);
     byte[] entry = PackedEntry.ofInteger(table.slabs, key, offset, length, value, expiry);
     put(hash, segment, slot, entry, ACCESSED);
     touch(key, offset, length, false);
@@ -288,7 +288,8 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = expiration.expireIfDue(segment, segment.find(hash, key, offset, length));
-    Object entry = Entry.of(key, offset, length, value, absolute(expiresAtMs, segment, slot));
+    Object entry =
+        Entry.of(key, offset, length, value, expiration.absolute(expiresAtMs, segment, slot));
     put(hash, segment, slot, entry, clock);
     return entry;
   }
@@ -366,13 +367,6 @@ public final class Database {
     }
   }
 
-  private long absolute(long expiresAtMs, Segment segment, int slot) {
-    if (expiresAtMs != KEEP_EXPIRY) {
-      return expiresAtMs;
-    }
-    return slot < 0 || isPast(segment.expiresAtMs(slot)) ? NO_EXPIRY : segment.expiresAtMs(slot);
-  }
-
   /** Removes a live key; returns whether it existed. */
   public boolean delete(byte[] key, int offset, int length) {
     Object entry = remove(key, offset, length, IN_BUFFER);
@@ -447,11 +441,7 @@ public final class Database {
 
   /** Whether the entry is past its expiry time and the current policy treats it as missing. */
   public boolean isExpired(Object entry) {
-    return isPast(Entry.expiresAtMs(entry));
-  }
-
-  boolean isPast(long expiresAtMs) {
-    return expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && keyspace.expires();
+    return expiration.isPast(Entry.expiresAtMs(entry));
   }
 
   /** Whether any key or hash field has an expiry. */
@@ -461,9 +451,7 @@ public final class Database {
 
   /** Whether the key, or one of its hash fields, is past its expiry time but not deleted yet. */
   public boolean hasExpiredData(byte[] key, int offset, int length) {
-    Object entry = table.get(key, offset, length);
-    return entry != null
-        && (isExpired(entry) || FieldExpiryPolicy.hasExpired(entry, keyspace.nowMs()));
+    return expiration.hasExpiredData(table.get(key, offset, length));
   }
 
   /** Removes all keys by dropping the table at once. */

@@ -1,8 +1,12 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.Segment;
 
-/** Deletes and reports the expired keys of one database, as far as the expiry policy allows. */
+/**
+ * Decides when the keys of one database expire, and deletes and reports them as far as the expiry
+ * policy allows.
+ */
 final class KeyExpiry {
   private final Keyspace keyspace;
   private final Database database;
@@ -12,8 +16,27 @@ final class KeyExpiry {
     this.database = database;
   }
 
+  boolean isPast(long expiresAtMs) {
+    return expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && keyspace.expires();
+  }
+
+  boolean hasExpiredData(Object entry) {
+    return entry != null
+        && (database.isExpired(entry) || FieldExpiryPolicy.hasExpired(entry, keyspace.nowMs()));
+  }
+
+  /** Resolves {@link Database#KEEP_EXPIRY} for a write to this slot, which is -1 for a new key. */
+  long absolute(long expiresAtMs, Segment segment, int slot) {
+    if (expiresAtMs != Database.KEEP_EXPIRY) {
+      return expiresAtMs;
+    }
+    return slot < 0 || isPast(segment.expiresAtMs(slot))
+        ? Entry.NO_EXPIRY
+        : segment.expiresAtMs(slot);
+  }
+
   boolean isGone(Segment segment, int slot) {
-    if (segment.expiring == 0 || !database.isPast(segment.expiresAtMs(slot))) {
+    if (segment.expiring == 0 || !isPast(segment.expiresAtMs(slot))) {
       return segment.partlyExpiring > 0
           && FieldExpiryPolicy.isGone(keyspace, database, segment, slot);
     }
@@ -40,7 +63,7 @@ final class KeyExpiry {
   int expireIfDue(Segment segment, int slot) {
     if (slot >= 0
         && segment.expiring > 0
-        && database.isPast(segment.expiresAtMs(slot))
+        && isPast(segment.expiresAtMs(slot))
         && mayExpire(segment.entry(slot))) {
       expire(segment, slot);
       return -1;
