@@ -53,8 +53,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   private final UpstreamPipeline pipeline;
   private final CommandsBehindScript commandsBehindScript;
   private final WatchStatus watch = new WatchStatus();
-
-  private long lastProgressMs;
+  private final UpstreamLiveness liveness;
 
   /** Whether the socket drains until the reply to a final PING; see {@link #onMasterChanged}. */
   private boolean awaitsFinalReply;
@@ -77,6 +76,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     this.commandsBehindScript = new CommandsBehindScript(core, resendBuffer);
     this.pipeline =
         new UpstreamPipeline(core, this, resendBuffer, waits, numbering, commandsBehindScript);
+    this.liveness = new UpstreamLiveness(core, pipeline);
   }
 
   @Override
@@ -174,13 +174,10 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     } else if (state().needsHandshake() && pipeline.sentCount() == 0) {
       connectIfDue();
     } else if (state().hasValidHandshake()) {
-      if (pipeline.sentCount() == 0) {
-        lastProgressMs = core.nowMs();
-      }
-      if (core.nowMs() - lastProgressMs > STALL_MS) {
-        stall();
-      } else {
+      if (liveness.admitBatch()) {
         pipeline.sendIfDue();
+      } else {
+        stall();
       }
     }
     if (unsentCount() > 0) {
@@ -188,29 +185,20 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     }
   }
 
-  /**
-   * Sends a heartbeat if the connection is idle; see {@link UpstreamHeartbeat}.
-   *
-   * @return the delay in milliseconds until the next call
-   */
+  /** Sends a heartbeat if the connection is idle. Returns the milliseconds until the next call. */
   long probe() {
-    long pauseMs = UpstreamHeartbeat.pauseMs(pipeline.unusedMs());
-    long silentMs = core.nowMs() - lastProgressMs;
-    if (state().hasValidHandshake() && pipeline.isEmpty() && silentMs >= pauseMs) {
-      addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
-    }
-    return pauseMs;
+    return liveness.probe(state());
   }
 
   /** Returns whether commands are waiting, and the master has sent nothing for this long. */
   boolean isSilentFor(long durationMs) {
-    return !pipeline.isEmpty() && core.nowMs() - lastProgressMs >= durationMs;
+    return !pipeline.isEmpty() && liveness.silentMs() >= durationMs;
   }
 
   /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
   boolean connect() {
-    if (state().needsHandshake() && pipeline.isEmpty()) {
-      addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
+    if (state().needsHandshake()) {
+      liveness.pingIfIdle();
     }
     return state().hasValidHandshake();
   }
@@ -261,7 +249,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   @Override
   public void onProgress() {
-    lastProgressMs = core.nowMs();
+    liveness.onProgress();
     if (state() == UpstreamState.STALLED) {
       transitionTo(UpstreamState.READY);
     }
@@ -350,7 +338,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     pipeline.onHandshakeAccepted();
     waits.setMasterFenced(false);
     backoff.succeeded();
-    lastProgressMs = core.nowMs();
+    liveness.onProgress();
     pipeline.resolveUnknown();
     core.onUpstreamConnected(this);
   }
@@ -415,8 +403,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     if (awaitsFinalReply) {
       return;
     }
-    boolean responsive =
-        state() != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
+    boolean responsive = state() != UpstreamState.STALLED && liveness.isResponsive();
     boolean expectsReplies =
         isPlanned ? inFlightCount() > 0 : pipeline.sentCount() > 0 && responsive;
     if (!expectsReplies || state() == UpstreamState.DRAINING) {
