@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -143,17 +144,17 @@ public final class CopyStatsSnapshot implements StatsSink {
   }
 
   /** Returns why the copy cannot serve reads in its role; empty if it can. */
-  public String problemReason() {
+  public Optional<CopyProblem> problem() {
     if (number("loading") != 0) {
-      return "is loading its data";
+      return Optional.of(CopyProblem.LOADING);
     }
 
     if (isMaster()) {
-      return number("has_lease") == 0 ? "is a master without a lease" : "";
+      return number("has_lease") == 0 ? Optional.of(CopyProblem.NO_LEASE) : Optional.empty();
     }
     return text("master_link_status").equals("up")
-        ? ""
-        : "is not a master and has no replication link";
+        ? Optional.empty()
+        : Optional.of(CopyProblem.NO_LINK);
   }
 
   /** Commands that were called or refused. */

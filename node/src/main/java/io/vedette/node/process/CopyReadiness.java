@@ -63,8 +63,7 @@ final class CopyReadiness {
 
   private static List<String> problemReasons(List<CopyStatsSnapshot> copies) {
     return copies.stream()
-        .filter(copy -> !copy.problemReason().isEmpty())
-        .map(copy -> (copy.shard() + " " + copy.problemReason()).strip())
+        .flatMap(copy -> copy.problem().map(it -> it.describe(copy.shard())).stream())
         .toList();
   }
 }

@@ -83,12 +83,12 @@ class CopyMetricsTest {
   @Test
   void aCopyIsReadyWhenItCanServeItsRole() {
     CopyStatsSnapshot master = copy("", "master");
-    assertThat(master.problemReason()).isEmpty();
+    assertThat(master.problem()).isEmpty();
     master.count("has_lease", 0);
-    assertThat(master.problemReason()).contains("lease");
+    assertThat(master.problem()).contains(CopyProblem.NO_LEASE);
     CopyStatsSnapshot replica = copy("", "slave").text("master_link_status", "down");
-    assertThat(replica.problemReason()).contains("link");
-    assertThat(replica.text("master_link_status", "up").problemReason()).isEmpty();
-    assertThat(replica.count("loading", 1).problemReason()).contains("loading");
+    assertThat(replica.problem()).contains(CopyProblem.NO_LINK);
+    assertThat(replica.text("master_link_status", "up").problem()).isEmpty();
+    assertThat(replica.count("loading", 1).problem()).contains(CopyProblem.LOADING);
   }
 }

@@ -50,8 +50,8 @@ public final class ClusterStatsJson {
       if (process.role() == Role.NODE) {
         silentNodes.add(process.name());
       }
-    } else if (!process.problemReason().isEmpty()) {
-      problemReasons.add(role + " " + process.name() + ": " + process.problemReason());
+    } else if (process.problem().isPresent()) {
+      problemReasons.add(role + " " + process.name() + ": " + process.problem().get().reason());
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("role", role);

@@ -97,7 +97,7 @@ public final class SentinelMetrics {
       out.gauge(
           "vedette_process_hangs",
           "1 if the process reports a stuck thread",
-          process.problemReason().isEmpty() ? 0 : 1,
+          process.problem().isEmpty() ? 0 : 1,
           "role",
           process.role().name().toLowerCase(Locale.ROOT),
           "name",

@@ -254,7 +254,7 @@ public final class CopyPlacement {
       }
       List<Announce> targets =
           nodes.stream()
-              .filter(node -> node.problemReason().isEmpty())
+              .filter(node -> node.problem().isEmpty())
               .filter(node -> monitor.members().isAdmitted(node.name(), nowMs))
               .toList();
       return spread.nextMove(targets).map(move -> move.shard().withCopy(move.to()));

@@ -405,7 +405,7 @@ public final class CoreViews implements SentinelViews {
         config.control(),
         config.api(),
         true,
-        "",
+        Optional.empty(),
         monitor.members().membership(config.control()),
         config.zone(),
         Notices.NONE);
@@ -419,7 +419,7 @@ public final class CoreViews implements SentinelViews {
         peer.from(),
         peer.api(),
         isAlive,
-        "",
+        Optional.empty(),
         monitor.members().membership(peer.from()),
         peer.zone(),
         Notices.NONE.withRelease(peer.standing().release()));
@@ -434,7 +434,7 @@ public final class CoreViews implements SentinelViews {
         announce.from(),
         endpoint(announce),
         member.isFresh(nowMs),
-        announce.problemReason(),
+        announce.problem(),
         monitor.members().membership(member),
         announce.zone(),
         announce.notices());

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.ProcessProblem;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param endpoint a node's host and port-base, a proxy's client port, or a sentinel's API address
  * @param alive whether a message arrived from it within the last three seconds
- * @param problemReason its reported reason for not serving; empty if there is none
+ * @param problem its reported reason for not serving; empty if there is none
  * @param member its membership; empty until it has joined
  * @param zone its {@code availability-zone}; empty if not set
  * @param notices only the release for a sentinel, which reports the rest itself
@@ -23,7 +24,7 @@ public record ProcessView(
     Endpoint control,
     Endpoint endpoint,
     boolean alive,
-    String problemReason,
+    Optional<ProcessProblem> problem,
     Optional<KnownMember> member,
     String zone,
     Notices notices) {

@@ -3,6 +3,7 @@ package io.vedette.sentinel.view;
 import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ProcessProblem;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -270,7 +271,10 @@ final class RecoveryDiagnosis {
   private void checkNodes() {
     for (Members.Member node : monitor.members().nodes()) {
       if (node.isFresh(nowMs) && monitor.members().isForeign(node.announce())) {
-        problems.add(node.announce().name() + " cannot join: " + node.announce().problemReason());
+        problems.add(
+            node.announce().name()
+                + " cannot join: "
+                + node.announce().problem().map(ProcessProblem::reason).orElse(""));
       }
     }
   }

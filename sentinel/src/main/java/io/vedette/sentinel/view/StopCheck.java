@@ -115,7 +115,7 @@ public final class StopCheck {
   private List<Group> groups(SentinelViews views, Endpoint requester) {
     Set<Endpoint> running =
         views.processes().stream()
-            .filter(process -> process.alive() && process.problemReason().isEmpty())
+            .filter(process -> process.alive() && process.problem().isEmpty())
             .map(ProcessView::control)
             .collect(Collectors.toCollection(HashSet::new));
     if (!views.diskStall().isEmpty()) {

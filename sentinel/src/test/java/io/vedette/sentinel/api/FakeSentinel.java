@@ -266,7 +266,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
             CONTROL,
             master,
             true,
-            "",
+            Optional.empty(),
             Optional.of(members().getFirst()),
             "a",
             Notices.NONE));

@@ -35,7 +35,7 @@ class ZoneReportTest {
               ANY,
               ANY,
               isUp,
-              "",
+              Optional.empty(),
               Optional.empty(),
               zone(letter),
               Notices.NONE));

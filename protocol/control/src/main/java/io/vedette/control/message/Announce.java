@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param pid the operating system process id, for status displays
  * @param known the version of the newest topology that it has received
  * @param leaving whether the node is about to stop and asks the receiver to hand over its masters
- * @param problemReason a human-readable reason why the process cannot serve; empty if it can
+ * @param problem why the process cannot serve; empty if it can
  * @param capacityBytes the total capacity for the node's copies, limited by its heap and its
  *     machine; 0 if not reported
  * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
@@ -40,7 +40,7 @@ public record Announce(
     long pid,
     TopologyVersion known,
     boolean leaving,
-    String problemReason,
+    Optional<ProcessProblem> problem,
     long capacityBytes,
     Optional<AnnouncedAddress> clientAddress,
     String zone,
@@ -70,7 +70,7 @@ public record Announce(
         pid,
         known,
         false,
-        "",
+        Optional.empty(),
         0,
         Optional.empty(),
         "",
@@ -79,36 +79,39 @@ public record Announce(
   }
 
   public Announce withLeaving(boolean newLeaving) {
-    return with(newLeaving, problemReason, capacityBytes, clientAddress, zone, stored, notices);
+    return with(newLeaving, problem, capacityBytes, clientAddress, zone, stored, notices);
   }
 
-  public Announce withProblem(String newProblem) {
+  /** Sets the problem from its form on the wire, where an empty text means none. */
+  public Announce withProblem(String reason) {
+    Optional<ProcessProblem> newProblem =
+        reason.isEmpty() ? Optional.empty() : Optional.of(new ProcessProblem(reason));
     return with(leaving, newProblem, capacityBytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, problemReason, bytes, clientAddress, zone, stored, notices);
+    return with(leaving, problem, bytes, clientAddress, zone, stored, notices);
   }
 
   public Announce withClientAddress(Optional<AnnouncedAddress> address) {
-    return with(leaving, problemReason, capacityBytes, address, zone, stored, notices);
+    return with(leaving, problem, capacityBytes, address, zone, stored, notices);
   }
 
   public Announce withZone(String newZone) {
-    return with(leaving, problemReason, capacityBytes, clientAddress, newZone, stored, notices);
+    return with(leaving, problem, capacityBytes, clientAddress, newZone, stored, notices);
   }
 
   public Announce withStored(TopologyStamp stamp) {
-    return with(leaving, problemReason, capacityBytes, clientAddress, zone, stamp, notices);
+    return with(leaving, problem, capacityBytes, clientAddress, zone, stamp, notices);
   }
 
   public Announce withNotices(Notices newNotices) {
-    return with(leaving, problemReason, capacityBytes, clientAddress, zone, stored, newNotices);
+    return with(leaving, problem, capacityBytes, clientAddress, zone, stored, newNotices);
   }
 
   private Announce with(
       boolean nowLeaving,
-      String newProblem,
+      Optional<ProcessProblem> newProblem,
       long bytes,
       Optional<AnnouncedAddress> address,
       String newZone,

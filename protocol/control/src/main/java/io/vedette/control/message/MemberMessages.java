@@ -20,7 +20,7 @@ final class MemberMessages {
     out.writeLong(m.pid());
     TopologyCodec.write(out, m.known());
     out.writeBoolean(m.leaving());
-    out.writeString(m.problemReason());
+    out.writeString(m.problem().map(ProcessProblem::reason).orElse(""));
     MessageCodec.writeCapability(out);
     MessageCodec.writeCapability(out);
     out.writeLong(m.capacityBytes());
