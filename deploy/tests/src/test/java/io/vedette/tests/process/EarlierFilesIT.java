@@ -11,6 +11,7 @@ import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.testkit.Checkout;
@@ -75,13 +76,14 @@ class EarlierFilesIT {
   void transactionsOfFormat3AreResolved() throws IOException {
     withCluster(
         "78e37f04/cluster",
-        (cluster, proxy) -> {
+        (dir, proxy) -> {
           for (String account : List.of("a", "b")) {
             assertThat(Servers.call(proxy, "INCR", account)).isEqualTo(new Reply.Number(101));
             assertThat(Servers.call(proxy, "GET", "{" + account + "}n"))
                 .isEqualTo(new Reply.Text("200"));
           }
-          List<ShardView> shards = ClusterView.look(cluster.inventory()).shards();
+          List<ShardView> shards =
+              ClusterView.look(ClusterStateFile.load(dir).orElseThrow().inventory()).shards();
           assertThat(shards).hasSize(3);
           for (ShardView shard : shards) {
             Address master = shard.master().address();
@@ -92,11 +94,53 @@ class EarlierFilesIT {
                         assertThat(Servers.call(master, "INFO", "cluster").text())
                             .contains("transaction_locks:0", "transaction_commit_records:0"));
           }
+          assertDefaultsAreApplied(dir, proxy);
         });
   }
 
+  private static void assertDefaultsAreApplied(Path dir, Address proxy) throws IOException {
+    ClusterInventory inventory = ClusterStateFile.load(dir).orElseThrow().inventory();
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () ->
+                ClusterView.look(inventory)
+                    .upgrade()
+                    .filter(it -> !it.isRollbackPossible())
+                    .isPresent());
+    assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
+        .contains(
+            "applied: confirm-writes in-sync", "applied: majority-election-after-milliseconds");
+    assertThat(Servers.call(proxy, "CONFIG", "GET", "confirm-writes").items().getLast().text())
+        .isEqualTo("in-sync");
+    assertThat(ClusterView.look(inventory).upgrade().orElseThrow().missingDefaults()).isEmpty();
+  }
+
+  @Test
+  void aKilledClusterOfThePreviousReleaseKeepsItsData() throws IOException {
+    withCluster(
+        "b4d55876/cluster",
+        (_, proxy) -> {
+          assertThat(Servers.call(proxy, "DBSIZE")).isEqualTo(new Reply.Number(506));
+          assertThat(Servers.call(proxy, "MGET", "a", "b", "{a}n", "{b}n", "late").items())
+              .extracting(Reply::text)
+              .containsExactly("100", "100", "200", "200", "1");
+          assertThat(Servers.call(proxy, "FCALL", "twice", "0", "21").text()).isEqualTo("42");
+          assertThat(Servers.call(proxy, "AUTH", "ann", "pw").text()).isEqualTo("OK");
+          assertThat(Servers.call(proxy, "INCR", "kept")).isEqualTo(new Reply.Number(2));
+        });
+  }
+
+  private static String vedette(Path dir, String... command) {
+    List<String> arguments =
+        Stream.concat(Stream.of(command), Stream.of("--dir", dir.toString())).toList();
+    ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, arguments);
+    assertThat(output.status()).as(output.text()).isZero();
+    return output.text();
+  }
+
   private interface Check {
-    void run(ClusterStateFile cluster, Address proxy) throws IOException;
+    void run(Path dir, Address proxy) throws IOException;
   }
 
   private static void withCluster(String released, Check check) throws IOException {
@@ -112,14 +156,11 @@ class EarlierFilesIT {
         Files.writeString(file, Files.readString(file).replace("@DIR@", dir.toString()));
       }
     }
-    Launcher launcher = Launcher.ofCheckout();
-    LocalCluster cluster = new LocalCluster(dir, launcher);
+
+    LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     try {
-      ExternalProgram.Output up =
-          launcher.run(WAIT_TIMEOUT, List.of("up", "--dir", dir.toString()));
-      assertThat(up.status()).as(up.text()).isZero();
-      ClusterStateFile state = ClusterStateFile.load(dir).orElseThrow();
-      check.run(state, state.proxy());
+      vedette(dir, "up");
+      check.run(dir, ClusterStateFile.load(dir).orElseThrow().proxy());
     } finally {
       cluster.destroy();
     }

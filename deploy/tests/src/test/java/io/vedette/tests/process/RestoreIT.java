@@ -168,6 +168,13 @@ class RestoreIT {
   }
 
   @Test
+  void restoresABackupOfThePreviousRelease() throws Exception {
+    restore(input(RESOURCES.resolve("released/b4d55876/backup")));
+    assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
+    assertThat(client.call("FCALL", "twice", "0", "21").text()).isEqualTo("42");
+  }
+
+  @Test
   void restoresTheFilesOfARedisCluster() throws Exception {
     restore(input(RESOURCES.resolve("redis-cluster")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(103));
