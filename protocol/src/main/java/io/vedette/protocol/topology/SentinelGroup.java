@@ -27,6 +27,7 @@ public record SentinelGroup(
 
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String UPGRADE_HELD = "upgrade-held";
+  private static final String UPGRADE_HOLDS = "upgrade-holds";
 
   /** The group in a topology of an earlier release, in which the configuration files apply. */
   public static final SentinelGroup NONE =
@@ -93,8 +94,17 @@ public record SentinelGroup(
     return settings.getOrDefault(UPGRADE_HELD, 0) != 0;
   }
 
+  /** Returns how many holds have been committed. */
+  public int upgradeHolds() {
+    return settings.getOrDefault(UPGRADE_HOLDS, 0);
+  }
+
+  /** Every hold is a change, so that consensus orders it after a pending end of the last one. */
   public SentinelGroup withUpgradeHeld(boolean isHeld) {
-    return isHeld == isUpgradeHeld() ? this : withSetting(UPGRADE_HELD, isHeld ? 1 : 0);
+    if (isHeld) {
+      return withSetting(UPGRADE_HELD, 1).withSetting(UPGRADE_HOLDS, upgradeHolds() + 1);
+    }
+    return isUpgradeHeld() ? withSetting(UPGRADE_HELD, 0) : this;
   }
 
   public SentinelGroup withSetting(String name, int value) {

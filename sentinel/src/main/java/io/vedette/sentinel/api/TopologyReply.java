@@ -51,7 +51,7 @@ import java.util.Optional;
  *       epoch and offset are -1 if unknown.
  *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
  *       GroupReport}. A voter has {@code name control}.
- *   <li>{@code upgrade} has {@code feature-level supported-level held waiting-for
+ *   <li>{@code upgrade} has {@code feature-level supported-level held holds waiting-for
  *       missing-defaults}.
  * </ul>
  */
@@ -104,10 +104,11 @@ final class TopologyReply {
   }
 
   private void upgrade(SentinelGroup group, GroupReport report) {
-    out.map(5);
+    out.map(6);
     field("feature-level", group.featureLevel().number());
     field("supported-level", FeatureLevel.SUPPORTED.number());
     field("held", group.isUpgradeHeld() ? 1 : 0);
+    field("holds", group.upgradeHolds());
     list("waiting-for", report.upgradeObstacles());
     Map<String, Integer> defaults = AgreedSetting.missingDefaults(group);
     out.bulk("missing-defaults");

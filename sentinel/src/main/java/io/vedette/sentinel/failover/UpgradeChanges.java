@@ -18,6 +18,7 @@ final class UpgradeChanges {
   private final HealthMonitor monitor;
   private Optional<UpgradeStep> requested = Optional.empty();
   private long requestedMs;
+  private int holdsAtRequest;
 
   UpgradeChanges(VoteLedger ledger, HealthMonitor monitor) {
     this.ledger = ledger;
@@ -39,6 +40,7 @@ final class UpgradeChanges {
     if (refusal.isEmpty()) {
       requested = Optional.of(step);
       requestedMs = nowMs;
+      holdsAtRequest = group.upgradeHolds();
     }
     return refusal;
   }
@@ -53,6 +55,10 @@ final class UpgradeChanges {
     requested =
         requested.filter(
             step -> nowMs - requestedMs < REQUEST_MS && !step.applyTo(group).equals(group));
+    // A newer hold completes a HOLD, and overrides a FINISH.
+    if (group.upgradeHolds() != holdsAtRequest) {
+      requested = requested.filter(step -> step == UpgradeStep.DEFAULTS);
+    }
   }
 
   /** Returns the group that should follow the committed one; empty if none. */

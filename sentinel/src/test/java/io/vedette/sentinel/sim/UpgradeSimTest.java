@@ -60,9 +60,12 @@ class UpgradeSimTest {
     return sentinel(1).core.views(sentinel(1).clockMs()).group();
   }
 
+  private Optional<Refusal> submit(int port, UpgradeStep step) {
+    return sentinel(port).core.submit(new OperatorRequest.Upgrade(step), sentinel(port).clockMs());
+  }
+
   private Optional<Refusal> request(UpgradeStep step) {
-    Optional<Refusal> refusal =
-        sentinel(1).core.submit(new OperatorRequest.Upgrade(step), sentinel(1).clockMs());
+    Optional<Refusal> refusal = submit(1, step);
     cluster.world.runFor(2_000);
     return refusal;
   }
@@ -164,6 +167,49 @@ class UpgradeSimTest {
       cluster.world.runFor(3_000);
       assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.SUPPORTED);
     }
+  }
+
+  @Test
+  void aHoldOverridesAFinishThatIsAcceptedButNotCommitted() {
+    for (long seed : Seeds.range(SEEDS)) {
+      startHeldAndUpgraded(seed);
+      submit(1, UpgradeStep.FINISH);
+      for (int ms = 0;
+          ms < 2_000 && sentinel(2).durable().accepted().sentinels().isUpgradeHeld();
+          ms++) {
+        cluster.world.runFor(1);
+      }
+      cluster.world.isolate(sentinel(1).control);
+      assertThat(sentinel(2).durable().accepted().sentinels().isUpgradeHeld()).isFalse();
+      assertThat(sentinel(2).durable().committed().sentinels().isUpgradeHeld()).isTrue();
+      assertThatAHoldOutlastsThePartition(seed);
+    }
+  }
+
+  @Test
+  void aHoldOverridesAnEarlierFinishAtAnIsolatedSentinel() {
+    for (long seed : Seeds.range(SEEDS)) {
+      startHeldAndUpgraded(seed);
+      cluster.world.isolate(sentinel(1).control);
+      submit(1, UpgradeStep.FINISH);
+      assertThatAHoldOutlastsThePartition(seed);
+    }
+  }
+
+  private void startHeldAndUpgraded(long seed) {
+    start(seed);
+    assertThat(request(UpgradeStep.HOLD)).isEmpty();
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+  }
+
+  private void assertThatAHoldOutlastsThePartition(long seed) {
+    submit(2, UpgradeStep.HOLD);
+    cluster.world.runFor(5_000);
+    cluster.world.healNetwork();
+    cluster.world.runFor(15_000);
+    assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(cluster.topology().sentinels().isUpgradeHeld()).as("seed " + seed).isTrue();
+    assertThat(cluster.topology().sentinels().upgradeHolds()).as("seed " + seed).isEqualTo(2);
   }
 
   @Test

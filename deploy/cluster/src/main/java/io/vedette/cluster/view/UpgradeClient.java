@@ -5,7 +5,6 @@ import static io.vedette.cluster.Timeout.nowMs;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,9 +40,10 @@ public final class UpgradeClient {
   }
 
   public UpgradeView hold() {
-    FeatureLevel before = view().level();
-    UpgradeView view = commit("HOLD", UpgradeView::isHeld);
-    if (!view.level().equals(before)) {
+    UpgradeView before = view();
+    // An earlier hold proves nothing, because its end may be about to commit.
+    UpgradeView view = commit("HOLD", it -> it.isHeld() && it.holds() > before.holds());
+    if (!view.level().equals(before.level())) {
       throw new ClusterException(
           "the sentinels raised the level before the hold took effect: " + view.summary());
     }

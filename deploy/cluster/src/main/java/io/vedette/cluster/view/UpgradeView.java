@@ -11,6 +11,7 @@ import java.util.TreeMap;
  * The state of a rolling upgrade, as one sentinel reports it.
  *
  * @param supportedLevel the highest level that this sentinel supports
+ * @param holds how many holds have been committed
  * @param waitingFor what prevents a raise of the level, apart from a hold
  * @param missingDefaults the sentinels' defaults of a new database that this one lacks, by
  *     directive
@@ -19,6 +20,7 @@ public record UpgradeView(
     FeatureLevel level,
     FeatureLevel supportedLevel,
     boolean isHeld,
+    int holds,
     List<String> waitingFor,
     Map<String, String> missingDefaults) {
 
@@ -38,6 +40,7 @@ public record UpgradeView(
             new FeatureLevel(Integer.parseInt(fields.get("feature-level").text())),
             new FeatureLevel(Integer.parseInt(fields.get("supported-level").text())),
             fields.get("held").equals(new Reply.Number(1)),
+            Integer.parseInt(fields.get("holds").text()),
             fields.get("waiting-for").items().stream().map(Reply::text).toList(),
             defaults));
   }
@@ -55,6 +58,7 @@ public record UpgradeView(
                             FeatureLevel.RELEASE_0_6,
                             FeatureLevel.SUPPORTED,
                             false,
+                            0,
                             List.of("no sentinel that responds is upgraded"),
                             Map.of())));
   }

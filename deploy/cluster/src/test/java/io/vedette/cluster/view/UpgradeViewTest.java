@@ -12,7 +12,7 @@ class UpgradeViewTest {
   void aRollbackNeedsAHold() {
     UpgradeView view =
         new UpgradeView(
-            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, List.of(), Map.of());
+            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, 0, List.of(), Map.of());
     assertThat(view.summary())
         .isEqualTo("feature level 1; a rollback to 0.6 needs 'vedette upgrade hold' first");
   }
