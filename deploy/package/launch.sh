@@ -174,6 +174,8 @@ run() {
       # By default ZGC waits until a tenth of the heap is used. A proxy stores no data, so frequent collections are cheap.
       if [ "$role" = proxy ]; then
         jvm+=(-XX:ZCollectionIntervalMinor=5)
+        # Its buffers may exceed its heap. MemoryBudgets keeps them far below this limit.
+        jvm+=(-Dvedette.memory.proxy=true -XX:MaxDirectMemorySize=16g)
       else
         jvm+=(-XX:ZCollectionIntervalMinor=30)
         size_heap "${@:2}"

@@ -356,6 +356,14 @@ public final class ReplicationLog {
   }
 
   /**
+   * Frees what the readers have consumed since the last append. Writes may be waiting for that
+   * memory.
+   */
+  public void dropConsumed() {
+    trim(0);
+  }
+
+  /**
    * Drops the chunks that neither the backlog nor a reader needs.
    *
    * @param wantedBytes how much to drop for the budget. An append frees only what it needs, so that

@@ -1,5 +1,7 @@
 package io.vedette.node.machine;
 
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.Supplier;
 
 /**
@@ -56,14 +58,15 @@ public final class HeapBudget {
   public static HeapBudget ofThisProcess(SoftHeapLimit heap) {
     return Boolean.getBoolean(PROPERTY)
         ? new HeapBudget(
-            Runtime.getRuntime().maxMemory(),
+            HeapCapacity.OF_THIS_PROCESS.heapBytes(),
             () -> measure(heap.offHeapBytes()),
             heap::requestUrgentCollection)
         : none();
   }
 
   private static Usage measure(long offHeapBytes) {
-    if (offHeapBytes < SLACK_BYTES) {
+    // Arriving commands are off-heap too, but only briefly.
+    if (offHeapBytes < SLACK_BYTES + MemoryLedger.ofProcess().budgets().inputBytes()) {
       return Usage.NEGLIGIBLE;
     }
     long heapBytes = Runtime.getRuntime().totalMemory();

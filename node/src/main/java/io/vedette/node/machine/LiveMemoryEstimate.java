@@ -1,10 +1,13 @@
 package io.vedette.node.machine;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares the memory that the shard copies count with the memory that survives garbage
- * collections. Has no side effects. Thread-safe.
+ * collections. One measurement includes buffers and recent garbage, so only the lowest of several
+ * counts. Thread-safe.
  */
 public final class LiveMemoryEstimate {
   /** The live memory of a process without data, which the heap's size already allows for. */
@@ -14,6 +17,11 @@ public final class LiveMemoryEstimate {
 
   /** Limits the garbage collections that run only to measure live memory to a tenth of the time. */
   private static final int INTERVAL_PER_GC_MS = 10;
+
+  /** Uncounted memory reduces the capacity once every measurement of this period has shown it. */
+  public static final long CONFIRMATION_MS = 30_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final AtomicLong countedBytes = new AtomicLong();
 
@@ -26,6 +34,12 @@ public final class LiveMemoryEstimate {
   private volatile long uncountedBytes;
   private volatile boolean isMeasurementWanted;
   private int loadingCopies;
+
+  /** The lowest measurement of the current period; 0 if no period has started. */
+  private long suspectedBytes;
+
+  private long suspectedSinceMs;
+  private long loggedBytes = 2 * PROGRAM_BYTES;
   private long nextMeasurementMs = Long.MIN_VALUE;
 
   /** Records a positive or negative change of the memory that the copies count. */
@@ -43,14 +57,34 @@ public final class LiveMemoryEstimate {
 
   /** Records the memory in use after any collection. It includes garbage, so it is only a bound. */
   public synchronized void onCollection(long usedBytes) {
-    uncountedBytes = Math.clamp(usedBytes - countedBytes.get(), 0, uncountedBytes);
+    lowerTo(usedBytes - countedBytes.get());
+  }
+
+  private void lowerTo(long bytes) {
+    uncountedBytes = Math.clamp(bytes, 0, uncountedBytes);
+    suspectedBytes = Math.clamp(bytes, 0, suspectedBytes);
+  }
+
+  private void onMeasured(long bytes, long nowMs) {
+    lowerTo(bytes);
+    if (suspectedBytes <= uncountedBytes || nowMs - suspectedSinceMs >= CONFIRMATION_MS) {
+      uncountedBytes = Math.max(uncountedBytes, suspectedBytes);
+      suspectedBytes = bytes;
+      suspectedSinceMs = nowMs;
+    }
+    if (uncountedBytes > 2 * loggedBytes) {
+      loggedBytes = uncountedBytes;
+      LOG.warn(
+          "{} MB of live memory are not counted, which reduces the capacity for data (see mem_uncounted in INFO memory)",
+          uncountedBytes >> 20);
+    }
   }
 
   /** Records the memory that has survived a full collection. */
   public synchronized void onFullCollection(long liveBytes, long durationMs, long nowMs) {
     long peakBytes = peakCountedBytes.getAndSet(countedBytes.get());
     if (loadingCopies == 0) {
-      uncountedBytes = Math.max(0, liveBytes - peakBytes);
+      onMeasured(Math.max(0, liveBytes - peakBytes), nowMs);
     }
     nextMeasurementMs = nowMs + Math.max(MIN_INTERVAL_MS, INTERVAL_PER_GC_MS * durationMs);
     isMeasurementWanted = false;

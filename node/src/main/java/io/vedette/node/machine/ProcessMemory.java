@@ -1,6 +1,7 @@
 package io.vedette.node.machine;
 
 import io.vedette.offheap.PageMemory;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.LongConsumer;
 
 /**
@@ -18,7 +19,8 @@ public record ProcessMemory(
   public static ProcessMemory start() {
     SoftHeapLimit heap = SoftHeapLimit.begin();
     ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
-    PageMemory.setGrowthCheck(limit::checkOffHeap);
+    PageMemory.setGrowthCheck(limit::onOffHeapGrown);
+    MemoryLedger.ofProcess().setLimit(limit::checkGrowth);
     return new ProcessMemory(
         heap.estimate(), HeapBudget.ofThisProcess(heap), limit, heap::dataChanged);
   }

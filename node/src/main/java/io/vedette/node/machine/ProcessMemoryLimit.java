@@ -1,5 +1,6 @@
 package io.vedette.node.machine;
 
+import io.vedette.runtime.memory.MemoryBudgets;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,6 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class ProcessMemoryLimit {
-  /** The system property in which the launcher passes the limit, in bytes. */
-  public static final String PROPERTY = "vedette.memory.limit";
 
   /** The memory reserved for mapped program files and for the kernel's socket buffers. */
   private static final long RESERVED_BYTES = 16L << 20;
@@ -60,7 +59,9 @@ public final class ProcessMemoryLimit {
   /** Returns the limit that the launcher has found for this process. */
   public static ProcessMemoryLimit ofThisProcess(SoftHeapLimit heap) {
     return new ProcessMemoryLimit(
-        Long.getLong(PROPERTY, 0), ProcessMemoryLimit::measure, heap::requestCollection);
+        Long.getLong(MemoryBudgets.LIMIT_PROPERTY, 0),
+        ProcessMemoryLimit::measure,
+        heap::requestCollection);
   }
 
   /** Returns whether the last measurement was so near the limit that writes must be refused. */
@@ -90,9 +91,20 @@ public final class ProcessMemoryLimit {
     }
   }
 
-  /** Measures the memory use, and returns whether more off-heap memory may be allocated. */
-  public boolean checkOffHeap() {
-    return limitBytes == 0 || freeBytes(update()) >= 0;
+  /** Measures the memory use after the off-heap values have grown. */
+  public void onOffHeapGrown() {
+    if (limitBytes > 0) {
+      update();
+    }
+  }
+
+  /**
+   * Returns whether the process can grow by so many bytes. Little growth needs no new measurement.
+   */
+  public boolean checkGrowth(long bytes) {
+    return limitBytes == 0
+        || !isNear && bytes < IN_FLIGHT_BYTES / 16
+        || freeBytes(update()) >= bytes;
   }
 
   private Footprint update() {

@@ -5,6 +5,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import io.vedette.offheap.OffHeapUsageNotifier;
 import io.vedette.offheap.PageMemory;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -222,7 +225,11 @@ public final class SoftHeapLimit {
               .filter(pool -> pool.getKey().startsWith(ZGC))
               .mapToLong(pool -> pool.getValue().getUsed())
               .sum();
-      long offHeapBytes = pageBytes == 0 ? 0 : PageMemory.usedBytes();
+      long offHeapBytes =
+          pageBytes == 0
+              ? 0
+              : Math.max(
+                  0, PageMemory.usedBytes() - MemoryLedger.ofProcess().bytes(MemoryKind.INPUT));
       if (info.getGcName().contains(FULL_COLLECTIONS)) {
         long durationMs = info.getGcInfo().getDuration();
         setFullGcMs(durationMs);
@@ -252,7 +259,8 @@ public final class SoftHeapLimit {
   }
 
   private synchronized void aim() {
-    long wanted = of(aliveBytes, rateBytes, fullGcMs, pageBytes, Runtime.getRuntime().maxMemory());
+    long wanted =
+        of(aliveBytes, rateBytes, fullGcMs, pageBytes, HeapCapacity.OF_THIS_PROCESS.heapBytes());
     if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, MIN_HEADROOM_BYTES / 4)) {
       goalBytes = wanted;
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)

@@ -28,6 +28,18 @@ final class MetricNames {
           maxmemory redis_memory_max_bytes 1 maxmemory for all shard copies together; 0 if unlimited
           mem_uncounted vedette_mem_uncounted_bytes 1 Live memory that no shard copy counts
           mem_capacity vedette_mem_capacity_bytes 1 Data and backlog that the process can hold now
+          mem_ledger_data vedette_mem_ledger_data_bytes 1 Keys and values
+          mem_ledger_client_state vedette_mem_ledger_client_state_bytes 1 State of clients
+          mem_ledger_backlog vedette_mem_ledger_backlog_bytes 1 Replication backlogs
+          mem_ledger_lag vedette_mem_ledger_lag_bytes 1 Writes that wait for a replica or disk
+          mem_ledger_internal vedette_mem_ledger_internal_bytes 1 Spare slabs, recorded replies
+          mem_ledger_snapshot vedette_mem_ledger_snapshot_bytes 1 Snapshots being written
+          mem_ledger_resync vedette_mem_ledger_resync_bytes 1 Snapshots being loaded
+          mem_ledger_transactions vedette_mem_ledger_transactions_bytes 1 Cross-shard values
+          mem_ledger_input vedette_mem_ledger_input_bytes 1 Large unexecuted input
+          mem_ledger_proxy_input vedette_mem_ledger_proxy_input_bytes 1 Input of an embedded proxy
+          mem_ledger_replies vedette_mem_ledger_replies_bytes 1 Large unsent replies
+          mem_ledger_messages vedette_mem_ledger_messages_bytes 1 Unsent Pub/Sub messages
           total_system_memory redis_total_system_memory_bytes 1 Total memory of the machine
           used_cpu_sys redis_cpu_sys_seconds_total 1 System CPU time
           used_cpu_user redis_cpu_user_seconds_total 1 User CPU time

@@ -1,14 +1,13 @@
 package io.vedette.node.process;
 
 import io.vedette.node.machine.HeapBudget;
-import io.vedette.node.machine.ProcessMemoryLimit;
-import io.vedette.node.proxy.client.UnreadReplies;
-import io.vedette.node.subsystem.memory.HeapCapacity;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -49,22 +48,18 @@ public final class HeapOptions {
       return options;
     }
     long heapBytes = Long.MAX_VALUE;
-    long dataBytes = Long.MAX_VALUE;
+
     if (limitBytes > 0) {
       heapBytes = HeapCapacity.within(limitBytes).heapBytes();
-      dataBytes = HeapCapacity.within(limitBytes).dataBytes();
-      options.add(option("-D" + ProcessMemoryLimit.PROPERTY + "=", limitBytes));
+      options.add(option("-D" + MemoryBudgets.LIMIT_PROPERTY + "=", limitBytes));
     }
     if (maxMemoryBytes > 0) {
-      heapBytes = Math.min(heapBytes, HeapCapacity.forData(maxMemoryBytes).heapBytes());
-      dataBytes = Math.min(dataBytes, maxMemoryBytes);
-    }
-    if (limitBytes > 0) {
-      // The JVM itself and the copies' buffers need the rest of the memory outside the heap.
-      options.add(option("-D" + UnreadReplies.PROPERTY + "=", (limitBytes - heapBytes) / 3));
+      long plannedBytes = HeapCapacity.forData(maxMemoryBytes).heapBytes();
+      options.add(option("-D" + HeapCapacity.PROPERTY + "=", plannedBytes));
+      heapBytes = Math.min(heapBytes, plannedBytes + HeapCapacity.RESERVE_BYTES);
     }
     options.add(option("-Xmx", heapBytes));
-    options.add(option("-XX:MaxDirectMemorySize=", dataBytes / 4 + 32 * MIB));
+
     options.add("-XX:ZUncommitDelay=1");
     options.add("-D" + HeapBudget.PROPERTY + "=true");
     return options;

@@ -1,7 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.node.metrics.JvmProcessInfo;
-import io.vedette.node.subsystem.memory.HeapCapacity;
+import io.vedette.runtime.memory.HeapCapacity;
 
 /**
  * Computes how much data a node can hold, from its heap and the machine's available memory,
@@ -30,6 +30,6 @@ final class NodeCapacity {
     Runtime heap = Runtime.getRuntime();
     long machineBytes = heap.totalMemory() + JvmProcessInfo.availableMemoryBytes();
     return Math.min(
-        new HeapCapacity(heap.maxMemory()).dataBytes(), new HeapCapacity(machineBytes).dataBytes());
+        HeapCapacity.OF_THIS_PROCESS.dataBytes(), new HeapCapacity(machineBytes).dataBytes());
   }
 }

@@ -97,6 +97,7 @@ public final class ShardCopyLauncher {
         new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
     this.membership = membership;
     this.serves = serves;
+    connections.ledger = host.memory().ledger();
     this.users = AccessDirectives.users(host.config());
   }
 

@@ -345,7 +345,7 @@ public final class ShardRig {
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
       case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
-      case ShardMessage.Writable _ -> {}
+      case ShardMessage.Writable writable -> run(writable.client());
       default -> later(() -> handle(message));
     }
   }

@@ -7,13 +7,14 @@ import org.junit.jupiter.api.Test;
 
 class LiveMemoryEstimateTest {
   private final LiveMemoryEstimate estimate = new LiveMemoryEstimate();
+  private long nowMs;
 
   @Test
   void onlyAFullCollectionRaisesTheUncountedMemory() {
     estimate.onCounted(1_000);
     estimate.onCollection(PROGRAM_BYTES + 9_000);
     assertThat(estimate.uncountedBytes()).isZero();
-    estimate.onFullCollection(PROGRAM_BYTES + 1_500, 1, 0);
+    measureTwice(PROGRAM_BYTES + 1_500);
     assertThat(estimate.excessBytes()).isEqualTo(500);
     estimate.onCollection(PROGRAM_BYTES + 1_200);
     assertThat(estimate.excessBytes()).isEqualTo(200);
@@ -25,20 +26,20 @@ class LiveMemoryEstimateTest {
   void dataDeletedDuringAGcIsNotTreatedAsUntrackedMemory() {
     estimate.onCounted(1_000);
     estimate.onCounted(-1_000);
-    estimate.onFullCollection(1_000, 1, 0);
+    measureTwice(1_000);
     assertThat(estimate.uncountedBytes()).isZero();
-    estimate.onFullCollection(1_000, 1, 0);
+    measureTwice(1_000);
     assertThat(estimate.uncountedBytes()).isEqualTo(1_000);
   }
 
   @Test
   void dataBeingLoadedIsNotTreatedAsUntrackedMemory() {
     estimate.onLoading(true);
-    estimate.onFullCollection(1_000, 1, 0);
+    measureTwice(1_000);
     estimate.onCounted(2_000);
     estimate.onLoading(false);
     assertThat(estimate.uncountedBytes()).isZero();
-    estimate.onFullCollection(2_500, 1, 0);
+    measureTwice(2_500);
     assertThat(estimate.uncountedBytes()).isEqualTo(500);
   }
 
@@ -49,5 +50,20 @@ class LiveMemoryEstimateTest {
     estimate.requestMeasurement();
     assertThat(estimate.isMeasurementDue(7_999)).isFalse();
     assertThat(estimate.isMeasurementDue(8_000)).isTrue();
+  }
+
+  @Test
+  void onlyTheLowestMeasurementOfAPeriodCounts() {
+    estimate.onFullCollection(9_000, 1, 0);
+    estimate.onFullCollection(100, 1, 1);
+    assertThat(estimate.uncountedBytes()).isZero();
+    estimate.onFullCollection(9_000, 1, LiveMemoryEstimate.CONFIRMATION_MS);
+    assertThat(estimate.uncountedBytes()).isEqualTo(100);
+  }
+
+  private void measureTwice(long liveBytes) {
+    estimate.onFullCollection(liveBytes, 1, nowMs);
+    nowMs += LiveMemoryEstimate.CONFIRMATION_MS;
+    estimate.onFullCollection(liveBytes, 1, nowMs);
   }
 }

@@ -26,15 +26,15 @@ class ProcessMemoryLimitTest {
   @Test
   void writesAreRefusedBeforeLargeValuesFailAndResumeWhenTheHeapHasShrunk() {
     willMeasure(mib(360, 30, 100), mib(360, 30, 125), mib(360, 30, 140), mib(60, 30, 140));
-    assertThat(limit.checkOffHeap()).isTrue();
+    assertThat(limit.checkGrowth(MIB)).isTrue();
     assertThat(limit.isNear()).isFalse();
     assertThat(collections).isZero();
 
-    assertThat(limit.checkOffHeap()).isTrue();
+    assertThat(limit.checkGrowth(MIB)).isTrue();
     assertThat(limit.isNear()).isTrue();
     assertThat(collections).isOne();
 
-    assertThat(limit.checkOffHeap()).isFalse();
+    assertThat(limit.checkGrowth(MIB)).isFalse();
     limit.tick();
     assertThat(limit.isNear()).isFalse();
   }

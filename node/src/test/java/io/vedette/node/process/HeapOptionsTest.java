@@ -2,7 +2,7 @@ package io.vedette.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.subsystem.memory.HeapCapacity;
+import io.vedette.runtime.memory.HeapCapacity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +22,8 @@ class HeapOptionsTest {
 
   @Test
   void theHeapIsSizedByTheSmallerOfMemoryLimitAndMaxmemory() {
-    assertThat(heapBytes(0, 800 * MIB)).isEqualTo(980 * MIB);
-    assertThat(heapBytes(2048 * MIB, 800 * MIB)).isEqualTo(980 * MIB);
+    assertThat(heapBytes(0, 800 * MIB)).isEqualTo(1028 * MIB);
+    assertThat(heapBytes(2048 * MIB, 800 * MIB)).isEqualTo(1028 * MIB);
     assertThat(heapBytes(512 * MIB, 800 * MIB)).isEqualTo(heapBytes(512 * MIB, 0));
     assertThat(HeapOptions.options(0, 0)).isEmpty();
   }

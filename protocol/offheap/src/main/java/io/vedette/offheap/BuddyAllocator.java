@@ -2,7 +2,6 @@ package io.vedette.offheap;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -27,7 +26,7 @@ final class BuddyAllocator {
 
   private final IntFunction<ByteBuffer> system;
   private final Runnable grown;
-  private final BooleanSupplier mayGrow;
+  private final Runnable measure;
   private final int[] heads = new int[MAX_ORDER + 1];
   private Slab[] slabs = {};
   private long usedPages;
@@ -43,10 +42,10 @@ final class BuddyAllocator {
   /**
    * @param system allocates memory from the operating system
    * @param grown runs when memory has grown by the amount passed to {@link #memoryBytes}
-   * @param mayGrow checked after every 4 MiB of allocations, which fail while it returns false
+   * @param measure runs after every 4 MiB of allocations
    */
-  BuddyAllocator(IntFunction<ByteBuffer> system, Runnable grown, BooleanSupplier mayGrow) {
-    this.mayGrow = mayGrow;
+  BuddyAllocator(IntFunction<ByteBuffer> system, Runnable grown, Runnable measure) {
+    this.measure = measure;
     this.system = system;
     this.grown = grown;
     Arrays.fill(heads, Slab.NONE);
@@ -81,10 +80,9 @@ final class BuddyAllocator {
   private void checkGrowth(int pages) {
     if (uncheckedPages + pages < 1 << MAX_ORDER) {
       uncheckedPages += pages;
-    } else if (mayGrow.getAsBoolean()) {
-      uncheckedPages = 0;
     } else {
-      throw new OutOfMemoryError("a large value does not fit within the process's memory limit");
+      uncheckedPages = 0;
+      measure.run();
     }
   }
 

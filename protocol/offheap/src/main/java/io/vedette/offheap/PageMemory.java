@@ -4,7 +4,6 @@ import io.vedette.runtime.process.PeriodicTask;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
  * The process-wide off-heap pool for large values. A background thread returns memory to the
@@ -22,12 +21,12 @@ public final class PageMemory {
 
   private static final long CHECK_INTERVAL_NS = 1_000_000_000;
 
-  private static volatile BooleanSupplier growthCheck = () -> true;
+  private static volatile Runnable growthCheck = () -> {};
 
   private final Thread thread = new Thread(this::runReleaseLoop, "pages");
   private final BuddyAllocator pool =
       new BuddyAllocator(
-          SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.getAsBoolean());
+          SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.run());
   private final OffHeapUsageNotifier heap = new OffHeapUsageNotifier();
   private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -46,11 +45,8 @@ public final class PageMemory {
     }
   }
 
-  /**
-   * Sets the check that runs after every few megabytes of allocations. While it returns false,
-   * allocations fail with an {@link OutOfMemoryError}.
-   */
-  public static void setGrowthCheck(BooleanSupplier check) {
+  /** Sets the check that runs after every few megabytes of allocations. */
+  public static void setGrowthCheck(Runnable check) {
     growthCheck = check;
   }
 

@@ -1,7 +1,6 @@
 package io.vedette.offheap;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ class BuddyAllocatorTest {
 
   private int slabs;
   private int told;
-  private boolean mayGrow = true;
+  private int measurements;
 
   private final BuddyAllocator pool =
       new BuddyAllocator(
@@ -25,7 +24,7 @@ class BuddyAllocatorTest {
             return ByteBuffer.allocate(bytes);
           },
           () -> told++,
-          () -> mayGrow);
+          () -> measurements++);
 
   @Test
   void theRemainderOfABlockServesOtherAllocations() {
@@ -37,13 +36,11 @@ class BuddyAllocatorTest {
   }
 
   @Test
-  void allocationsFailWhileTheProcessMayNotGrow() {
-    mayGrow = false;
+  void theProcessIsMeasuredAsThePoolGrows() {
     pool.allocate(LARGEST - 1);
-    assertThatThrownBy(() -> pool.allocate(1)).isInstanceOf(OutOfMemoryError.class);
-    assertThat(pool.usedBytes()).isEqualTo((LARGEST - 1L) * BuddyAllocator.PAGE_BYTES);
-    mayGrow = true;
-    assertThat(pool.allocate(1).pages()).isOne();
+    assertThat(measurements).isZero();
+    pool.allocate(1);
+    assertThat(measurements).isOne();
   }
 
   @Test
@@ -73,7 +70,7 @@ class BuddyAllocatorTest {
   @Property(tries = 100)
   void allocatedExtentsNeverOverlap(@ForAll long seed) {
     slabs = 0;
-    BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {}, () -> true);
+    BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {}, () -> {});
     Random random = new Random(seed);
     List<Extent> taken = new ArrayList<>();
     boolean[] used = new boolean[4 * Slab.PAGES];

@@ -2,6 +2,7 @@ package io.vedette.protocol.resp;
 
 import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -14,7 +15,8 @@ import java.util.List;
  *
  * <p>If the batch {@linkplain #enableLargeValues shares large values}, a large value that its
  * command stores unchanged is received off-heap instead of into the array. {@link #pages} then
- * returns the value, and {@link #offset} is the position where it would have started.
+ * returns the value, and {@link #offset} is the position where it would have started. Any other
+ * large argument is also received off-heap, and moves into the array when its command is complete.
  */
 public final class CommandBatch {
   private static final int MAX_WAITING_SPARE_BYTES = 64 * 1024;
@@ -58,6 +60,18 @@ public final class CommandBatch {
 
   /** The large value being received, or null. */
   private PagedBytes arriving;
+
+  /** The announced size of the incomplete command's off-heap arguments. */
+  private long partialPagedBytes;
+
+  /** Whether those arguments must move into the array. */
+  private boolean needsInlining;
+
+  /** Whether the parser skips the rest of the incomplete command. */
+  boolean isDiscarding;
+
+  /** The indexes of the discarded commands; null if there are none. */
+  private BitSet discarded;
 
   /** Enables receiving large values off-heap, for commands that are known to support it. */
   public CommandBatch enableLargeValues() {
@@ -210,7 +224,61 @@ public final class CommandBatch {
 
   /** Returns whether bytes of an incomplete command follow the last complete one. */
   public boolean hasPartial() {
-    return limit > commandStart;
+    return limit > commandStart || isDiscarding;
+  }
+
+  /**
+   * Returns the size of the incomplete command and its index, to the end of its current argument.
+   */
+  public long announcedBytes() {
+    return limit - commandStart + partialPagedBytes + 2L * Integer.BYTES * partialArguments();
+  }
+
+  /** Returns the size of the complete commands. */
+  public long completeBytes() {
+    return commandStart
+        + pagedBytes
+        - partialPagedBytes
+        + (arriving == null ? 0 : arriving.length());
+  }
+
+  /** Like {@link #announcedBytes}, but without a value that stays off-heap. */
+  public long announcedHeapBytes() {
+    return announcedBytes() - (needsInlining ? 0 : partialPagedBytes);
+  }
+
+  /**
+   * Frees the incomplete command, and has the parser skip its rest. It completes with an empty
+   * name.
+   */
+  public void discardPartial() {
+    if (argumentsMissing > 0) {
+      bulkLength = arriving == null ? bulkLength : arriving.missing();
+      releaseLargeValues(partialFirst);
+      argumentTotal = partialFirst;
+      isDiscarding = true;
+      dropParsed();
+    }
+  }
+
+  /** Whether a command was {@linkplain #discardPartial discarded}. */
+  public boolean isDiscarded(int command) {
+    return discarded != null && discarded.get(command);
+  }
+
+  /** Removes the parsed bytes of a discarded command. */
+  void dropParsed() {
+    System.arraycopy(bytes, position, bytes, commandStart, limit - position);
+    limit -= position - commandStart;
+    position = commandStart;
+  }
+
+  void completeDiscarded() {
+    isDiscarding = false;
+    discarded = discarded == null ? new BitSet() : discarded;
+    discarded.set(count);
+    addArgument(position, 0);
+    completeCommand(true);
   }
 
   // ---- large values
@@ -266,15 +334,19 @@ public final class CommandBatch {
     return arriving != null;
   }
 
-  /** Starts receiving the next argument off-heap, if its command supports that. */
+  /** Starts receiving the next argument off-heap, if this batch supports that. */
   void beginLargeValue() {
     int argument = partialArguments();
-    if (!allowsLargeValues
-        || argument == 0
-        || !LargeArguments.mayBeShared(
-            bytes, offsets[partialFirst], lengths[partialFirst], argument)) {
+    boolean isShared =
+        argument > 0
+            && !needsInlining
+            && LargeArguments.mayBeShared(
+                bytes, offsets[partialFirst], lengths[partialFirst], argument);
+    if (!allowsLargeValues || isDiscarding || !isShared && limit - position >= bulkLength) {
       return;
     }
+    needsInlining = !isShared;
+    partialPagedBytes += bulkLength;
     arriving = PagedBytes.expecting(bulkLength);
     int there = Math.min(limit - position, bulkLength);
     arriving.fill(bytes, position, there);
@@ -302,12 +374,37 @@ public final class CommandBatch {
     pagedBytes += value.length();
   }
 
-  private void releaseLargeValues() {
+  /**
+   * Inserts the off-heap arguments of the command that has just been parsed where they were sent.
+   */
+  private void inlinePartial() {
+    int shift = Math.toIntExact(partialPagedBytes);
+    if (bytes.length - limit < shift) {
+      bytes = Arrays.copyOf(bytes, Math.addExact(limit, shift));
+    }
+    int end = limit;
+    limit += shift;
+    position += shift;
+    for (int i = argumentTotal - 1; shift > 0; i--) {
+      if (pages(i) != null) {
+        System.arraycopy(bytes, offsets[i], bytes, offsets[i] + shift, end - offsets[i]);
+        end = offsets[i];
+        shift -= lengths[i];
+        pages[i].copyTo(0, bytes, offsets[i] + shift, lengths[i]);
+      }
+      offsets[i] += shift;
+    }
+    releaseLargeValues(partialFirst);
+  }
+
+  private void releaseLargeValues(int first) {
+    partialPagedBytes = 0;
+    needsInlining = false;
     if (arriving != null) {
       arriving.release();
       arriving = null;
     }
-    for (int i = 0; pagedBytes > 0; i++) {
+    for (int i = first; pagedBytes > 0 && i < pages.length; i++) {
       if (pages[i] != null) {
         pagedBytes -= pages[i].length();
         pages[i].release();
@@ -383,6 +480,12 @@ public final class CommandBatch {
     }
     next.allowsLargeValues |= allowsLargeValues;
     next.arriving = arriving;
+    next.partialPagedBytes = partialPagedBytes;
+    next.needsInlining = needsInlining;
+    next.isDiscarding = isDiscarding;
+    partialPagedBytes = 0;
+    needsInlining = false;
+    isDiscarding = false;
     arriving = null;
     argumentTotal = partialFirst;
     limit = commandStart;
@@ -393,7 +496,9 @@ public final class CommandBatch {
 
   /** Empties the batch, and shrinks its arrays if they take more than {@code keepBytes}. */
   public void clear(int keepBytes) {
-    releaseLargeValues();
+    releaseLargeValues(0);
+    isDiscarding = false;
+    discarded = null;
     limit = 0;
     position = 0;
     argumentTotal = 0;
@@ -440,6 +545,10 @@ public final class CommandBatch {
 
   /** Completes the command that ends at {@link #position}. */
   void completeCommand(boolean inline) {
+    if (needsInlining) {
+      inlinePartial();
+    }
+    partialPagedBytes = 0;
     if (count == firstArgument.length) {
       firstArgument = Arrays.copyOf(firstArgument, count * 2);
       rawStart = Arrays.copyOf(rawStart, count * 2);

@@ -1,8 +1,8 @@
 package io.vedette.protocol.resp;
 
 /**
- * Determines which arguments may be received off-heap as {@link io.vedette.offheap.PagedBytes}: the
- * values of commands such as {@code SET} that store them unchanged. Keys never qualify.
+ * Determines which arguments may stay off-heap as {@link io.vedette.offheap.PagedBytes}: the values
+ * of commands such as {@code SET} that store them unchanged. Keys never qualify.
  */
 final class LargeArguments {
   private static final int MAX_NAME_LENGTH = 6;
@@ -16,7 +16,7 @@ final class LargeArguments {
 
   private LargeArguments() {}
 
-  /** Whether this argument of the named command may be received off-heap. */
+  /** Whether this argument of the named command may stay off-heap. */
   static boolean mayBeShared(byte[] bytes, int name, int length, int argument) {
     if (length < 3 || length > MAX_NAME_LENGTH || argument < 2 || argument > 3) {
       return false;

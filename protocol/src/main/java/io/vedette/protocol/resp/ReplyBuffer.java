@@ -1,6 +1,7 @@
 package io.vedette.protocol.resp;
 
 import io.vedette.offheap.PagedBytes;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -407,13 +408,10 @@ public final class ReplyBuffer {
     long needed = (long) size + more;
     int maximum = isLimited ? MAX_REPLY_BYTES : MAX_ARRAY_BYTES;
     if (needed <= maximum) {
-      try {
-        bytes = Arrays.copyOf(bytes, (int) Math.max(needed, Math.min(maximum, 2L * bytes.length)));
+      long capacity = Math.max(needed, Math.min(maximum, 2L * bytes.length));
+      if (!isLimited || MemoryLedger.ofProcess().hasHeapFor(bytes.length + capacity)) {
+        bytes = Arrays.copyOf(bytes, (int) capacity);
         return true;
-      } catch (OutOfMemoryError e) {
-        if (!isLimited) {
-          throw e;
-        }
       }
     } else if (!isLimited) {
       throw new IllegalStateException(needed + " bytes exceed the maximum array size");

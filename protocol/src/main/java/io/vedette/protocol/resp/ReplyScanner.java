@@ -22,6 +22,9 @@ public final class ReplyScanner {
 
   private long elementsMissing = 1;
 
+  /** The length of the incomplete bulk string after {@link #doneBytes}; 0 if there is none. */
+  private int bulkBytes;
+
   /**
    * Scans the reply that starts at {@code from}, up to {@code to}. If it is incomplete, the next
    * call must pass the same reply, whose bytes may have moved.
@@ -30,6 +33,10 @@ public final class ReplyScanner {
    * @throws ProtocolException if the bytes are not valid RESP
    */
   public int scan(byte[] bytes, int from, int to) throws ProtocolException {
+    if (doneBytes > to - from) {
+      return INCOMPLETE;
+    }
+    bulkBytes = 0;
     int at = from + doneBytes;
     while (elementsMissing > 0) {
       int next = element(bytes, at, to);
@@ -56,6 +63,22 @@ public final class ReplyScanner {
     return bytes[from] == '$' && at < to && bytes[at] == '\r' ? at + 2 - from + length + 2 : 0;
   }
 
+  /**
+   * Returns how many leading bytes of an incomplete reply are not needed to find its end. The
+   * caller must drop them.
+   */
+  public int skip(int receivedBytes) {
+    if (bulkBytes > 0) {
+      doneBytes += bulkBytes;
+      elementsMissing--;
+      searchedBytes = 0;
+      bulkBytes = 0;
+    }
+    int skipped = Math.min(doneBytes, receivedBytes);
+    doneBytes -= skipped;
+    return skipped;
+  }
+
   /** Forgets the place inside an incomplete reply. */
   public void reset() {
     doneBytes = 0;
@@ -76,6 +99,7 @@ public final class ReplyScanner {
         long length = count(bytes, at + 1, lineEnd);
         if (length >= 0) {
           if (to - after < length + 2) {
+            bulkBytes = (int) (after - at + length + 2);
             return INCOMPLETE;
           }
           after += (int) length + 2;

@@ -38,7 +38,7 @@ public final class RequestParser {
           continue;
         }
       }
-      if (!parseArguments(batch, limits)) {
+      if (batch.isDiscarding ? !skipArguments(batch, limits) : !parseArguments(batch, limits)) {
         return;
       }
     }
@@ -83,6 +83,26 @@ public final class RequestParser {
     }
     batch.completeCommand(false);
     return true;
+  }
+
+  private boolean skipArguments(CommandBatch batch, RespLimits limits) throws ProtocolException {
+    while (batch.argumentsMissing > 0
+        && (batch.bulkLength >= 0 || parseBulkHeader(batch, limits))) {
+      int skipped = Math.min(batch.bulkLength, batch.limit - batch.position);
+      batch.position += skipped;
+      batch.bulkLength -= skipped;
+      if (batch.limit - batch.position < 2) {
+        break;
+      }
+      batch.position += 2;
+      batch.bulkLength = -1;
+      batch.argumentsMissing--;
+    }
+    batch.dropParsed();
+    if (batch.argumentsMissing == 0) {
+      batch.completeDiscarded();
+    }
+    return !batch.isDiscarding;
   }
 
   private boolean parseBulkHeader(CommandBatch batch, RespLimits limits) throws ProtocolException {

@@ -1,5 +1,7 @@
 package io.vedette.transport;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -9,9 +11,14 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.slf4j.Logger;
 
@@ -25,22 +32,39 @@ import org.slf4j.Logger;
  *   <li>Login waits: input that exceeds the limits for unauthenticated clients waits for the
  *       commands before it, because one of them may be AUTH.
  *   <li>Backpressure: commands run only while the unsent replies fit into the channel or into the
- *       client's share of {@link OutputBackpressure}.
+ *       budget of the {@link MemoryLedger}. Large commands and replies wait for their turn.
  * </ul>
  */
 public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter {
   private final Logger log;
-  private final OutputBackpressure.Share outputShare = OutputBackpressure.ofProcess().share();
+  private final MemoryLedger ledger;
+  private final MemoryKind inputKind;
+
   private boolean awaitsLogin;
   private boolean isInputRejected;
   private boolean hasInputEnded;
   private boolean discardsOutput;
 
+  /**
+   * What the socket has delivered although reading was paused for memory; null if nothing. io_uring
+   * can deliver a megabyte before it stops.
+   */
+  private ArrayDeque<ByteBuf> deferredInput;
+
+  private boolean isEndDeferred;
+
   /** The channel; null until the connection is active. */
   protected Channel channel;
 
-  protected ClientChannelHandler(Logger log) {
+  /** Both are null until the connection is active. */
+  protected InputMemory inputMemory;
+
+  protected OutputMemory outputMemory;
+
+  protected ClientChannelHandler(Logger log, MemoryLedger ledger, MemoryKind inputKind) {
+    this.inputKind = inputKind;
     this.log = log;
+    this.ledger = ledger;
   }
 
   protected abstract void onConnected();
@@ -48,7 +72,15 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   /** Called before the first input, with the users that the client's certificate names. */
   protected abstract void onCertificate(List<String> users);
 
-  /** Handles input that was received but not parsed, just before the input ends. */
+  /** Handles and releases the bytes of one read. */
+  protected abstract void onInput(ByteBuf bytes);
+
+  /** Returns the batch that receives the input, or null. */
+  protected abstract CommandBatch arriving();
+
+  protected abstract void onClosed();
+
+  /** Handles input that was received but not parsed, when no more follows at once. */
   protected void parseRemainingInput() {}
 
   /** Called once, when the client will send nothing more. */
@@ -60,10 +92,107 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   /** Called when the channel has room for replies again. */
   protected abstract void onWritable();
 
+  /** Calls {@link InputMemory#update}, and pauses or resumes reading. */
+  protected abstract void updateInput();
+
+  /**
+   * Whether the queued commands wait behind the client's own blocking command or unread replies.
+   */
+  protected abstract boolean isBlockedByClient();
+
+  /** Returns all unsent output, including what has not been written to the channel yet. */
+  protected abstract long unsentBytes();
+
+  protected abstract MemoryKind outputKind();
+
+  /** Whether the peer is a replica, a proxy or another shard, which have their own flow control. */
+  protected boolean isInternal() {
+    return false;
+  }
+
   @Override
   public final void channelActive(ChannelHandlerContext context) {
     channel = context.channel();
+    inputMemory = new InputMemory(this, ledger, inputKind);
+    outputMemory = new OutputMemory(this, ledger);
     onConnected();
+  }
+
+  /** Returns the large value into which the socket may read directly, or null. */
+  public final PagedBytes incomplete() {
+    return arriving() == null || deferredInput != null && !deferredInput.isEmpty()
+        ? null
+        : arriving().incomplete();
+  }
+
+  @Override
+  public final void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf bytes = (ByteBuf) message;
+    inputMemory.onReceived();
+    if (deferredInput == null && !inputMemory.isPaused()) {
+      onInput(bytes);
+      return;
+    }
+    // Parsing could complete a command, and move it to the heap.
+    deferredInput = deferredInput == null ? new ArrayDeque<>() : deferredInput;
+    if (incomplete() != null) {
+      ReceiveBuffers.fill(bytes, incomplete());
+      arriving().onLargeValueBytes();
+    }
+    if (bytes.isReadable()) {
+      deferredInput.add(bytes);
+    } else {
+      bytes.release();
+    }
+  }
+
+  @Override
+  public final void channelReadComplete(ChannelHandlerContext context) {
+    if (deferredInput == null) {
+      parseRemainingInput();
+    }
+  }
+
+  final void onInputResumed() {
+    if (deferredInput != null) {
+      channel.eventLoop().execute(this::readDeferred);
+    }
+  }
+
+  private void readDeferred() {
+    try {
+      while (deferredInput != null && !inputMemory.isPaused()) {
+        ByteBuf bytes = deferredInput.isEmpty() ? Unpooled.EMPTY_BUFFER : deferredInput.remove();
+        deferredInput = deferredInput.isEmpty() ? null : deferredInput;
+        onInput(bytes);
+        parseRemainingInput();
+      }
+      if (isEndDeferred) {
+        endInput();
+      }
+    } catch (RuntimeException | Error e) {
+      channel.pipeline().fireExceptionCaught(e);
+    }
+  }
+
+  private void endInput() {
+    isEndDeferred = deferredInput != null;
+    if (!isEndDeferred) {
+      // With io_uring, this event precedes the end of the read that brought the last bytes.
+      parseRemainingInput();
+      markInputEnded();
+      onInputEnded();
+    }
+  }
+
+  @Override
+  public final void channelInactive(ChannelHandlerContext context) {
+    if (deferredInput != null) {
+      deferredInput.forEach(ByteBuf::release);
+      deferredInput = null;
+      isEndDeferred = false;
+    }
+    onClosed();
   }
 
   @Override
@@ -72,10 +201,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
       endOutput(true);
       onOutputEnded();
     } else if (event == ChannelInputShutdownEvent.INSTANCE && !hasInputEnded) {
-      // With io_uring, this event precedes the end of the read that brought the last bytes.
-      parseRemainingInput();
-      markInputEnded();
-      onInputEnded();
+      endInput();
     } else {
       List<String> users = Tls.ofProcess().certificateUsers(context.channel(), event);
       if (!users.isEmpty()) {
@@ -87,7 +213,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   @Override
   public final void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable()) {
-      releaseOutputShare();
+      outputMemory.update();
       onWritable();
     }
   }
@@ -101,6 +227,8 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
           "Closing the connection to client {} after an error",
           context.channel().remoteAddress(),
           cause);
+      // Input can still arrive while the channel closes, and a part of it is missing.
+      rejectInput();
       context.close();
     }
   }
@@ -152,24 +280,20 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
    */
   protected final void endOutput(boolean discards) {
     discardsOutput = discards;
-    releaseOutputShare();
+    outputMemory.close();
+  }
+
+  protected final boolean acceptsOutput() {
+    return !discardsOutput && !outputMemory.isRevoked();
   }
 
   protected final boolean discardsOutput() {
     return discardsOutput;
   }
 
-  protected final void releaseOutputShare() {
-    outputShare.release();
-  }
-
-  /**
-   * Whether the next command may run although the channel is full.
-   *
-   * @param unsentBytes the size of all replies that have not been sent
-   */
-  protected final boolean allowsBacklog(long unsentBytes) {
-    return discardsOutput || channel.isActive() && outputShare.covers(unsentBytes);
+  /** Whether the next command may run although the channel is full. */
+  protected final boolean allowsBacklog() {
+    return discardsOutput || channel.isActive() && outputMemory.allowsBacklog();
   }
 
   /** Returns the number of bytes written to the channel and not yet sent. */

@@ -20,6 +20,7 @@ final class FairIoHandler implements IoHandler {
 
   private static final byte IORING_OP_RECV = 27;
   private static final int ECANCELED = -125;
+  private static final int ENOBUFS = -105;
 
   private final IoHandler sockets;
   private final int turnBytes;
@@ -98,6 +99,19 @@ final class FairIoHandler implements IoHandler {
           && completion.opcode() == IORING_OP_RECV
           && socket instanceof Channel.Unsafe unsafe) {
         onReceiveCanceled(unsafe.voidPromise().channel(), registration, event);
+        return;
+      }
+      if (completion.res() == ENOBUFS
+          && completion.opcode() == IORING_OP_RECV
+          && socket instanceof Channel.Unsafe unsafe
+          && !unsafe.voidPromise().channel().config().isAutoRead()) {
+        // The ring ran empty before the cancellation arrived. Netty would receive again, so
+        // backpressure would fail whenever input is heavy.
+        onReceiveCanceled(
+            unsafe.voidPromise().channel(),
+            registration,
+            new IoUringIoEvent(
+                ECANCELED, completion.flags(), IORING_OP_RECV, completion.userData()));
         return;
       }
       int bytes =

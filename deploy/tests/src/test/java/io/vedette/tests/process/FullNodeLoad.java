@@ -39,7 +39,7 @@ record FullNodeLoad(ContainerHost host, String address, String password) {
     poll().until(() -> Long.parseLong(host.run("stat -c %%s read")) > 0);
     assertThat(call("bgrewriteaof")).contains("rewriting");
     do {
-      // Unread replies count towards maxmemory, so the node may refuse these writes.
+      // Unread replies bring the process near its limit, so the node may refuse these writes.
       host.attempt("%s; %s", write(4_000, 10_000), write(100_000, 400));
     } while (info("aof_rewrite_in_progress") + info("aof_rewrite_scheduled") > 0);
     assertThat(info("aof_rewrites")).isGreaterThan(rewrites);

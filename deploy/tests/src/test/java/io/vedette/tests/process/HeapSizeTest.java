@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the launcher finds the memory limit and {@code maxmemory}, which size the heap. */
 class HeapSizeTest {
-  private static final String HEAP_FOR_800_MB = "-Xmx" + (980L << 20) + " ";
+  private static final String HEAP_FOR_800_MB = "-Xmx" + (1028L << 20) + " ";
 
   @TempDir private Path directory;
 

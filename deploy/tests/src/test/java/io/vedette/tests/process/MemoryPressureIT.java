@@ -3,6 +3,7 @@ package io.vedette.tests.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
+import io.vedette.client.RespClient;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.PressurePhase.Type;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -20,17 +23,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a seeded mix of all types, sizes and kinds of clients against a small {@code maxmemory}. The
  * processes must survive, keep serving, and stay within the memory that the manual tells operators
  * to plan for.
  *
- * <p>Each case runs every phase once, and then repeats the phases in random order until it has run
- * for {@code -Dmemory.seconds=N}.
+ * <p>Each case of the release tier runs every phase once, and then repeats the phases in random
+ * order until it has run for {@code -Dmemory.seconds=N}.
  */
 @Timeout(value = 24, unit = TimeUnit.HOURS)
-@Tag("release")
 @Isolated("its clients time out when other tests share the CPUs and the disk")
 class MemoryPressureIT {
   private static final int KB = 1024;
@@ -40,8 +43,10 @@ class MemoryPressureIT {
   /** The time after which a phase with small values ends, even if it has not replaced all data. */
   private static final Duration PHASE_LIMIT = Duration.ofSeconds(DURATION.isZero() ? 1 : 15);
 
-  /** A cache refuses writes only while logs, clients or uncounted memory fill the heap. */
-  private static final double MAX_CACHE_REJECTED_SHARE = 0.02;
+  /**
+   * Allows for a busy machine. A process that runs out of memory stalls for ten seconds or more.
+   */
+  private static final Duration MAX_BYSTANDER_WAIT = Duration.ofSeconds(5);
 
   private static final List<PressurePhase> PHASES =
       List.of(
@@ -67,6 +72,67 @@ class MemoryPressureIT {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {1, 8})
+  void aFullCacheKeepsItsKeysAndServesEveryClient(int shards) throws Exception {
+    String name = "buffers-" + shards;
+    // The limit gives the proxy the heap that it has in the Helm chart.
+    try (PressureTarget cache =
+            shards == 1
+                ? PressureTarget.server(name, 96 * MB)
+                : PressureTarget.cluster(name, shards, 96 * MB, "-XX:MaxRAM=512m");
+        RespClient client = Servers.connect(cache.address());
+        RespClient bystander = Servers.connect(cache.address())) {
+      cache.reset("allkeys-lru");
+      for (int batch = 0; batch < 100; batch++) {
+        String prefix = batch + ":";
+        assertThat(
+                client.callAll(
+                    IntStream.range(0, 100)
+                        .mapToObj(i -> List.of("SET", prefix + i, "v".repeat(10_000)))
+                        .toList()))
+            .allMatch(reply -> reply.is("OK"));
+      }
+      long keys = Long.parseLong(client.call("DBSIZE").text());
+      AtomicLong longestNs = new AtomicLong();
+      BufferLoads loads = new BufferLoads(cache);
+      PressureRun run = new PressureRun(cache, true);
+      try (run) {
+        run.repeat(
+            "bystander",
+            () -> {
+              long startNs = System.nanoTime();
+              bystander.require("EXISTS", "upload", "{upload}2");
+              longestNs.accumulateAndGet(System.nanoTime() - startNs, Math::max);
+            });
+        loads.upload(5 * MB, 1);
+        Thread resync =
+            Thread.startVirtualThread(
+                () -> run.attempt("the operator", new PressureOperations(run)::resyncReplicas));
+        loads.upload(1_100_000, 4);
+        resync.join();
+        loads.download();
+        loads.publishToIdleSubscribers();
+        run.awaitEveryClient();
+      }
+      long keptKeys = Long.parseLong(client.call("DBSIZE").text());
+      run.report(
+          keptKeys
+              + " of "
+              + keys
+              + " keys kept, longest wait "
+              + longestNs.get() / 1_000_000
+              + " ms");
+      assertThat(run.problems()).isEmpty();
+      assertThat(cache.problemsInLogs()).isEmpty();
+      assertThat(keys * 10_000).isGreaterThan(75L * MB);
+      assertThat(keptKeys).isGreaterThan(keys * 8 / 10);
+      assertThat(Duration.ofNanos(longestNs.get())).isLessThan(MAX_BYSTANDER_WAIT);
+      loads.awaitEmptyLedger();
+    }
+  }
+
+  @Tag("release")
+  @ParameterizedTest
   @CsvSource({"1, allkeys-lru", "1, noeviction", "8, allkeys-lru", "8, noeviction"})
   void staysWithinItsMemory(int shards, String policy) throws IOException {
     if (target == null || shards != targetShards) {
@@ -75,7 +141,9 @@ class MemoryPressureIT {
       target =
           shards == 1
               ? PressureTarget.server(name, 64 * MB)
-              : PressureTarget.cluster(name, shards, 96 * MB);
+
+              // The C2 compiler's memory counts toward the size of a process.
+              : PressureTarget.cluster(name, shards, 96 * MB, "-XX:TieredStopAtLevel=4");
       targetShards = shards;
     }
     try {
@@ -89,7 +157,7 @@ class MemoryPressureIT {
 
   /** Returns the upper end of the "plan for" column in the Memory section of CONFIGURATION.md. */
   private static long plannedBytes(long maxMemoryBytes) {
-    return maxMemoryBytes / 8 * 9 + 80L * MB + 200L * MB + 2L * MB * targetShards;
+    return maxMemoryBytes / 8 * 9 + 128L * MB + 200L * MB + 2L * MB * targetShards;
   }
 
   private static void check(String policy) throws IOException {
@@ -101,8 +169,8 @@ class MemoryPressureIT {
       PressureWriters writers = new PressureWriters(run, PHASES.getFirst(), random);
       PressureClients.start(run, writers, random);
       run.attempt("the operator", () -> runPhases(run, writers, random));
-      if (run.evicts() && writers.rejectedShare() > MAX_CACHE_REJECTED_SHARE) {
-        run.addProblem("a cache rejects too many writes: " + writers.statistics());
+      if (run.evicts() && writers.rejectedShare() > 0) {
+        run.addProblem("a cache rejects writes: " + writers.statistics());
       }
     }
     List<String> problems = new ArrayList<>(run.problems());
@@ -128,7 +196,7 @@ class MemoryPressureIT {
 
   private static void runPhases(PressureRun run, PressureWriters writers, Random random)
       throws IOException {
-    PressureOperations operator = new PressureOperations(run, writers);
+    PressureOperations operator = new PressureOperations(run);
     List<PressurePhase> phases = new ArrayList<>(PHASES);
     List<Named<PressureRun.Action>> operations =
         new ArrayList<>(
@@ -138,7 +206,7 @@ class MemoryPressureIT {
                 named("no snapshot", () -> {}),
                 named("BGSAVE", operator::save),
                 named("full resync", operator::resyncReplicas),
-                named("FLUSHALL during BGSAVE", operator::flushDuringSave)));
+                named("FLUSHALL during BGSAVE", () -> operator.flushDuringSave(writers))));
     long startNs = System.nanoTime();
     do {
       for (int i = 0; i < phases.size(); i++) {

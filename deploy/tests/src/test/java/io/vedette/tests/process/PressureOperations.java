@@ -18,12 +18,12 @@ final class PressureOperations {
   private static final String END_MARK_PREFIX = "$EOF:";
 
   private final PressureRun run;
-  private final PressureWriters writers;
+
   private final List<Address> masters;
 
-  PressureOperations(PressureRun run, PressureWriters writers) {
+  PressureOperations(PressureRun run) {
     this.run = run;
-    this.writers = writers;
+
     this.masters = run.target().masters();
   }
 
@@ -38,7 +38,7 @@ final class PressureOperations {
   }
 
   /** Flushes while the snapshots hold the old data. */
-  void flushDuringSave() throws IOException {
+  void flushDuringSave(PressureWriters writers) throws IOException {
     startOnMasters("BGSAVE");
     try (RespClient client = run.connect()) {
       run.send(client, List.of(List.of("FLUSHALL")));
@@ -67,11 +67,7 @@ final class PressureOperations {
     awaitReplicas();
   }
 
-  /**
-   * Requests all snapshots at once and reads them in turn, so most masters have a slow replica. A
-   * master may abort the resync of a replica that does not read. The retry is read at once, and
-   * must succeed.
-   */
+  /** Requests all snapshots at once and reads them in turn, so most masters have a slow replica. */
   private void receiveSnapshots() throws IOException {
     List<RespClient> links = new ArrayList<>();
     try {
@@ -79,11 +75,9 @@ final class PressureOperations {
         links.add(requestSnapshot(master));
       }
       for (int i = 0; i < masters.size(); i++) {
-        if (!trySkipSnapshot(links.get(i).input())) {
-          run.report(masters.get(i) + " has aborted the resync of a slow replica");
-          links.set(i, requestSnapshot(masters.get(i))).close();
-          assertThat(trySkipSnapshot(links.get(i).input())).as("the retry succeeds").isTrue();
-        }
+        assertThat(trySkipSnapshot(links.get(i).input()))
+            .as("%s completes the resync", masters.get(i))
+            .isTrue();
         links.get(i).close();
       }
     } finally {

@@ -70,11 +70,10 @@ record PressureTarget(
   }
 
   /** Starts two nodes that each have a copy of every shard. */
-  static PressureTarget cluster(String name, int shards, long maxMemoryBytes) {
+  static PressureTarget cluster(String name, int shards, long maxMemoryBytes, String jvmOptions) {
     TestDeployment cluster =
         TestDeployment.startSmall(
-            // The C2 compiler's memory counts toward the size of a process.
-            Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4"),
+            Launcher.ofCheckout().withJvmOptions(jvmOptions),
             name,
             shards,
             "maxmemory=" + maxMemoryBytes,

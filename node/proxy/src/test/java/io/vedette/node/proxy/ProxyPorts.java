@@ -60,7 +60,7 @@ public final class ProxyPorts {
     return ProxyPort.create(config(port, eventLoops, password), Map.of(), "0".repeat(40), true);
   }
 
-  static ProxyConfig config(int port, int eventLoops, String password) {
+  public static ProxyConfig config(int port, int eventLoops, String password) {
     return config(List.of("127.0.0.1"), port, eventLoops, password, false);
   }
 

@@ -80,6 +80,11 @@ public final class CommandPreconditions {
   /** Returns why the command is refused, or null if it may run. */
   public Refusal refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     int arguments = batch.argumentCount(command);
+    if (spec == null && batch.isDiscarded(command)) {
+      return session.proxy() != null && session.proxy().isBroken()
+          ? session.proxy().stale()
+          : Refusals.OUT_OF_MEMORY;
+    }
     if (spec == null) {
       return unknownCommand(batch, command);
     }

@@ -21,6 +21,7 @@ public final class ClientInputQueue {
   private String violation;
   private ConnectionOwner owner;
   private boolean ended;
+  private boolean isPeer;
   private boolean closed;
   private boolean gone;
 
@@ -73,6 +74,15 @@ public final class ClientInputQueue {
   /** Returns the receiver of the input after {@link #handOver}, or null before. */
   public ConnectionOwner owner() {
     return owner;
+  }
+
+  /** Marks the client as another shard's master, whose commands form one stream of messages. */
+  public void markPeer() {
+    isPeer = true;
+  }
+
+  public boolean isPeer() {
+    return isPeer;
   }
 
   /** Records a protocol error in the input that follows the queued batches. */
@@ -156,6 +166,11 @@ public final class ClientInputQueue {
 
   public void advance() {
     nextCommand++;
+  }
+
+  /** Makes the last command run again. */
+  public void rewind() {
+    nextCommand--;
   }
 
   /** Removes and recycles the current batch. */

@@ -103,24 +103,30 @@ final class CommandLoop {
       if (steps.flusher().mustFlushBefore(spec) || isScript && hasStartedWait) {
         hasStartedWait = false;
         steps.flusher().flush(client);
+      } else if (isScript && !steps.reserveUnknownReply(session)) {
+        break;
       } else if (isScript && !mayPause && scripts.isNeeded(session, spec)) {
         replyRecorder.endBatch();
         return false;
       } else {
         hasStartedWait |= spec != null && ProxyDuringScript.startsWait(spec);
         client.advance();
-        execute(session, batch, command, spec);
+        if (!execute(session, batch, command, spec)) {
+          client.rewind();
+          break;
+        }
       }
     }
     return true;
   }
 
-  private void execute(Session session, CommandBatch batch, int command, CommandSpec spec) {
+  /** Returns false if the command must run again when there is memory for its reply. */
+  private boolean execute(Session session, CommandBatch batch, int command, CommandSpec spec) {
     if (spec != null) {
       evictBefore(spec, batch, command);
     }
     if (!steps.begin(session, batch, command, spec)) {
-      return;
+      return true;
     }
     Refusal refusal = preconditions.refusal(spec, session, batch, command);
     if (refusal == null && locks.isNeeded()) {
@@ -131,12 +137,16 @@ final class CommandLoop {
     } else if (!steps.tryQueue(session, batch, command, spec)) {
       prefetcher.touch(spec, batch, command, keyspace.database(session.db()));
       steps.callAndRecord(session, batch, command, spec);
+      if (!steps.keepReply(session, spec)) {
+        return false;
+      }
       if (mayServeBlocked()) {
         replyRecorder.endBatch();
         blocking.serve();
       }
     }
     steps.end(session, spec);
+    return true;
   }
 
   private void evictBefore(CommandSpec spec, CommandBatch batch, int command) {

@@ -14,11 +14,13 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.PushMessages;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.WaitingStatus;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
@@ -159,7 +161,7 @@ final class CommandSteps {
     NumberedCommands numbered = session.numberedCommands();
     replyIndex = reply.size();
     isNumbered = numbered != null && numbered.advance();
-    replyStart = isNumbered ? reply.totalBytes() : 0;
+    replyStart = reply.totalBytes();
     joinsBatch = numbered != null && ReplyRecorder.joinsBatch(spec, isNumbered);
     if (!joinsBatch) {
       replyRecorder.endBatch();
@@ -222,6 +224,36 @@ final class CommandSteps {
       blocking.blockProxied(session, id, batch, command, spec, wait);
       reply.simple(WaitingStatus.of(batch, command, wait.words()));
     }
+  }
+
+  /** Returns whether a script or EXEC may run, which cannot be repeated if its reply is large. */
+  boolean reserveUnknownReply(Session session) {
+    return session.proxy() != null || session.socket().reserveReply(MemoryBudgets.SMALL_BYTES);
+  }
+
+  /**
+   * Reserves memory for the large reply of a read, or drops the reply and returns false. Only
+   * running a command reveals its reply's size, and small replies must not wait behind large ones.
+   */
+  boolean keepReply(Session session, CommandSpec spec) {
+    if (reply.totalBytes() - replyStart <= MemoryBudgets.SMALL_BYTES
+        || reply.isOverfull()
+        || !isRepeatable(session, spec)
+        || session.socket().reserveReply(reply.totalBytes())) {
+      return true;
+    }
+    reply.truncate(replyIndex);
+    return false;
+  }
+
+  /** A proxy's connection is shared, and CLIENT CACHING applies to only one execution. */
+  private static boolean isRepeatable(Session session, CommandSpec spec) {
+    return spec.has(CommandFlag.READONLY)
+        && !spec.runsScript()
+        && !spec.mayReplicate()
+        && session.proxy() == null
+        && session.tracker() == null
+        && session.replyMode() == ReplyMode.ON;
   }
 
   /** Completes the command's reply. */

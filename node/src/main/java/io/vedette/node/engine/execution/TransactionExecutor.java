@@ -41,9 +41,6 @@ public final class TransactionExecutor {
     } catch (CommandError e) {
       session.transaction().abort();
       reply.error(e.getMessage());
-    } catch (OutOfMemoryError e) {
-      session.transaction().abort();
-      reply.error("OOM not enough memory to queue '" + spec.name() + "'");
     }
   }
 

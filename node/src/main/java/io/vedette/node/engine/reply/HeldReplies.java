@@ -6,6 +6,7 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusal.Unconfirmed;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.OrderedSocket;
 import io.vedette.store.command.Session;
@@ -137,6 +138,10 @@ public final class HeldReplies {
       long offset,
       boolean untilStored,
       ConfirmPolicy policy) {
+    if (!MemoryLedger.ofProcess().hasHeapFor(2 * reply.totalBytes())) {
+      client.session().socket().abort();
+      return;
+    }
     byte[] all = reply.hasLargeValues() ? reply.toByteArray() : reply.bytes();
     hold(client, all, (int) reply.totalBytes(), offset, untilStored, policy);
   }
@@ -150,16 +155,10 @@ public final class HeldReplies {
       boolean untilStored,
       ConfirmPolicy policy) {
     HeldReplyQueue queue = of(policy);
-    try {
-      OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
-      queue.add(new Held(client, part, offset, untilStored, nowMs));
-      awaitedOffset = untilStored ? offset : awaitedOffset;
-    } catch (OutOfMemoryError e) {
-      // Disconnect only this client instead of stopping the process, as when a socket runs out of
-      // memory.
-      client.session().socket().abort();
-      return;
-    }
+    OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
+    queue.add(new Held(client, part, offset, untilStored, nowMs));
+    awaitedOffset = untilStored ? offset : awaitedOffset;
+
     request(queue);
   }
 

@@ -2,7 +2,6 @@ package io.vedette.node.engine.socket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.ChannelHandlerContext;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.runtime.CertificateLogin;
 import io.vedette.node.engine.runtime.ShardInbox;
@@ -13,11 +12,13 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyVisitor;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
 import io.vedette.transport.ClientChannelHandler;
-import io.vedette.transport.OutputBackpressure;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.RequestCoalescing;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * as one message, and writes the replies in one flush. Confined to the shard's event loop.
  *
  * <p>Backpressure bounds memory use. While a client is blocked or does not read its replies (see
- * {@link OutputBackpressure}), reading stops at {@link #MAX_PENDING_BYTES}.
+ * {@link io.vedette.transport.OutputMemory}), reading stops at {@link #MAX_PENDING_BYTES}.
  *
  * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new
  * owner.
@@ -73,7 +74,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   private boolean isCertified;
 
   ClientConnection(PortContext port, ShardInbox shard) {
-    super(LOG);
+    super(LOG, port.settings().ledger, MemoryKind.INPUT);
     this.port = port;
     this.shard = shard;
   }
@@ -100,8 +101,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   @Override
-  public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf bytes = (ByteBuf) message;
+  protected void onInput(ByteBuf bytes) {
     boolean mayBeMore = ReceiveBuffers.isFull(bytes);
     try {
       port.settings().traffic.received(bytes.readableBytes());
@@ -112,6 +112,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       if (receiving == null) {
         receiving = port.batches().take();
       }
+
       ReceiveBuffers.read(bytes, receiving);
     } finally {
       bytes.release();
@@ -120,12 +121,15 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       // Parse now, so that the rest of a large value is read directly into its final storage.
       boolean mayRun = mayRun();
       scan(mayRun);
-      PagedBytes value = incomplete();
+      PagedBytes value = receiving.incomplete();
       if (value != null && value.length() - value.missing() > maxQueryBytes(mayRun)) {
         rejectInput();
         channel.close();
-      } else if (receiving.size() > 0 && receiving.bufferedBytes() >= FULL_BATCH_BYTES) {
+      } else if (receiving.size() > 0
+          && receiving.bufferedBytes() + receiving.announcedBytes() >= FULL_BATCH_BYTES) {
         parseRemainingInput();
+      } else if (receiving.size() == 0) {
+        updateInput();
       }
     }
   }
@@ -150,11 +154,6 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     return mayRun ? port.settings().maxQueryBytes : RespLimits.MAX_UNAUTHENTICATED_QUERY_BYTES;
   }
 
-  /** Returns the partly received large value, or null. */
-  PagedBytes incomplete() {
-    return receiving == null ? null : receiving.incomplete();
-  }
-
   private boolean mayRun() {
     return client.session().authenticated()
         || isCertified
@@ -174,11 +173,6 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   @Override
-  public void channelReadComplete(ChannelHandlerContext context) {
-    parseRemainingInput();
-  }
-
-  @Override
   protected void parseRemainingInput() {
     if (receiving == null || isInputRejected()) {
       return;
@@ -191,6 +185,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       rejectInput();
       channel.close();
     }
+    updateInput();
   }
 
   private void parse(boolean mayRun) {
@@ -246,11 +241,30 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
         sendAfterInput(new ShardMessage.Ended(client));
       }
     }
-    resumeReading();
+    updateInput();
+  }
+
+  @Override
+  protected void updateInput() {
+    Transaction transaction = client.session().transaction();
+    inputMemory.update(
+        receiving, client.pendingBytes(), transaction == null ? 0 : transaction.memoryBytes());
+    if (inputMemory.isPaused()) {
+      client.session().markActive(System.currentTimeMillis());
+      channel.config().setAutoRead(false);
+    } else if (!awaitsLogin()) {
+      resumeReading();
+    }
+  }
+
+  @Override
+  protected boolean isBlockedByClient() {
+    return client.isBlocked() || !channel.isWritable();
   }
 
   private void resumeReading() {
     if (!isInputRejected()
+        && !inputMemory.isPaused()
         && !channel.config().isAutoRead()
         && client.pendingBytes() + forwardedBytes <= MAX_PENDING_BYTES) {
       channel.config().setAutoRead(true);
@@ -283,16 +297,13 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    disconnected();
-  }
-
-  private void disconnected() {
+  protected void onClosed() {
     endOutput(hasInputEnded());
     if (receiving != null && !awaitsLogin()) {
       port.batches().returnToPool(receiving);
       receiving = null;
     }
+    inputMemory.update(null, 0, 0);
     sendAfterInput(new ShardMessage.Disconnected(client));
   }
 
@@ -310,10 +321,8 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void send(byte[] bytes, int offset, int length) {
-    ByteBuf out = copy(bytes, offset, length);
-    if (out != null) {
-      channel.writeAndFlush(out, channel.voidPromise());
-    }
+    sendLater(bytes, offset, length);
+    channel.flush();
   }
 
   @Override
@@ -322,25 +331,27 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
         new ReplyVisitor() {
           @Override
           public void bytes(byte[] bytes, int offset, int length) {
-            sendLater(bytes, offset, length);
+            write(bytes, offset, length);
           }
 
           @Override
           public void pages(PagedBytes pages, int from, int length) {
-            sendLater(pages, from, length);
+            write(pages, from, length);
           }
         });
+    outputMemory.onWritten(replies.totalBytes());
     channel.flush();
   }
 
   @Override
   public void send(PagedBytes pages, int from, int length) {
-    sendLater(pages, from, length);
+    write(pages, from, length);
+    outputMemory.onWritten(length);
     channel.flush();
   }
 
-  private void sendLater(PagedBytes pages, int from, int length) {
-    if (!discardsOutput()) {
+  private void write(PagedBytes pages, int from, int length) {
+    if (acceptsOutput()) {
       port.settings().traffic.sent(client.session().kind(), length);
       PagesBuf.write(channel, pages, from, length);
     }
@@ -348,24 +359,48 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void sendLater(byte[] bytes, int offset, int length) {
-    ByteBuf out = copy(bytes, offset, length);
-    if (out != null) {
-      channel.write(out, channel.voidPromise());
+    write(bytes, offset, length);
+    outputMemory.onWritten(length);
+  }
+
+  private void write(byte[] bytes, int offset, int length) {
+    if (acceptsOutput()) {
+      port.settings().traffic.sent(client.session().kind(), length);
+      channel.write(
+          channel.alloc().directBuffer(length).writeBytes(bytes, offset, length),
+          channel.voidPromise());
     }
   }
 
-  /** Returns null if output is closed, or if memory is exhausted, which disconnects the client. */
-  private ByteBuf copy(byte[] bytes, int offset, int length) {
-    if (discardsOutput()) {
-      return null;
-    }
-    port.settings().traffic.sent(client.session().kind(), length);
-    try {
-      return channel.alloc().directBuffer(length).writeBytes(bytes, offset, length);
-    } catch (OutOfMemoryError e) {
-      abort();
-      return null;
-    }
+  @Override
+  protected long unsentBytes() {
+    return client.session().socket().outputBytes();
+  }
+
+  @Override
+  protected MemoryKind outputKind() {
+    Session session = client.session();
+    return session.kind() == ClientKind.PUBSUB || session.isMonitor()
+        ? MemoryKind.MESSAGES
+        : MemoryKind.REPLIES;
+  }
+
+  @Override
+  protected boolean isInternal() {
+    return client.owner() != null
+        || client.isPeer()
+        || client.session().proxy() != null && outputKind() == MemoryKind.REPLIES;
+  }
+
+  @Override
+  public boolean reserveReply(long bytes) {
+    return bytes <= MemoryBudgets.SMALL_BYTES && !outputMemory.isShort()
+        || outputMemory.reserve(bytes);
+  }
+
+  @Override
+  public void onOutputHeld() {
+    outputMemory.update();
   }
 
   @Override
@@ -380,7 +415,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public boolean hasOutputCapacity() {
-    return channel.isWritable() || allowsBacklog(outputBytes());
+    return !outputMemory.isWaiting() && (channel.isWritable() || allowsBacklog());
   }
 
   @Override
@@ -420,7 +455,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   private void leaveMux() {
     if (!hasInputEnded()) {
       markInputEnded();
-      disconnected();
+      onClosed();
     }
   }
 

@@ -8,8 +8,11 @@ import io.vedette.transport.mux.MuxPorts;
  * event loop.
  */
 final class PortContext {
+  /** The ports of an event loop share a pool, so that its size does not grow with the copies. */
+  private static final ThreadLocal<BatchPool> POOLS = ThreadLocal.withInitial(BatchPool::new);
+
   private final RequestParser parser = new RequestParser();
-  private final BatchPool batches = new BatchPool();
+  private BatchPool batches;
   private final PortSettings settings;
 
   private final MuxPorts muxPorts;
@@ -28,6 +31,9 @@ final class PortContext {
   }
 
   BatchPool batches() {
+    if (batches == null) {
+      batches = POOLS.get();
+    }
     return batches;
   }
 

@@ -2,6 +2,7 @@ package io.vedette.node.engine.socket;
 
 import io.vedette.node.stats.NetworkStats;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,4 +23,7 @@ public final class PortSettings {
 
   /** {@code tcp-keepalive} for new connections; 0 disables it. */
   public int keepAliveSeconds = 300;
+
+  /** Set before the port opens. */
+  public MemoryLedger ledger = MemoryLedger.ofProcess();
 }

@@ -54,7 +54,7 @@ final class AofPreallocator {
       }
       channel.force(false);
       end = bytes + AofPreallocation.BYTES;
-    } catch (IOException | OutOfMemoryError _) {
+    } catch (IOException _) {
       // The disk is full or failing. The next block truncates the file and reports any error.
       smallBlocks = 0;
       end = bytes + 1;

@@ -3,6 +3,8 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceOverhead;
 import java.util.function.BooleanSupplier;
@@ -22,10 +24,10 @@ final class CopyMemoryAccount {
   private final WriteStream stream;
   private final BooleanSupplier loading;
   private LongSupplier snapshotBytes = () -> 0;
-  private CopyMemory reported = CopyMemory.NONE;
+  private final long[] reported = new long[MemoryKind.values().length];
   private boolean isLoading;
   private long reportedOffset;
-  private long clientStateBytes;
+
   private long uncountedCommandBytes;
 
   CopyMemoryAccount(MemoryShare share, ShardCopyContext copy, WriteStream stream) {
@@ -45,17 +47,25 @@ final class CopyMemoryAccount {
     return keyspace.memoryBytes()
         + keyspace.locks().memoryBytes()
         + keyspace.commitRecords().memoryBytes()
-        + clientStateBytes;
+        + reported(MemoryKind.CLIENT_STATE);
   }
 
-  CopyMemory reported() {
-    return reported;
+  long reported(MemoryKind kind) {
+    return reported[kind.ordinal()];
+  }
+
+  private void report(MemoryKind kind, long bytes) {
+    if (bytes != reported(kind)) {
+      share.add(kind, bytes - reported(kind));
+      reported[kind.ordinal()] = bytes;
+    }
   }
 
   /** Records a command that is about to run, and returns whether an update is due. */
   boolean addCommand(int commandBytes) {
     uncountedCommandBytes += commandBytes;
-    return uncountedCommandBytes + Math.abs(dataBytes() - reported.dataBytes())
+    return uncountedCommandBytes
+            + Math.abs(dataBytes() - reported(MemoryKind.DATA) - reported(MemoryKind.CLIENT_STATE))
         >= UPDATE_EVERY_BYTES;
   }
 
@@ -68,16 +78,19 @@ final class CopyMemoryAccount {
   }
 
   void update() {
-    clientStateBytes = clientState.bytes() + KeyspaceOverhead.clientStateBytes(keyspace);
-    CopyMemory current =
-        new CopyMemory(
-            dataBytes(),
-            clientStateBytes,
-            stream.log().memoryBytes(),
-            KeyspaceOverhead.internalBytes(keyspace),
-            snapshotBytes.getAsLong());
-    share.changed(reported, current);
-    reported = current;
+    report(
+        MemoryKind.CLIENT_STATE, clientState.bytes() + KeyspaceOverhead.clientStateBytes(keyspace));
+    report(MemoryKind.DATA, dataBytes() - reported(MemoryKind.CLIENT_STATE));
+    ReplicationLog log = stream.log();
+    if (reported(MemoryKind.LAG) > 0) {
+      log.dropConsumed();
+    }
+    long lagBytes = log.memoryBytes() - (log.keepsBacklog() ? log.backlogBytes() : 0);
+    // Every log keeps a few spare chunks.
+    report(MemoryKind.LAG, lagBytes < MemoryBackpressure.MIN_TRANSIENT_BYTES ? 0 : lagBytes);
+    report(MemoryKind.BACKLOG, log.memoryBytes() - reported(MemoryKind.LAG));
+    report(MemoryKind.INTERNAL, KeyspaceOverhead.internalBytes(keyspace));
+    report(MemoryKind.SNAPSHOT, snapshotBytes.getAsLong());
     if (isLoading != loading.getAsBoolean()) {
       isLoading = !isLoading;
       share.process().estimate().onLoading(isLoading);

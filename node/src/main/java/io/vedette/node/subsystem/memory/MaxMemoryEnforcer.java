@@ -9,9 +9,10 @@ import io.vedette.node.engine.propagation.PartialWriteError;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardClock;
-import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.EventClass;
@@ -23,6 +24,8 @@ import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a shard copy within its share of {@code maxmemory}. It reclaims expired data first. Then it
@@ -30,6 +33,8 @@ import java.util.function.LongSupplier;
  * between later commands. Confined to the shard's thread.
  */
 public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long LOG_INTERVAL_MS = 60_000;
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
@@ -40,8 +45,6 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   private static final int CLIENTS_PER_TICK = 500;
 
   private static final long MICROS_NS = 1000;
-
-  private static final int LONG_COMMAND_BYTES = 64 * 1024;
 
   /**
    * The tracking table may use the copy's memory share divided by this value, but at least {@code
@@ -82,15 +85,16 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** The buffer for the command that propagates an eviction to replicas and the AOF. */
   private final ReplyBuffer deletion = new ReplyBuffer();
 
-  /** Holds the trial allocation of {@link #ensureHeapFor}. */
-  private byte[] probe;
-
   private long limitBytes = Long.MAX_VALUE;
 
   /** The data size from which a cache must evict for the sake of the heap. */
   private long heapThresholdBytes = Long.MAX_VALUE;
 
+  /** The clients' buffers that the ledger does not limit, and that therefore cause eviction. */
   private long clientBytes;
+
+  private long reservedClientBytes;
+  private long nextLogMs = Long.MIN_VALUE;
   private int ticksUnmeasured;
 
   private long snapshotBytes;
@@ -167,32 +171,25 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
   }
 
-  /**
-   * A long command gets a trial allocation, because running out of heap in the middle of a write
-   * would stop the process.
-   */
+  /** Running out of heap in the middle of a write would stop the process. */
   @Override
   public void ensureHeapFor(int commandBytes) {
     if (account.addCommand(commandBytes)) {
       updateShare();
       share.process().limit().checkHeap();
     }
-    if (commandBytes < LONG_COMMAND_BYTES) {
-      return;
-    }
-    try {
-      probe = new byte[(int) Math.min(2L * commandBytes, Integer.MAX_VALUE - 8)];
-      probe = null;
-    } catch (OutOfMemoryError e) {
+    if (!share.ledger().hasHeapFor((long) MemoryBudgets.COPIES_PER_COMMAND * commandBytes)) {
       full = true;
+      logRefusal("a command needs three times its size in free heap");
     }
   }
 
   @Override
   public Room reserve(long bytes) {
     updateShare();
-    CopyMemory own = account.reported();
-    Room room = share.reserve(snapshotBytes, bytes, own.dataBytes() + own.logBytes());
+
+    Room room =
+        share.reserve(snapshotBytes, bytes, account.dataBytes() + stream.log().memoryBytes());
     snapshotBytes = bytes;
     return room;
   }
@@ -238,7 +235,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    return full || refusesWrites && share.isExhausted();
+    return full || refusesWrites && share.isExhausted() || backpressure.hasTimedOut();
   }
 
   boolean isWithinLimit() {
@@ -249,7 +246,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   public void tick() {
     if (++ticksUnmeasured * CLIENTS_PER_TICK >= clients.count() || settings.maxClientBytes > 0) {
       ticksUnmeasured = 0;
-      clientBytes = measureClients();
+      measureClients();
     }
     updateShare();
     peakBytes = Math.max(peakBytes, usedBytes());
@@ -260,16 +257,19 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   /** Reports this copy's memory to the process, and recomputes its limit. */
   private void updateShare() {
     account.update();
-    ReplicationLog log = stream.log();
-    long backlogBytes = log.keepsBacklog() ? Math.min(log.memoryBytes(), log.backlogBytes()) : 0;
-    long lagBytes = log.memoryBytes() - backlogBytes;
-    backpressure.update(account.reported().snapshotBytes(), lagBytes);
+
+    // A replica that waited for other copies could be the one that their masters wait for.
+    long lagBytes =
+        stream.isReplica()
+            ? account.reported(MemoryKind.LAG)
+            : share.ledger().bytes(MemoryKind.LAG);
+    backpressure.update(account.reported(MemoryKind.SNAPSHOT), lagBytes);
     limitBytes = share.of(settings.maxBytes);
     clientState.setMaxCacheBytes(Math.max(MIN_TRACKING_BYTES, limitBytes / TRACKING_SHARE_DIVISOR));
     heapThresholdBytes = Long.MAX_VALUE;
     if (evicts()) {
       // Count only the backlog, so that a lagging replica does not cause evictions.
-      heapThresholdBytes = share.evictionThresholdBytes(backlogBytes);
+      heapThresholdBytes = share.evictionThresholdBytes(stream.log().keepsBacklog());
       limitBytes = Math.min(limitBytes, withOverhead(heapThresholdBytes));
     }
     boolean evictsToFit =
@@ -278,6 +278,21 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     refusesWrites =
         (evictsToFit ? share.isExhaustedByCount() : share.isExhausted())
             && (!backpressure.isHolding() || share.hasLargeClientState());
+    if (backpressure.hasTimedOut()) {
+      logRefusal("writes that wait for a replica or the disk fill the heap");
+    } else if (refusesWrites && !stream.isReplica()) {
+      logRefusal(
+          share.process().limit().isNear()
+              ? "the process is near its memory limit"
+              : "the heap is full");
+    }
+  }
+
+  private void logRefusal(String cause) {
+    if (clock.monotonicMs() >= nextLogMs) {
+      nextLogMs = clock.monotonicMs() + LOG_INTERVAL_MS;
+      LOG.warn("Refusing writes with -OOM, because {}. Bytes in use: {}", cause, share.ledger());
+    }
   }
 
   private void evict() {
@@ -301,6 +316,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     hasNothingToEvict = outcome == Eviction.Outcome.FULL;
     // A copy that is below its share counts as full only if the whole process is.
     full = hasNothingToEvict && countedBytes() > share.of(settings.maxBytes);
+    if (full) {
+      logRefusal("maxmemory is reached, and maxmemory-policy allows no eviction");
+    }
     if (outcome == Eviction.Outcome.ROOM) {
       onBelowLimit();
     } else if (outcome == Eviction.Outcome.UNDERWAY) {
@@ -372,16 +390,22 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     events.emit(EventClass.EVICTED, "evicted", database, bytes, offset, length);
   }
 
-  /** Evicts the largest clients if over the limit; returns the size of client buffers. */
-  private long measureClients() {
+  /** Counts the clients' buffers, and evicts the largest clients if they exceed their limit. */
+  private void measureClients() {
     long bytes = 0;
+    long smallBytes = 0;
     for (Session session : clients.sessions()) {
-      bytes += countsTowardLimit(session) ? session.memoryBytes() : 0;
+      long ownBytes = countsTowardLimit(session) ? session.memoryBytes() : 0;
+      bytes += ownBytes;
+      smallBytes += Math.min(ownBytes, MemoryBudgets.SMALL_BYTES);
     }
-    return settings.maxClientBytes > 0 && bytes > settings.maxClientBytes
-        ? clients.closeLargest(
-            MaxMemoryEnforcer::isEvictable, Session::memoryBytes, bytes, settings.maxClientBytes)
-        : bytes;
+    if (settings.maxClientBytes > 0 && bytes > settings.maxClientBytes) {
+      bytes =
+          clients.closeLargest(
+              MaxMemoryEnforcer::isEvictable, Session::memoryBytes, bytes, settings.maxClientBytes);
+    }
+    clientBytes = Math.min(bytes, smallBytes);
+    reservedClientBytes = bytes - clientBytes;
   }
 
   /**
@@ -396,19 +420,23 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return countsTowardLimit(session) && session.isEvictable();
   }
 
-  /** Returns the bytes that count toward the limit: data, and the state and buffers of clients. */
+  /** Returns the memory of the data, and of the state and buffers of clients. */
   public long usedBytes() {
     account.update();
-    return countedBytes();
+    return countedBytes() + reservedClientBytes;
   }
 
   /** Reports the fields of INFO memory that compare the count with the process's real memory. */
   void reportAccounting(StatsSink out) {
-    out.count("mem_client_state", account.reported().clientStateBytes())
-        .count("mem_snapshot", account.reported().snapshotBytes())
+    out.count("mem_client_state", account.reported(MemoryKind.CLIENT_STATE))
+        .count("mem_snapshot", account.reported(MemoryKind.SNAPSHOT))
         .count("mem_uncounted", share.process().estimate().uncountedBytes())
         .count("mem_capacity", share.maxLiveBytes())
+        .count("mem_not_counted_for_evict", reservedClientBytes)
         .count("mem_throttled_ms", backpressure.heldMs());
+    for (MemoryKind kind : MemoryKind.values()) {
+      out.count("mem_ledger_" + kind.label(), share.ledger().bytes(kind));
+    }
   }
 
   /** Returns the highest observed memory use. */

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.DirectiveType;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.HeapCapacity;
 import java.util.List;
 
 /**

@@ -4,6 +4,8 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryKind;
 
 /**
  * Holds a copy's writes while the process lacks memory that will soon be free: the old values that
@@ -15,8 +17,11 @@ final class MemoryBackpressure {
   /** A smaller snapshot or lag holds no writes, because its end would free too little. */
   static final long MIN_TRANSIENT_BYTES = 1L << 20;
 
-  /** The longest time for which a replica may stop its master's writes. */
-  static final long MAX_REPLICA_HOLD_MS = 3_000;
+  /**
+   * The longest time for which a replica may stop its master's writes. A stalled disk gets the same
+   * time.
+   */
+  static final long MAX_REPLICA_HOLD_MS = 10_000;
 
   private static final long RECHECK_MS = 5;
   private static final long NEVER = Long.MIN_VALUE;
@@ -63,8 +68,15 @@ final class MemoryBackpressure {
    */
   void update(long snapshotBytes, long lagBytes) {
     long nowMs = copy.clock().monotonicMs();
-    snapshotHoldSinceMs = shortSinceMs(snapshotBytes, snapshotHoldSinceMs, nowMs);
-    lagSinceMs = shortSinceMs(lagBytes, lagSinceMs, nowMs);
+    // The admitted commands need room for their copies. A replica's input is not reserved.
+    long inputBytes =
+        (MemoryBudgets.COPIES_PER_COMMAND - 1) * share.ledger().bytes(MemoryKind.INPUT);
+    long marginBytes =
+        Math.max(
+            inputBytes,
+            (MemoryBudgets.COPIES_PER_COMMAND - 1) * share.ledger().budgets().inputBytes());
+    snapshotHoldSinceMs = shortSinceMs(snapshotBytes, inputBytes, snapshotHoldSinceMs, nowMs);
+    lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);
     boolean mustHold =
         share.process().budget().check(nowMs)
             || snapshotHoldSinceMs != NEVER
@@ -82,8 +94,8 @@ final class MemoryBackpressure {
   /**
    * Returns since when the process has lacked memory because of these bytes; NEVER if it does not.
    */
-  private long shortSinceMs(long transientBytes, long previousMs, long nowMs) {
-    if (transientBytes < MIN_TRANSIENT_BYTES || share.freeBytes() >= 0) {
+  private long shortSinceMs(long transientBytes, long neededBytes, long previousMs, long nowMs) {
+    if (transientBytes < MIN_TRANSIENT_BYTES || share.freeBytes() >= neededBytes) {
       return NEVER;
     }
     return previousMs == NEVER ? nowMs : previousMs;
@@ -100,6 +112,11 @@ final class MemoryBackpressure {
     if (snapshotHoldSinceMs != NEVER && holdSinceMs - snapshotHoldSinceMs >= MAX_REPLICA_HOLD_MS) {
       abortTransfer.run();
     }
+  }
+
+  /** Whether writes have waited in vain for a replica or the disk, and must be refused. */
+  boolean hasTimedOut() {
+    return lagSinceMs != NEVER && !isHolding();
   }
 
   boolean isHolding() {

@@ -91,7 +91,6 @@ public final class MemoryInfo {
         .measure(
             "mem_fragmentation_ratio", MemoryStats.ratio(current.resident(), current.used()), 2)
         .count("mem_fragmentation_bytes", current.resident() - current.used())
-        .count("mem_not_counted_for_evict", 0)
         .count("mem_replication_backlog", current.backlog())
         .count("mem_total_replication_buffers", current.backlog() + current.replicas())
         .count("mem_clients_slaves", current.replicas())

@@ -4,6 +4,10 @@ import io.vedette.node.engine.SnapshotMemory.Room;
 import io.vedette.node.log.BacklogBudget;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,24 +24,28 @@ public final class MemoryShare {
   private final long heapLiveBytes;
   private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
-  private final AtomicLong liveBytes = new AtomicLong();
-  private final AtomicLong logBytes = new AtomicLong();
-  private final AtomicLong clientStateBytes = new AtomicLong();
-  private final AtomicLong internalBytes = new AtomicLong();
-  private final AtomicLong outgoingSnapshotBytes = new AtomicLong();
-  private final AtomicLong reservedBytes = new AtomicLong();
-  private final BacklogBudget backlogs =
-      new BacklogBudget(
-          ReplicationLog.DEFAULT_BACKLOG_BYTES,
-          liveBytes::get,
-          new AtomicLong()::addAndGet,
-          () -> logBytes.get() > maxLiveBytes() / 4);
-  private long snapshotBytes;
+  private final MemoryLedger ledger;
+  private final BacklogBudget backlogs;
 
   MemoryShare(HeapCapacity heap, ProcessMemory process) {
-    this.capacityBytes = heap.dataBytes();
-    this.heapLiveBytes = heap.liveBytes();
+    this(new MemoryLedger(MemoryBudgets.of(heap, 0)), process);
+  }
+
+  MemoryShare(MemoryLedger ledger, ProcessMemory process) {
+    this.ledger = ledger;
+    this.capacityBytes = ledger.budgets().heap().dataBytes();
+    this.heapLiveBytes = ledger.budgets().heap().liveBytes();
     this.process = process;
+    this.backlogs =
+        new BacklogBudget(
+            ReplicationLog.DEFAULT_BACKLOG_BYTES,
+            this::liveBytes,
+            new AtomicLong()::addAndGet,
+            this::areLogsTooLarge);
+  }
+
+  public MemoryLedger ledger() {
+    return ledger;
   }
 
   public BacklogBudget backlogs() {
@@ -48,16 +56,30 @@ public final class MemoryShare {
     return process;
   }
 
-  /** Records a change in the memory of a copy. */
-  void changed(CopyMemory before, CopyMemory after) {
-    process.dataChanges().accept(after.dataBytes() - before.dataBytes());
-    process.estimate().onCounted(after.totalBytes() - before.totalBytes());
-    liveBytes.addAndGet(
-        after.dataBytes() + after.logBytes() - before.dataBytes() - before.logBytes());
-    logBytes.addAndGet(after.logBytes() - before.logBytes());
-    clientStateBytes.addAndGet(after.clientStateBytes() - before.clientStateBytes());
-    internalBytes.addAndGet(after.internalBytes() - before.internalBytes());
-    outgoingSnapshotBytes.addAndGet(after.snapshotBytes() - before.snapshotBytes());
+  /** Records a positive or negative change in the memory of a copy. */
+  void add(MemoryKind kind, long bytes) {
+    ledger.add(kind, bytes);
+    process.estimate().onCounted(bytes);
+    if (kind == MemoryKind.DATA || kind == MemoryKind.CLIENT_STATE || kind == MemoryKind.RESYNC) {
+      process.dataChanges().accept(bytes);
+    }
+  }
+
+  /** Whether optional backlog takes memory that data needs, or would soon cause eviction. */
+  private boolean areLogsTooLarge() {
+    return logBytes() > maxLiveBytes() / 4
+        || freeBytes() < 2 * REPLICA_LAG_BYTES + maxLiveBytes() / 32;
+  }
+
+  private long logBytes() {
+    return ledger.bytes(MemoryKind.BACKLOG) + ledger.bytes(MemoryKind.LAG);
+  }
+
+  private long liveBytes() {
+    return ledger.bytes(MemoryKind.DATA)
+        + ledger.bytes(MemoryKind.CLIENT_STATE)
+        + logBytes()
+        + ledger.bytes(MemoryKind.RESYNC);
   }
 
   /**
@@ -65,12 +87,13 @@ public final class MemoryShare {
    * memory that the copies fail to count costs capacity instead of filling the heap.
    */
   long maxLiveBytes() {
-    return Math.max(0, heapLiveBytes - internalBytes.get() - process.estimate().excessBytes());
+    return Math.max(
+        0, heapLiveBytes - ledger.bytes(MemoryKind.INTERNAL) - process.estimate().excessBytes());
   }
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */
   boolean isExhausted() {
-    return liveBytes.get() > maxLiveBytes() || process.limit().isNear();
+    return liveBytes() > maxLiveBytes() || process.limit().isNear();
   }
 
   /**
@@ -78,7 +101,7 @@ public final class MemoryShare {
    * memory.
    */
   boolean isExhaustedByCount() {
-    return liveBytes.get() > heapLiveBytes || process.limit().isNear();
+    return liveBytes() > heapLiveBytes || process.limit().isNear();
   }
 
   /**
@@ -99,22 +122,25 @@ public final class MemoryShare {
    * @param ownBytes the copy's data and log
    */
   synchronized Room reserve(long previousBytes, long bytes, long ownBytes) {
-    changed(CopyMemory.of(previousBytes, 0), CopyMemory.of(bytes, 0));
-    snapshotBytes += bytes - previousBytes;
+    add(MemoryKind.RESYNC, bytes - previousBytes);
     long maxLiveBytes = maxLiveBytes();
-    long freeBytes = maxLiveBytes - liveBytes.get() + bytes;
+    long freeBytes = maxLiveBytes - liveBytes() + bytes;
     return new Room(
-        freeBytes, ownBytes, maxLiveBytes / 9, snapshotBytes - bytes, process.limit().isNear());
+        freeBytes,
+        ownBytes,
+        maxLiveBytes / 9,
+        ledger.bytes(MemoryKind.RESYNC) - bytes,
+        process.limit().isNear());
   }
 
   /** Returns the memory that data, logs and snapshots leave free. */
   long freeBytes() {
-    return maxLiveBytes() - liveBytes.get() - outgoingSnapshotBytes.get();
+    return maxLiveBytes() - liveBytes() - ledger.bytes(MemoryKind.SNAPSHOT);
   }
 
   /** Reserves free memory for short-lived buffers. It does not count as data. */
   boolean tryReserve(long bytes) {
-    if (reservedBytes.addAndGet(bytes) <= freeBytes() && !process.limit().isNear()) {
+    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= freeBytes() && !process.limit().isNear()) {
       return true;
     }
     release(bytes);
@@ -122,7 +148,7 @@ public final class MemoryShare {
   }
 
   void release(long bytes) {
-    reservedBytes.addAndGet(-bytes);
+    ledger.add(MemoryKind.TRANSACTIONS, -bytes);
   }
 
   public void joined() {
@@ -142,10 +168,12 @@ public final class MemoryShare {
   }
 
   /**
-   * Returns how much data a copy that evicts may hold beside its backlog. Eviction must start
-   * before the process {@linkplain #isExhausted is exhausted}, or a cache would refuse writes.
+   * Returns how much data a copy that evicts may hold beside its share of all backlogs. Eviction
+   * must start before the process {@linkplain #isExhausted is exhausted}, or a cache would refuse
+   * writes.
    */
-  long evictionThresholdBytes(long backlogBytes) {
+  long evictionThresholdBytes(boolean keepsBacklog) {
+    long backlogBytes = keepsBacklog ? ledger.bytes(MemoryKind.BACKLOG) / copyCount() : 0;
     long share = maxLiveBytes() / copyCount();
     long lagBytes = backlogBytes == 0 ? 0 : REPLICA_LAG_BYTES / copyCount();
     return Math.max(share / 4, share - share / 32 - backlogBytes - lagBytes);
@@ -153,7 +181,7 @@ public final class MemoryShare {
 
   /** Returns whether the state of clients takes more than an eighth of the heap. */
   boolean hasLargeClientState() {
-    return clientStateBytes.get() > heapLiveBytes / 8;
+    return ledger.bytes(MemoryKind.CLIENT_STATE) > heapLiveBytes / 8;
   }
 
   private int copyCount() {

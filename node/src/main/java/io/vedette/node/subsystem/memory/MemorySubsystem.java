@@ -13,6 +13,8 @@ import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keyspace.LazyFree;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.keyspace.table.AccessClock;
@@ -65,7 +67,7 @@ public final class MemorySubsystem implements Subsystem {
 
   /** Starts managing the memory of this process, and returns the share of its copies. */
   public static MemoryShare ofThisProcess() {
-    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemory.start());
+    return new MemoryShare(MemoryLedger.ofProcess(), ProcessMemory.start());
   }
 
   /** Returns the memory share for an embedded server, whose application manages the heap. */

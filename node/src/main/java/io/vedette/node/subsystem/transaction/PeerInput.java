@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.subsystem.transaction.common.TransactionContext;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
@@ -11,6 +12,7 @@ import io.vedette.store.command.Session;
 import java.io.ByteArrayOutputStream;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -63,6 +65,8 @@ final class PeerInput {
         throw new CommandError("ERR the two shards have different topologies");
       }
       peers.put(x.session(), new Peer(x.text(FROM)));
+      Optional.ofNullable(context.copy.clients().of(x.session()))
+          .ifPresent(ClientInputQueue::markPeer);
       x.reply().simple("OK " + PeerLinks.VERSION);
       return;
     }

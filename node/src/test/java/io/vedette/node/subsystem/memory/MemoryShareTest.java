@@ -3,6 +3,8 @@ package io.vedette.node.subsystem.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryKind;
 import org.junit.jupiter.api.Test;
 
 class MemoryShareTest {
@@ -51,12 +53,14 @@ class MemoryShareTest {
     share.joined();
     share.joined();
     long backlogBytes = 16 * MIB;
-    add(3 * share.evictionThresholdBytes(backlogBytes), 3 * backlogBytes + 16 * MIB);
+    add(0, 3 * backlogBytes);
+    add(3 * share.evictionThresholdBytes(true), 16 * MIB);
     assertThat(share.isExhausted()).isFalse();
   }
 
   private void add(long dataBytes, long logBytes) {
-    share.changed(CopyMemory.NONE, CopyMemory.of(dataBytes, logBytes));
+    share.add(MemoryKind.DATA, dataBytes);
+    share.add(MemoryKind.BACKLOG, logBytes);
   }
 
   @Test

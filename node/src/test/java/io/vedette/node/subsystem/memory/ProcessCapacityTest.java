@@ -3,9 +3,11 @@ package io.vedette.node.subsystem.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.log.LogReader;
 import io.vedette.node.machine.LiveMemoryEstimate;
 import io.vedette.node.machine.ProcessMemory;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.HeapCapacity;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,8 @@ class ProcessCapacityTest {
   private void measure(long uncountedBytes) {
     long countedBytes = rig.keyspace.memoryBytes() + rig.log.memoryBytes();
     estimate.onFullCollection(PROGRAM_BYTES + countedBytes + uncountedBytes, 1, 0);
+    estimate.onFullCollection(
+        PROGRAM_BYTES + countedBytes + uncountedBytes, 1, LiveMemoryEstimate.CONFIRMATION_MS);
     rig.tick();
   }
 
@@ -196,5 +200,18 @@ class ProcessCapacityTest {
   void usedMemoryIncludesEveryCopyOfABlockedCommandsArguments() {
     client.send("BLPOP " + "k".repeat(50_000) + " 0");
     assertThat(rig.memory.usedBytes()).isBetween(200_000L, 400_000L);
+  }
+
+  @Test
+  void writesResumeAsSoonAsTheLagIsConsumed() {
+    try (LogReader reader = rig.log.read(rig.log.offset())) {
+      for (int i = 0; i < 3_000 && !rig.memory.holdsWrites(); i++) {
+        client.send("SET k " + VALUE);
+      }
+      assertThat(rig.memory.holdsWrites()).isTrue();
+      reader.take(Integer.MAX_VALUE);
+      passMs(5);
+      assertThat(rig.memory.holdsWrites()).isFalse();
+    }
   }
 }

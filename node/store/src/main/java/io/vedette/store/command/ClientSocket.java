@@ -41,6 +41,14 @@ public interface ClientSocket {
     return isWritable();
   }
 
+  /** Reserves memory for a reply. After false, the client is resumed when it is its turn. */
+  default boolean reserveReply(long bytes) {
+    return true;
+  }
+
+  /** Called when output has been buffered behind a held reply. */
+  default void onOutputHeld() {}
+
   /** Returns the partially received command; null if there is none. */
   default CommandBatch arriving() {
     return null;

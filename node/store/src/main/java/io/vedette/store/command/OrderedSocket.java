@@ -3,6 +3,7 @@ package io.vedette.store.command;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class OrderedSocket implements ClientSocket {
     Part part = new Part(Arrays.copyOfRange(bytes, offset, offset + length), held);
     waiting.add(part);
     waitingBytes += length;
+    connection.onOutputHeld();
     return part;
   }
 
@@ -96,7 +98,9 @@ public final class OrderedSocket implements ClientSocket {
 
   @Override
   public void send(ReplyBuffer replies) {
-    if (isHolding()) {
+    if (isHolding() && !MemoryLedger.ofProcess().hasHeapFor(2 * replies.totalBytes())) {
+      abort();
+    } else if (isHolding()) {
       ClientSocket.super.send(replies);
     } else {
       connection.send(replies);
@@ -134,6 +138,11 @@ public final class OrderedSocket implements ClientSocket {
   @Override
   public boolean hasOutputCapacity() {
     return waitingBytes < MAX_HELD_BYTES && connection.hasOutputCapacity();
+  }
+
+  @Override
+  public boolean reserveReply(long bytes) {
+    return connection.reserveReply(bytes);
   }
 
   @Override

@@ -9,6 +9,8 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +50,11 @@ public final class Transaction {
     }
     if ((long) encoded.size() + bytes > MAX_QUEUED_BYTES) {
       throw new CommandError("ERR transaction queue is larger than " + MAX_QUEUED_BYTES + " bytes");
+    }
+    // The queue is one more copy of the commands.
+    if (!MemoryLedger.ofProcess()
+        .hasHeapFor((MemoryBudgets.COPIES_PER_COMMAND + 1L) * (encoded.size() + bytes))) {
+      throw new CommandError("OOM not enough memory to queue '" + spec.name() + "'");
     }
     encoded.array(arguments);
     for (int i = 0; i < arguments; i++) {

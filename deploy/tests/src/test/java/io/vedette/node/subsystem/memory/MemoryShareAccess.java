@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.memory;
 
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryKind;
 
 /** Gives the simulation access to the package-private members of {@link MemoryShare}. */
 public final class MemoryShareAccess {
@@ -13,6 +15,6 @@ public final class MemoryShareAccess {
 
   /** Simulates a change in the data of another shard copy. */
   public static void addData(MemoryShare share, long bytes) {
-    share.changed(CopyMemory.NONE, CopyMemory.of(bytes, 0));
+    share.add(MemoryKind.DATA, bytes);
   }
 }

@@ -19,12 +19,16 @@ public interface ClientOutput {
   /** Returns the number of output bytes not yet sent. */
   long queuedBytes();
 
+  /** Counts the session's buffers after a reply or a message, which may close the connection. */
+  default void countMemory() {}
+
   /**
-   * Counts the unsent output towards {@link UnreadReplies}, which may close the connection.
-   *
-   * @param heldBytes the replies that wait for earlier ones
+   * Reserves memory for a reply. After false, {@code onTurn} runs when the memory is reserved or no
+   * longer needed.
    */
-  default void countUnread(long heldBytes) {}
+  default boolean reserveReply(long bytes, Runnable onTurn) {
+    return true;
+  }
 
   /** Resumes or pauses reading from the socket. */
   void setReading(boolean on);

@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.runtime.memory.MemoryLedger;
+
 /**
  * An adaptive limit on the number of commands that one client has in flight. It provides
  * backpressure so that replies do not accumulate: small replies widen the window, and large ones
@@ -14,7 +16,7 @@ public final class InFlightWindow {
 
   /** The target for the total reply size of the commands in flight. Several clients must fit. */
   private static final int EXPECTED_BYTES =
-      (int) Math.min(32 << 20, UnreadReplies.PROCESS_LIMIT_BYTES / 8);
+      (int) Math.min(32 << 20, MemoryLedger.ofProcess().budgets().outputBytes() / 8);
 
   private static final int SMALL_REPLY_BYTES = EXPECTED_BYTES / MAX_COMMANDS;
 

@@ -324,7 +324,13 @@ public final class ProxySession implements SessionReads.Client {
     if (pending.isTimed()) {
       core.replyLatencies().onReply(pending, core.nowNs());
     }
-    replies.answer(pending, bytes, from, to);
+    try {
+      replies.answer(pending, bytes, from, to);
+    } catch (RuntimeException | Error e) {
+      // The client would wait for this reply for ever.
+      closeNow();
+      throw e;
+    }
     afterReply();
   }
 
@@ -335,6 +341,35 @@ public final class ProxySession implements SessionReads.Client {
     }
     replies.answer(pending, reply);
     afterReply();
+  }
+
+  /**
+   * A read can be repeated only if no later command has started, and nothing depends on where it
+   * ran.
+   */
+  @Override
+  public boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
+    boolean isRepeatable =
+        replies.last() == pending
+            && replies.isNext(pending)
+            && reads == null
+            && transaction.isIdle()
+            && !info.isTracking();
+    if (!isRepeatable || socket.reserveReply(bytes, retry)) {
+      return true;
+    }
+    pauseUntilAnswered();
+    return false;
+  }
+
+  /** Returns the size of the replies that wait for earlier ones. */
+  public long heldBytes() {
+    return replies.heldBytes();
+  }
+
+  /** Returns the size of the unanswered commands. */
+  public long inFlightBytes() {
+    return replies.inFlightBytes();
   }
 
   private void afterReply() {

@@ -8,9 +8,12 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The MULTI, EXEC and WATCH state of one client. Commands are queued here and sent at EXEC as one
@@ -31,6 +34,7 @@ public final class ProxyTransaction {
 
   private boolean open;
   private boolean hasQueueError;
+  private boolean isDedicated;
 
   /** Whether a queued command publishes a message. */
   public boolean publishes;
@@ -93,7 +97,7 @@ public final class ProxyTransaction {
 
   /** Whether there is no state that would affect the next EXEC. */
   public boolean isIdle() {
-    return !open && watches.isIdle();
+    return !open && !isDedicated && watches.isIdle();
   }
 
   /** Whether the upstream connection is currently dedicated to this client. */
@@ -106,8 +110,29 @@ public final class ProxyTransaction {
    * there, otherwise the shared one.
    */
   public UpstreamConnection upstreamFor(ShardState to) {
-    UpstreamConnection own = watches.to(to);
+    UpstreamConnection own = isDedicated ? watches.dedicate(to) : watches.to(to);
     return own != null ? own : session.sharedUpstream(to);
+  }
+
+  /** Returns the connection for a cross-shard transaction, which does not use those of WATCH. */
+  public UpstreamConnection upstreamForCoordinator(ShardState to) {
+    return isDedicated ? upstreamFor(to) : session.sharedUpstream(to);
+  }
+
+  /**
+   * Starts a large command on dedicated connections, so that other clients do not wait behind it.
+   * Nothing may be in flight.
+   */
+  public boolean startDedicated(BooleanSupplier start) {
+    if (!watches.isIdle()) {
+      return start.getAsBoolean();
+    }
+    isDedicated = true;
+    boolean hasStarted = start.getAsBoolean();
+    session.crossShard.submitGroup();
+    isDedicated = false;
+    watches.release();
+    return hasStarted;
   }
 
   public void multi() {
@@ -211,8 +236,13 @@ public final class ProxyTransaction {
   }
 
   private boolean hasRoomFor(int bytes) {
-    long used = (block == null ? 0L : block.size()) + (deferred == null ? 0 : deferred.bytes());
-    return used + bytes <= MAX_BYTES;
+    long total = queuedBytes() + bytes;
+    return total <= MAX_BYTES
+        && MemoryLedger.ofProcess().hasHeapFor(MemoryBudgets.COPIES_PER_COMMAND * total);
+  }
+
+  public long queuedBytes() {
+    return (block == null ? 0L : block.size()) + (deferred == null ? 0 : deferred.bytes());
   }
 
   private void replyQueued() {
@@ -359,7 +389,7 @@ public final class ProxyTransaction {
     if (upstream != null) {
       kind = writes ? Kind.WATCHED_EXEC : Kind.WATCHED_READS;
     } else {
-      upstream = session.sharedUpstream(core.shard(Math.max(0, shard)));
+      upstream = upstreamFor(core.shard(Math.max(0, shard)));
     }
     PendingCommand pending =
         deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
@@ -434,6 +464,6 @@ public final class ProxyTransaction {
   void onClosed() {
     block = null;
     deferred = null;
-    watches.drop();
+    watches.onClosed();
   }
 }

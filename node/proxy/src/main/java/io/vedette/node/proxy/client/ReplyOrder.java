@@ -12,6 +12,9 @@ final class ReplyOrder {
   /** The request bytes in flight at which a client's next command must wait. */
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
+  /** Stands for a held reply that is in its command's pages. */
+  private static final byte[] IN_PAGES = {};
+
   private final PendingCommand.Pool pool;
   private final ClientOutput output;
   private final InFlightWindow window = new InFlightWindow();
@@ -45,6 +48,10 @@ final class ReplyOrder {
   /** Whether some command must be answered before the next one starts. */
   boolean isFull() {
     return inFlight >= window.commands() || inFlightBytes >= MAX_IN_FLIGHT_BYTES;
+  }
+
+  long inFlightBytes() {
+    return inFlightBytes;
   }
 
   /** Bytes of replies that wait for earlier ones. */
@@ -88,7 +95,13 @@ final class ReplyOrder {
   void answer(PendingCommand pending, PagedBytes reply) {
     window.onReply(reply.length());
     if (pending != head) {
-      hold(pending, reply.toByteArray(), 0, reply.length());
+      pending.answered = true;
+      if (!pending.muted && !closed) {
+        pending.releasePages();
+        pending.pages = reply.retain();
+        heldBytes += reply.length();
+        pending.reply = IN_PAGES;
+      }
       return;
     }
     if (!pending.muted && !closed) {
@@ -101,7 +114,10 @@ final class ReplyOrder {
     leave();
     while (head != null && head.answered) {
       byte[] reply = head.reply;
-      if (reply != null) {
+      if (reply == IN_PAGES) {
+        heldBytes -= head.pages.length();
+        output.append(head.pages);
+      } else if (reply != null) {
         heldBytes -= reply.length;
         append(reply, 0, reply.length);
       }

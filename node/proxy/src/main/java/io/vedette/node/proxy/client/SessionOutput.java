@@ -15,8 +15,7 @@ import io.vedette.store.command.ReplyMode;
 final class SessionOutput {
   /**
    * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
-   * them. It is well above the share of one client in {@link
-   * io.vedette.transport.OutputBackpressure}.
+   * them. It is well above the share of one client in {@link io.vedette.transport.OutputMemory}.
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 
@@ -102,7 +101,7 @@ final class SessionOutput {
   void push(byte[] bytes, int from, int to) {
     if (session.state().deliversReplies()) {
       output.append(bytes, from, to);
-      output.countUnread(replies.heldBytes());
+      output.countMemory();
       if (exceedsPushLimit(output.queuedBytes())) {
         output.close();
       }
@@ -129,7 +128,7 @@ final class SessionOutput {
   }
 
   void enforceOutputLimit() {
-    output.countUnread(replies.heldBytes());
+    output.countMemory();
     long bytes = replies.heldBytes() + output.queuedBytes();
     OutputBufferLimit limit = core.outputLimits().normal();
     boolean isExceeded =

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * Holds the keys that one client watches and its dedicated upstream connections to their shards. A
  * shard keeps WATCH state per connection, so the client has exclusive use of these connections
- * until it stops watching.
+ * until it stops watching. A large command uses them too.
  */
 public final class WatchConnections {
   private static final byte[] UNWATCH = CommandText.of("UNWATCH");
@@ -92,7 +92,9 @@ public final class WatchConnections {
       wanted.computeIfAbsent(shard, _ -> new ArrayList<>()).add(key);
     }
     for (int shard : wanted.keySet()) {
-      if (!take(core.shard(shard))) {
+      if (dedicate(core.shard(shard)) == null) {
+        session.error(
+            "ERR max number of clients watching keys on " + core.shard(shard).name() + " reached");
         return;
       }
     }
@@ -107,18 +109,18 @@ public final class WatchConnections {
     }
   }
 
-  private boolean take(ShardState shard) {
+  /** Returns the client's own connection to a shard; null if no more can be opened. */
+  UpstreamConnection dedicate(ShardState shard) {
     UpstreamConnection upstream = upstreams.get(shard);
     if (upstream == null) {
       upstream = shard.takeWatchUpstream(session.protocol(), session.policyAt(shard));
       if (upstream == null) {
-        session.error("ERR max number of clients watching keys on " + shard.name() + " reached");
-        return false;
+        return null;
       }
       upstreams.put(shard, upstream);
     }
     core.trackers().addUpstream(session, upstream);
-    return true;
+    return upstream;
   }
 
   /** Sends WATCH to several shards and replies once, with OK or a shard's error. */
@@ -220,6 +222,15 @@ public final class WatchConnections {
     if (upstreams.values().stream()
         .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
       breakAll();
+    }
+  }
+
+  /**
+   * A command in flight keeps its connection, so that the client stays listed until it has ended.
+   */
+  void onClosed() {
+    if (!releasing || !keys.isEmpty()) {
+      drop();
     }
   }
 

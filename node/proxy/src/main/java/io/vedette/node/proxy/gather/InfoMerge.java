@@ -92,7 +92,7 @@ public final class InfoMerge {
         section = sections.computeIfAbsent(line.substring(2), _ -> new LinkedHashMap<>());
       } else if (colon > 0) {
         String name = line.substring(0, colon);
-        if (isNewNode || !PER_NODE.contains(name)) {
+        if (isNewNode || !PER_NODE.contains(name) && !name.startsWith("mem_ledger_")) {
           section.merge(name, line.substring(colon + 1), (a, b) -> merged(name, a, b));
         }
       }

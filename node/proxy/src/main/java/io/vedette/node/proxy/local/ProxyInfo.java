@@ -9,6 +9,7 @@ import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.OsName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class ProxyInfo {
     boolean all = wanted.isEmpty() || wanted.stream().anyMatch(EVERYTHING::contains);
     Map<String, Map<String, Object>> own = new LinkedHashMap<>();
     for (String section :
-        List.of("server", "clients", "persistence", "stats", "replication", "cluster")) {
+        List.of("server", "clients", "memory", "persistence", "stats", "replication", "cluster")) {
       if (all || wanted.contains(section)) {
         own.put(capitalized(section), fields(section));
       }
@@ -102,6 +103,12 @@ final class ProxyInfo {
         fields.put("pubsub_clients", countClients(ProxyClientInfo::isSubscriber));
         fields.put("watching_clients", countClients(ProxyClientInfo::isWatching));
       }
+      case "memory" ->
+          ProxyMetrics.BUFFERS.forEach(
+              kind ->
+                  fields.put(
+                      "proxy_mem_" + kind.label().replace("proxy_", ""),
+                      MemoryLedger.ofProcess().bytes(kind)));
       case "persistence" -> {
         if (core.routing().shards() == 0) {
           fields.put("loading", 1);

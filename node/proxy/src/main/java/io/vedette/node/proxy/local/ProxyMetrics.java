@@ -4,9 +4,15 @@ import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
+import java.util.List;
 
 /** Reports the proxy's Prometheus metrics. */
 public final class ProxyMetrics {
+  static final List<MemoryKind> BUFFERS =
+      List.of(MemoryKind.PROXY_INPUT, MemoryKind.REPLIES, MemoryKind.MESSAGES);
+
   private ProxyMetrics() {}
 
   /**
@@ -57,6 +63,14 @@ public final class ProxyMetrics {
         "vedette_proxy_parked_bytes",
         "Size in bytes of the commands queued until a master is available",
         parkedBytes);
+    for (MemoryKind kind : BUFFERS) {
+      out.gauge(
+          "vedette_proxy_buffer_bytes",
+          "Large client buffers by kind: proxy_input, replies or messages",
+          MemoryLedger.ofProcess().bytes(kind),
+          "kind",
+          kind.label());
+    }
     out.gauge(
         "vedette_proxy_shards",
         "Number of shards in the proxy's topology",

@@ -23,8 +23,10 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.MemoryBudgets;
 import java.util.List;
 
 /**
@@ -82,7 +84,10 @@ public final class CommandRouter implements CommandDispatch {
       return true;
     }
     if (spec == null || spec.isInternal()) {
-      session.transaction.refuse(CommandErrors.unknownCommand(batch, command));
+      session.transaction.refuse(
+          batch.isDiscarded(command)
+              ? Refusals.OUT_OF_MEMORY.reply()
+              : CommandErrors.unknownCommand(batch, command));
       return true;
     }
     ProxyClientInfo info = session.info();
@@ -120,6 +125,29 @@ public final class CommandRouter implements CommandDispatch {
   }
 
   private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (!needsDedicatedConnection(session, batch, command, spec)) {
+      return dispatch(session, batch, command, spec);
+    }
+    // Commands on different connections could overtake each other.
+    return !session.hasUnanswered()
+        && session.transaction.startDedicated(() -> dispatch(session, batch, command, spec));
+  }
+
+  private boolean needsDedicatedConnection(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (session.transaction.isOpen()) {
+      return session.transaction.queuedBytes() >= MemoryBudgets.DEDICATED_BYTES
+          && spec.name().equals("exec");
+    }
+    int value = batch.largeArgument(command);
+    long bytes = batch.commandBytes(command) + (value == 0 ? 0L : batch.length(command, value));
+    return bytes >= MemoryBudgets.DEDICATED_BYTES
+        && routes.of(spec) != Route.TRANSACTION
+        && routes.of(spec) != Route.BLOCKING;
+  }
+
+  private boolean dispatch(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     Route route = routes.of(spec);
     Refusal refusal = PubSubRoutes.refusal(session, spec);
     if (refusal != null) {

@@ -1,8 +1,6 @@
 package io.vedette.node.proxy.socket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.unix.UnixChannel;
 import io.vedette.auth.acl.Account;
 import io.vedette.node.proxy.client.ClientOutput;
@@ -10,11 +8,12 @@ import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SessionSnapshot;
-import io.vedette.node.proxy.client.UnreadReplies;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
@@ -43,6 +42,9 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
           .getBytes(StandardCharsets.US_ASCII);
   private static final int INITIAL_OUT_BYTES = 512;
 
+  /** A buffer does not grow beyond this size, because growing copies it. */
+  private static final int MAX_OUT_BYTES = 128 * 1024;
+
   /** A client that has sent nothing for this long is considered idle. */
   private static final int QUIET_MS = 100;
 
@@ -56,17 +58,19 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   /** The session state handed over by another process; null for a newly connected client. */
   private final SessionSnapshot handoffSnapshot;
 
-  private final UnreadReplies.Client unread = UnreadReplies.ofProcess().add(this::closeForMemory);
-
   private ProxySession session;
 
-  /** The size of the replies that wait for earlier ones. */
-  private long heldBytes;
+  /** Repeats the read that waits for memory for its reply; null if there is none. */
+  private Runnable postponedRead;
+
+  /** The size of that reply, until the read has been repeated. */
+  private long postponedBytes;
 
   /** Input that is not a complete command yet, or that the paused session has not run. */
   private CommandBatch batch;
 
   private ByteBuf out;
+  private long unflushedBytes;
   private long lastReadNs;
   private boolean closeAfterOutput;
 
@@ -77,7 +81,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private long stoppedMs;
 
   ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot) {
-    super(LOG);
+    super(LOG, MemoryLedger.ofProcess(), MemoryKind.PROXY_INPUT);
     this.loop = loop;
     this.handoffSnapshot = handoffSnapshot;
   }
@@ -155,8 +159,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   @Override
-  public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf bytes = (ByteBuf) message;
+  protected void onInput(ByteBuf bytes) {
     if (session == null || isInputRejected()) {
       bytes.release();
       return;
@@ -165,14 +168,15 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     session.info().markActive(loop.core().nowMs());
     lastReadNs = loop.coalescing().onRequests(lastReadNs);
     CommandBatch input = batch != null ? batch : loop.takeBatch();
+
     ReceiveBuffers.read(bytes, input);
     bytes.release();
     take(input);
   }
 
-  /** Returns the large value that is still being received, or null. */
-  PagedBytes incomplete() {
-    return batch == null ? null : batch.incomplete();
+  @Override
+  protected CommandBatch arriving() {
+    return batch;
   }
 
   private void take(CommandBatch input) {
@@ -206,6 +210,30 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     if (batch != null && batch.receivedBytes() > limit) {
       channel.close();
     }
+    updateInput();
+  }
+
+  @Override
+  protected void updateInput() {
+    boolean wasPaused = inputMemory.isPaused();
+    long unstartedBytes = batch == null ? 0 : batch.completeBytes();
+    inputMemory.update(
+        batch, unstartedBytes + session.inFlightBytes(), session.transaction.queuedBytes());
+    if (inputMemory.isPaused()) {
+      session.info().markActive(loop.core().nowMs());
+      channel.config().setAutoRead(false);
+    } else if (wasPaused
+        && !session.isPaused()
+        && !isInputRejected()
+        && !closeAfterOutput
+        && channel.isOpen()) {
+      channel.config().setAutoRead(true);
+    }
+  }
+
+  @Override
+  protected boolean isBlockedByClient() {
+    return session.info().isBlocked() || !channel.isWritable();
   }
 
   /** Keeps only the incomplete command, if any, after all complete commands have run. */
@@ -228,8 +256,9 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     if (on && batch != null) {
       keepPartial(batch);
     }
+    updateInput();
     if (channel.isOpen()) {
-      channel.config().setAutoRead(on && !isInputRejected());
+      channel.config().setAutoRead(on && !isInputRejected() && !inputMemory.isPaused());
     }
     if (on && awaitsLogin()) {
       take(batch);
@@ -269,21 +298,25 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void onWritable() {
-    countUnread(heldBytes);
+    repeatPostponedRead();
     if (session != null) {
       session.onWritable();
     }
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
+  protected void onClosed() {
     endOutput(true);
     dropOutput();
-    unread.update(0);
+    inputMemory.update(null, 0, 0);
+    repeatPostponedRead();
     if (session != null) {
       loop.updateClock();
       loop.remove(this);
       session.onClosed(loop.registry());
+      if (batch != null) {
+        batch.discardPartial();
+      }
     }
   }
 
@@ -357,7 +390,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private void readAgain() {
     if (stoppedMs != 0) {
       stoppedMs = 0;
-      channel.config().setAutoRead(!session.isPaused());
+      channel.config().setAutoRead(!session.isPaused() && !inputMemory.isPaused());
     }
   }
 
@@ -372,8 +405,11 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   public void append(byte[] bytes, int from, int to) {
-    if (discardsOutput()) {
+    if (!acceptsOutput()) {
       return;
+    }
+    if (out != null && out.readableBytes() + to - from > MAX_OUT_BYTES) {
+      writeOut();
     }
     if (out == null) {
       out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
@@ -384,15 +420,16 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   public void append(PagedBytes pages) {
-    if (discardsOutput()) {
+    if (!acceptsOutput()) {
       return;
     }
     if (out == null) {
       loop.markForFlush(this);
     } else {
-      channel.write(out, channel.voidPromise());
+      writeOut();
     }
     PagesBuf.write(channel, pages, 0, pages.length());
+    unflushedBytes += pages.length();
     out = channel.alloc().directBuffer(INITIAL_OUT_BYTES);
   }
 
@@ -401,24 +438,35 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     if (leaving) {
       closeIfAnswered();
     }
-    ByteBuf bytes = out;
-    out = null;
-    if (bytes != null) {
+    if (out != null) {
+      writeOut();
+      outputMemory.onWritten(unflushedBytes);
+      unflushedBytes = 0;
       if (closeAfterOutput) {
-        channel.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE);
+        flushAndClose();
       } else {
-        channel.writeAndFlush(bytes, channel.voidPromise());
-      }
-      if (channel.isWritable()) {
-        releaseOutputShare();
+        channel.flush();
       }
     }
+  }
+
+  private void writeOut() {
+    ByteBuf bytes = out;
+    out = null;
+    if (outputBytes() > 0 && bytes.writableBytes() > bytes.readableBytes() / 4) {
+      // The buffer may wait for long, and only its content is counted.
+      ByteBuf sparse = bytes;
+      bytes = sparse.copy();
+      sparse.release();
+    }
+    unflushedBytes += bytes.readableBytes();
+    channel.write(bytes, channel.voidPromise());
   }
 
   @Override
   public boolean hasOutputCapacity() {
     boolean taken = out == null || out.readableBytes() < ProxyPort.OUTPUT_HIGH;
-    return taken && channel.isWritable() || allowsBacklog(queuedBytes());
+    return taken && channel.isWritable() || allowsBacklog();
   }
 
   @Override
@@ -427,17 +475,46 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   @Override
-  public void countUnread(long held) {
-    heldBytes = held;
-    unread.update(discardsOutput() ? 0 : held + queuedBytes());
+  protected long unsentBytes() {
+    // Held replies are on the heap, and are copied when they are sent.
+    return queuedBytes()
+        + (session == null ? 0 : 2 * session.heldBytes())
+        + (outputMemory.isWaiting() ? 0 : postponedBytes);
   }
 
-  private void closeForMemory() {
-    LOG.warn(
-        "Closing the connection to client {}: the unread replies of all clients exceed the proxy's limit, and it has the most",
-        channel.remoteAddress());
-    // The caller may be in the middle of delivering a reply to another client.
-    channel.eventLoop().execute(channel::close);
+  @Override
+  protected MemoryKind outputKind() {
+    return session.isSubscriber() || session.info().isMonitor()
+        ? MemoryKind.MESSAGES
+        : MemoryKind.REPLIES;
+  }
+
+  @Override
+  public void countMemory() {
+    if (!session.hasUnanswered()) {
+      postponedBytes = 0;
+      if (inputMemory.isCounted()) {
+        updateInput();
+      }
+    }
+    outputMemory.update();
+  }
+
+  @Override
+  public boolean reserveReply(long bytes, Runnable onTurn) {
+    if (postponedBytes > 0 || outputMemory.reserve(bytes)) {
+      return true;
+    }
+    postponedRead = onTurn;
+    postponedBytes = bytes;
+    return false;
+  }
+
+  private void repeatPostponedRead() {
+    if (postponedRead != null && !outputMemory.isWaiting()) {
+      inLoop(postponedRead);
+      postponedRead = null;
+    }
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.mux.Dialer;
@@ -33,6 +35,10 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 1024 * 1024;
   private static final int INITIAL_OUT_BYTES = 4096;
+
+  private static final byte[] TOO_LARGE =
+      "-ERR the command was executed, but its reply exceeds the proxy's free memory\r\n"
+          .getBytes(StandardCharsets.US_ASCII);
 
   private final ProxyLoop loop;
   private final SocketOwner upstream;
@@ -59,6 +65,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private boolean refused;
   private boolean ready;
   private boolean closed;
+
+  /** Whether the current reply is dropped, because it does not fit into memory. */
+  private boolean isSkipping;
 
   UpstreamChannelHandler(ProxyLoop loop, SocketOwner upstream) {
     this.loop = loop;
@@ -112,6 +121,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     ByteBuf bytes = (ByteBuf) message;
     loop.updateClock();
     try {
+      if (closed) {
+        return;
+      }
       if (arriving != null) {
         receiveLong(bytes);
       }
@@ -123,6 +135,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     } catch (ProtocolException e) {
       LOG.warn(
           "Protocol error from {} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
+      closed = true;
       channel.close();
     } finally {
       bytes.release();
@@ -171,21 +184,55 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     while (start < limit && !closed) {
       int end = scanner.scan(in, start, limit);
       if (end < 0) {
-        beginLargeBulk();
+        onIncompleteReply();
         return;
       }
       int from = start;
       start = end;
+      boolean wasSkipped = isSkipping;
+      isSkipping = false;
       if (!ready && in[from] != '>') {
         onHandshakeReply(from, end);
-      } else if (!upstream.onReply(in, from, end)) {
+      } else if (!(wasSkipped
+          ? upstream.onReply(TOO_LARGE, 0, TOO_LARGE.length)
+          : upstream.onReply(in, from, end))) {
         throw new ProtocolException("received a reply with no pending request");
       }
     }
     start = 0;
     limit = 0;
     if (in.length > KEEP_BYTES) {
-      in = new byte[INITIAL_BYTES];
+      setInput(new byte[INITIAL_BYTES]);
+    }
+  }
+
+  /** Counts a large array, because the replies of several shards can arrive at once. */
+  private void setInput(byte[] array) {
+    if (array != in) {
+      MemoryLedger.ofProcess().add(MemoryKind.INTERNAL, countedBytes(array) - countedBytes(in));
+      in = array;
+    }
+  }
+
+  private static int countedBytes(byte[] array) {
+    return array.length > KEEP_BYTES ? array.length : 0;
+  }
+
+  private void onIncompleteReply() throws ProtocolException {
+    if (!isSkipping) {
+      beginLargeBulk();
+    }
+    // The next read may make the array double.
+    if (!isSkipping
+        && in.length - (limit - start) < KEEP_BYTES
+        && !MemoryLedger.ofProcess().hasHeapFor(2L * in.length)) {
+      if (in[start] == '>') {
+        throw new ProtocolException("a push message exceeds the proxy's free memory");
+      }
+      isSkipping = true;
+    }
+    if (isSkipping) {
+      start += scanner.skip(limit - start);
     }
   }
 
@@ -226,13 +273,15 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
       target = new byte[(int) Math.max(Math.addExact(held, more), doubled)];
     }
     System.arraycopy(in, start, target, 0, held);
-    in = target;
+    setInput(target);
     start = 0;
     limit = held;
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    closed = true;
+    setInput(new byte[0]);
     loop.updateClock();
     if (ready) {
       upstream.onSocketLost(this);
@@ -249,6 +298,16 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    channel = context.channel();
+    fail(cause);
+  }
+
+  /**
+   * The channel can still read and write while it closes. After a lost request or reply, that would
+   * give a client another one's reply.
+   */
+  private void fail(Throwable cause) {
+    closed = true;
     if (!(cause instanceof IOException)) {
       LOG.warn(
           "Closing the upstream connection to {} at {} after an error",
@@ -256,21 +315,31 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
           target.endpoint(),
           cause);
     }
-    context.close();
+    channel.close();
   }
 
   @Override
   public void write(byte[] bytes, int from, int to) {
-    if (out == null) {
-      out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
+    if (closed) {
+      return;
     }
-    out.writeBytes(bytes, from, to - from);
+    try {
+      if (out == null) {
+        out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
+      }
+      out.writeBytes(bytes, from, to - from);
+    } catch (RuntimeException | Error e) {
+      // The caller must count the batch as sent, or it would write the first part again.
+      fail(e);
+    }
   }
 
   @Override
   public void write(PagedBytes pages) {
     writeOut();
-    PagesBuf.write(channel, pages, 0, pages.length());
+    if (!closed) {
+      PagesBuf.write(channel, pages, 0, pages.length());
+    }
   }
 
   private void writeOut() {

@@ -227,7 +227,10 @@ final class ForwardedTransaction {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
     byte[] request = words.toBytes();
-    session.sharedUpstream(coordinator).add(part, null, request, 0, request.length);
+    session
+        .transaction
+        .upstreamForCoordinator(coordinator)
+        .add(part, null, request, 0, request.length);
   }
 
   private void onError(byte[] reply, int from, int to) {

@@ -14,6 +14,7 @@ import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;
+import io.vedette.runtime.memory.MemoryBudgets;
 import java.util.List;
 
 /**
@@ -251,7 +252,7 @@ final class UpstreamPipeline {
     } else if (error == ShardError.LOCKED) {
       misrouted.locked(pending, lockedKeys(bytes, from, to));
       onRefused(pending);
-    } else {
+    } else if (!tryPostpone(pending, to - from)) {
       deliver(pending, number, bytes, from, to);
     }
     upstream.advanceIfAllAnswered();
@@ -267,10 +268,34 @@ final class UpstreamPipeline {
     queue.removeFirst();
     sentCount--;
     numbering.acknowledge(pending);
-    resendBuffer.release(pending);
-    pending.client.onReply(pending, reply);
+    if (!tryPostpone(pending, reply.length())) {
+      resendBuffer.release(pending);
+      pending.client.onReply(pending, reply);
+    }
     upstream.advanceIfAllAnswered();
     return true;
+  }
+
+  /**
+   * Drops a large reply that has to wait for memory, because the shared socket cannot wait. The
+   * read is repeated later.
+   */
+  private boolean tryPostpone(PendingCommand pending, int replyBytes) {
+    return replyBytes > MemoryBudgets.SMALL_BYTES
+        && pending.kind == Kind.READ
+        && pending.isPlain()
+        && !pending.callsScript
+        && !pending.publishes()
+        && !pending.client.acceptsReply(pending, replyBytes, () -> repeat(pending));
+  }
+
+  private void repeat(PendingCommand pending) {
+    pending.sinceMs = core.nowMs();
+    if (upstream.ownsKeysOf(pending.commands())) {
+      requeue(pending);
+    } else {
+      upstream.reroute(pending);
+    }
   }
 
   /** Returns the keys in a {@link ShardError#LOCKED} error; none if the whole shard is locked. */

@@ -432,6 +432,10 @@ public final class ProxyHarness implements ProxyCore.Shell {
   public final class FakeClient implements ClientOutput {
     public final ProxySession session;
     public boolean writable = true;
+
+    /** If not null, large replies have to wait, and their retries are added here. */
+    public List<Runnable> postponed;
+
     public boolean reading = true;
     public boolean closed;
     private final StringBuilder output = new StringBuilder();
@@ -481,6 +485,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public boolean hasOutputCapacity() {
       return writable;
+    }
+
+    @Override
+    public boolean reserveReply(long bytes, Runnable onTurn) {
+      return postponed == null || !postponed.add(onTurn);
     }
 
     @Override

@@ -179,28 +179,24 @@ public final class ConnectedReplicas implements Downstream {
     if (member == null || member.spill == null) {
       return;
     }
-    try {
-      switch (event) {
-        case SpillEvent.Written _ -> member.spill.onWritten();
-        case SpillEvent.Read(byte[] bytes) -> member.spill.onRead(bytes);
-        case SpillEvent.Full(String reason) -> {
-          port.logWarning(
-              "Keeping the stream for replica "
-                  + member.describe()
-                  + " in memory, because its file cannot grow: "
-                  + reason);
-          member.spill.onFull();
-        }
-        case SpillEvent.ReadFailed(String reason) -> {
-          onLinkDown(new ReplicationMessage.ReplicaLinkDown(sessionId, reason));
-          return;
-        }
+    switch (event) {
+      case SpillEvent.Written _ -> member.spill.onWritten();
+      case SpillEvent.Read(byte[] bytes) -> member.spill.onRead(bytes);
+      case SpillEvent.Full(String reason) -> {
+        port.logWarning(
+            "Keeping the stream for replica "
+                + member.describe()
+                + " in memory, because its file cannot grow: "
+                + reason);
+        member.spill.onFull();
       }
-      member.sendSpilled();
-      spillIfBehind(member);
-    } catch (OutOfMemoryError e) {
-      onLinkDown(new ReplicationMessage.ReplicaLinkDown(sessionId, "not enough memory"));
+      case SpillEvent.ReadFailed(String reason) -> {
+        onLinkDown(new ReplicationMessage.ReplicaLinkDown(sessionId, reason));
+        return;
+      }
     }
+    member.sendSpilled();
+    spillIfBehind(member);
   }
 
   /**

@@ -88,15 +88,9 @@ final class PartialResyncs {
         catchUp.covered();
       }
       case BacklogEvent.Piece piece -> {
-        try {
-          if (catchUp.send(piece.bytes())) {
-            member.endCatchUp();
-            member.streamLog();
-          }
-        } catch (OutOfMemoryError e) {
-          // At the memory limit, the replica has to retry; the process keeps serving.
-          port.logWarning("Not enough memory to send the backlog to " + member.describe());
-          disconnect.accept(member);
+        if (catchUp.send(piece.bytes())) {
+          member.endCatchUp();
+          member.streamLog();
         }
       }
       case BacklogEvent.Failed failed -> {

@@ -71,7 +71,7 @@ public final class SpillFileActor {
         writtenBytes += file.write(rest, writtenBytes);
       }
       shard.accept(new SpillEvent.Written());
-    } catch (IOException | OutOfMemoryError e) {
+    } catch (IOException e) {
       isFull = true;
       shard.accept(new SpillEvent.Full(e.toString()));
     }
@@ -98,7 +98,7 @@ public final class SpillFileActor {
       }
       readBytes += bytes;
       shard.accept(new SpillEvent.Read(piece.array()));
-    } catch (IOException | OutOfMemoryError e) {
+    } catch (IOException e) {
       shard.accept(new SpillEvent.ReadFailed(e.toString()));
     }
     return Behaviors.same();

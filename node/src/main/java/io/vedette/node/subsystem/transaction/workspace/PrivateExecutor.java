@@ -24,7 +24,6 @@ import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.CommandHandler;
@@ -308,12 +307,8 @@ public final class PrivateExecutor {
     if (bytes > UNRESERVED_VALUE_BYTES) {
       workspace.reserve(bytes > 4 * limit ? bytes : Math.min(bytes, limit / 2));
     }
-    try {
-      return new KeyValue(
-          key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
-    } catch (OutOfMemoryError _) {
-      throw new TransactionAbort(Refusals.OUT_OF_MEMORY);
-    }
+    return new KeyValue(
+        key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
   }
 
   /** Makes a value of another shard the private version of its key. */

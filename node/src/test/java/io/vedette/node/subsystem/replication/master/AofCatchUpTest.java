@@ -35,7 +35,7 @@ class AofCatchUpTest {
   private static final String HOST = "127.0.0.1";
 
   private final List<String> calls = new ArrayList<>();
-  private boolean isOutOfMemory;
+
   private final Replication replication = replication();
 
   private Replication replication() {
@@ -84,9 +84,6 @@ class AofCatchUpTest {
 
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link() {
     return message -> {
-      if (isOutOfMemory && message instanceof ReplicaLinkMessage.Payload) {
-        throw new OutOfMemoryError("test");
-      }
       calls.add(message.getClass().getSimpleName());
     };
   }
@@ -143,15 +140,6 @@ class AofCatchUpTest {
     assertThat(calls).doesNotContain("Close");
     replication.tick(2 * timeoutMs + 1);
     assertThat(calls).contains("Close");
-  }
-
-  @Test
-  void aLackOfMemoryClosesOnlyTheLink() {
-    psync();
-    read(new BacklogEvent.Covered(SESSION));
-    isOutOfMemory = true;
-    read(new BacklogEvent.Piece(SESSION, new byte[1]));
-    assertThat(calls).contains("stop reading", "Close");
   }
 
   private void read(BacklogEvent event) {

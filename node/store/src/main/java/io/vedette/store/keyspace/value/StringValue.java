@@ -134,6 +134,14 @@ public final class StringValue implements Value {
     store(isLarge ? SplitBytes.copyOf(updated, 0, bytesOfContent) : updated, bytesOfContent);
   }
 
+  /** Returns the memory that a write at this offset needs for padding or for a private copy. */
+  public long bytesToPrepareWrite(int at) {
+    if (content instanceof PagedBytes pages) {
+      return pages.isUnshared() ? Math.max(0, at - length) : length;
+    }
+    return 0;
+  }
+
   private void store(Object newContent, int bytesOfContent) {
     if (content instanceof PagedBytes pages) {
       pages.release();

@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.layout.Bytes;
@@ -120,11 +121,10 @@ final class StringEntry {
     if (at > value.length() && at > Runtime.getRuntime().maxMemory()) {
       throw new CommandError(NO_MEMORY);
     }
-    try {
-      value.write(at, source, offset, count);
-    } catch (OutOfMemoryError e) {
+    if (!MemoryLedger.ofProcess().hasHeapFor(value.bytesToPrepareWrite(at))) {
       throw new CommandError(NO_MEMORY);
     }
+    value.write(at, source, offset, count);
   }
 
   /** Throws if a string of this length would exceed {@code proto-max-bulk-len}. */

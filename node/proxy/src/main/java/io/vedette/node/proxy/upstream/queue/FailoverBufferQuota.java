@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.upstream.queue;
 
+import io.vedette.runtime.memory.MemoryBudgets;
+
 /** Accounts for one upstream connection's share of the {@link FailoverBufferLimit}. */
 public final class FailoverBufferQuota {
   private final FailoverBufferLimit parking;
@@ -10,7 +12,8 @@ public final class FailoverBufferQuota {
   }
 
   /** Reserves space for a new command; returns false if the limit would be exceeded. */
-  public boolean tryEnter(long length) {
+  public boolean tryEnter(long requestBytes) {
+    long length = counted(requestBytes);
     if (!parking.tryPark(length)) {
       return false;
     }
@@ -19,7 +22,8 @@ public final class FailoverBufferQuota {
   }
 
   /** Reserves space for a command that was already accepted, ignoring the limit. */
-  public void enter(long length) {
+  public void enter(long requestBytes) {
+    long length = counted(requestBytes);
     parking.park(length);
     bytes += length;
   }
@@ -37,8 +41,8 @@ public final class FailoverBufferQuota {
       return null;
     }
     PendingCommand expired = queue.remove(first);
-    bytes -= expired.requestBytes();
-    parking.leave(expired.requestBytes());
+    bytes -= counted(expired.requestBytes());
+    parking.leave(counted(expired.requestBytes()));
     return expired;
   }
 
@@ -54,8 +58,16 @@ public final class FailoverBufferQuota {
   public void recount(PendingQueue queue, int firstUnsent) {
     clear();
     for (int i = firstUnsent; i < queue.size(); i++) {
-      bytes += queue.get(i).requestBytes();
+      bytes += counted(queue.get(i).requestBytes());
     }
     parking.park(bytes);
+  }
+
+  /**
+   * A large command also waits for its own connection to a healthy master. The memory ledger limits
+   * it.
+   */
+  private static long counted(long requestBytes) {
+    return requestBytes < MemoryBudgets.DEDICATED_BYTES ? requestBytes : 0;
   }
 }

@@ -35,6 +35,14 @@ public interface Requester {
 
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);
 
+  /**
+   * Returns false if there is no memory for the large reply to a read. The requester runs {@code
+   * retry} when there is.
+   */
+  default boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
+    return true;
+  }
+
   /** Delivers a large reply. The receiver must retain it to keep it. */
   void onReply(PendingCommand pending, PagedBytes reply);
 

@@ -1,12 +1,21 @@
-package io.vedette.node.subsystem.memory;
+package io.vedette.runtime.memory;
 
 /**
  * Relates the size of a heap to the data that it can hold and to the memory that its process needs.
  *
- * @param heapBytes the maximum heap size
+ * @param heapBytes the maximum heap size, without the reserve
  */
 public record HeapCapacity(long heapBytes) {
-  static final HeapCapacity OF_THIS_PROCESS = new HeapCapacity(Runtime.getRuntime().maxMemory());
+  /** The system property in which the launcher passes the heap size without the reserve. */
+  public static final String PROPERTY = "vedette.memory.heap";
+
+  /**
+   * Further heap for large commands, if the memory limit allows it. A small heap has no room for
+   * them beside its data.
+   */
+  public static final long RESERVE_BYTES = 48L << 20;
+
+  public static final HeapCapacity OF_THIS_PROCESS = ofThisProcess();
 
   private static final long MIB = 1 << 20;
 
@@ -17,6 +26,15 @@ public record HeapCapacity(long heapBytes) {
 
   /** The JVM's memory outside the heap: code, class metadata, stacks and socket buffers. */
   private static final long NATIVE_BYTES = 112 * MIB;
+
+  private static HeapCapacity ofThisProcess() {
+    long maxBytes = Runtime.getRuntime().maxMemory();
+    long plannedBytes = Long.getLong(PROPERTY, maxBytes);
+    // The JVM rounds the size up. Any other difference comes from the operator's -Xmx.
+    boolean isPlanned =
+        maxBytes >= plannedBytes && maxBytes <= plannedBytes + RESERVE_BYTES + 2 * MIB;
+    return new HeapCapacity(isPlanned ? plannedBytes : maxBytes);
+  }
 
   /** Returns a heap that holds this much data with ample room for garbage. */
   public static HeapCapacity forData(long dataBytes) {
@@ -36,7 +54,7 @@ public record HeapCapacity(long heapBytes) {
    * Returns how much data and replication log fit together before the garbage collector risks
    * running out of space.
    */
-  long liveBytes() {
+  public long liveBytes() {
     return Math.max(MIN_DATA_BYTES, heapBytes - heapBytes / 16 - 40 * MIB);
   }
 

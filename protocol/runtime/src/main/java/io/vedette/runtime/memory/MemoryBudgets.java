@@ -1,0 +1,78 @@
+package io.vedette.runtime.memory;
+
+/**
+ * Derives the budgets for buffers. Input and its copies fit into the part of the heap that {@link
+ * HeapCapacity} keeps free of data. Output is direct memory, of which the JVM allows as much as
+ * heap.
+ *
+ * @param replyBytes the unsent replies at which further large replies wait
+ */
+public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
+  /** The system property in which the launcher passes the process's memory limit, in bytes. */
+  public static final String LIMIT_PROPERTY = "vedette.memory.limit";
+
+  /** Set for a proxy, which stores no data. The launcher then also allows more direct memory. */
+  private static final String PROXY_PROPERTY = "vedette.memory.proxy";
+
+  /** A connection needs no reservation for this much input, nor for a reply of this size. */
+  public static final int SMALL_BYTES = 64 * 1024;
+
+  /**
+   * A request of this size would delay the other clients of a shared connection, so the proxy gives
+   * it its own.
+   */
+  public static final int DEDICATED_BYTES = 1 << 20;
+
+  /** A command is on the heap as a request, as the stored value, and in the replication log. */
+  public static final int COPIES_PER_COMMAND = 3;
+
+  private static final long MAX_REPLY_BYTES = 2L << 30;
+  private static final long PROGRAM_BYTES = 32L << 20;
+
+  public MemoryBudgets {
+    replyBytes = Math.min(replyBytes, MAX_REPLY_BYTES);
+  }
+
+  public static MemoryBudgets ofThisProcess() {
+    HeapCapacity heap = HeapCapacity.OF_THIS_PROCESS;
+    return Boolean.getBoolean(PROXY_PROPERTY)
+        ? new MemoryBudgets(heap, heap.heapBytes() / 2)
+        : of(heap, Long.getLong(LIMIT_PROPERTY, 0));
+  }
+
+  /** Returns the budgets of a server or node with this memory limit; 0 stands for none. */
+  public static MemoryBudgets of(HeapCapacity heap, long limitBytes) {
+    long outsideBytes =
+        limitBytes > heap.heapBytes() ? limitBytes - heap.heapBytes() : Long.MAX_VALUE;
+    return new MemoryBudgets(heap, Math.min(heap.heapBytes(), outsideBytes) / 6);
+  }
+
+  /** Returns the unexecuted input at which further large commands wait. */
+  public long inputBytes() {
+    return heap.heapBytes() / 32;
+  }
+
+  /** Returns the unsent replies and messages at which a client is disconnected. */
+  public long outputBytes() {
+    return 2 * replyBytes;
+  }
+
+  /**
+   * Like {@link #outputBytes}, but including the buffers of clients that are being disconnected.
+   */
+  public long peakOutputBytes() {
+    return 3 * replyBytes;
+  }
+
+  /**
+   * Returns the output of one connection that is not counted. That of 10,000 fits beside the peak.
+   */
+  public int uncountedOutputBytes() {
+    return Math.clamp(heap.heapBytes() >> 15, 1024, SMALL_BYTES);
+  }
+
+  /** Returns the heap that the running command can use beside this much stored data. */
+  long commandBytes(long storedBytes) {
+    return Math.max(heap.heapBytes() / 16, heap.heapBytes() - PROGRAM_BYTES - storedBytes);
+  }
+}

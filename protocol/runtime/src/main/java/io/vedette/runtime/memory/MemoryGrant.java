@@ -1,0 +1,16 @@
+package io.vedette.runtime.memory;
+
+/** The answer to a request for memory. */
+public enum MemoryGrant {
+  GRANTED,
+  /** Other clients hold the memory. The requester is notified when it is its turn. */
+  WAIT,
+  /** Refused, because the data leaves too little of the heap. */
+  HEAP_FULL,
+  /** Refused, because the process would exceed its memory limit. */
+  LIMIT_REACHED;
+
+  public boolean isRefused() {
+    return this == HEAP_FULL || this == LIMIT_REACHED;
+  }
+}

@@ -1,0 +1,121 @@
+package io.vedette.runtime.memory;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the memory of a process by kind, and decides who may have more. Shard copies {@link #add}
+ * what they store. Connections hold {@link Reservation}s for their buffers. Thread-safe.
+ */
+public final class MemoryLedger {
+  private static final MemoryLedger PROCESS = new MemoryLedger(MemoryBudgets.ofThisProcess());
+
+  private final MemoryBudgets budgets;
+  private final AtomicLongArray counts = new AtomicLongArray(MemoryKind.values().length);
+  private final Map<MemoryKind, ReservationPool> pools = new EnumMap<>(MemoryKind.class);
+  private volatile LongPredicate fitsLimit = _ -> true;
+
+  public MemoryLedger(MemoryBudgets budgets) {
+    this.budgets = budgets;
+    pools.put(MemoryKind.INPUT, new ReservationPool(budgets.inputBytes()));
+    pools.put(MemoryKind.PROXY_INPUT, new ReservationPool(budgets.inputBytes()));
+    pools.put(MemoryKind.REPLIES, new ReservationPool(budgets.replyBytes()));
+    pools.put(MemoryKind.MESSAGES, new ReservationPool(budgets.replyBytes()));
+  }
+
+  public static MemoryLedger ofProcess() {
+    return PROCESS;
+  }
+
+  public MemoryBudgets budgets() {
+    return budgets;
+  }
+
+  /** Sets the test of whether the process can grow by so many bytes within its memory limit. */
+  public void setLimit(LongPredicate fits) {
+    fitsLimit = fits;
+  }
+
+  public long bytes(MemoryKind kind) {
+    ReservationPool pool = pools.get(kind);
+    return pool == null ? counts.get(kind.ordinal()) : pool.bytes();
+  }
+
+  /** Records a change in a kind that has no reservations, and returns its new total. */
+  public long add(MemoryKind kind, long bytes) {
+    return counts.addAndGet(kind.ordinal(), bytes);
+  }
+
+  /** Returns the memory that the shard copies hold. */
+  public long storedBytes() {
+    long bytes = 0;
+    for (int i = 0; i < counts.length(); i++) {
+      // A transaction has reserved its memory in order to run commands.
+      bytes += i == MemoryKind.TRANSACTIONS.ordinal() ? 0 : counts.get(i);
+    }
+    return bytes;
+  }
+
+  /** Whether the running command may allocate so many bytes on the heap. */
+  public boolean hasHeapFor(long bytes) {
+    return bytes <= MemoryBudgets.SMALL_BYTES || bytes <= budgets.commandBytes(storedBytes());
+  }
+
+  /** Whether the process can grow by so many bytes within its memory limit. */
+  boolean fitsLimit(long bytes) {
+    return fitsLimit.test(bytes);
+  }
+
+  /** Whether the unsent replies exceed their budget. */
+  public boolean lacksReplyMemory() {
+    return bytes(MemoryKind.REPLIES) > budgets.replyBytes();
+  }
+
+  /** Creates an empty reservation for input, replies or messages. */
+  public Reservation newReservation(MemoryKind kind, Reservation.Holder holder) {
+    return new Reservation(this, kind, pools.get(kind), holder);
+  }
+
+  /** Disconnects a client if output that could not wait has exceeded the limit. Needs the lock. */
+  void onOutputGrown(Reservation grown) {
+    long bytes = bytes(MemoryKind.REPLIES) + bytes(MemoryKind.MESSAGES);
+    if (bytes <= budgets.outputBytes()) {
+      return;
+    }
+    List<Reservation> all = new ArrayList<>(pools.get(MemoryKind.REPLIES).reservations());
+    all.addAll(pools.get(MemoryKind.MESSAGES).reservations());
+    long revokedBytes = 0;
+    // One reply is exempt, so that a value above the limit can be read.
+    long exemptBytes = 0;
+    for (Reservation each : all) {
+      // Closing clients does not help against output that cannot be revoked.
+      bytes -= each.isProtected ? each.bytes : 0;
+      revokedBytes += each.isRevoked() ? each.bytes : 0;
+      exemptBytes = Math.max(exemptBytes, each.isRevocable() ? each.largestGrowthBytes : 0);
+    }
+    if (bytes - exemptBytes > budgets.peakOutputBytes() && grown.kind() == MemoryKind.MESSAGES) {
+      grown.revoke();
+    } else if (bytes - exemptBytes - revokedBytes > budgets.outputBytes()) {
+      all.stream()
+          .filter(Reservation::isRevocable)
+          .max(
+              Comparator.comparing((Reservation it) -> it.stalledTicks > 0)
+                  .thenComparingLong(it -> it.bytes))
+          .ifPresent(Reservation::revoke);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Arrays.stream(MemoryKind.values())
+        .map(kind -> kind.label() + "=" + bytes(kind))
+        .collect(Collectors.joining(", "));
+  }
+}

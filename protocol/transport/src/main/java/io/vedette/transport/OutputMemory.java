@@ -1,0 +1,134 @@
+package io.vedette.transport;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.vedette.runtime.memory.MemoryGrant;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.memory.Reservation;
+
+/** Counts a client's unsent output, and reserves memory for its large replies. */
+public final class OutputMemory extends ConnectionMemory {
+  /**
+   * The unread replies up to which a client's commands keep running. Many clients write a whole
+   * pipeline before they read, so immediate backpressure would deadlock them.
+   */
+  private static final long MAX_PIPELINE_BYTES = 64L << 20;
+
+  private final int uncountedBytes;
+  private boolean isWaiting;
+  private boolean awaitsDrain;
+  private long writtenBytes;
+  private long lastSentBytes;
+
+  OutputMemory(ClientChannelHandler connection, MemoryLedger ledger) {
+    super(connection, ledger);
+    this.uncountedBytes = ledger.budgets().uncountedOutputBytes();
+  }
+
+  /** Whether the connection is about to be closed, and must buffer nothing more. */
+  boolean isRevoked() {
+    return reservation != null && reservation.isRevoked();
+  }
+
+  /** Whether {@link #reserve} has failed, and the client's turn has not come yet. */
+  public boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** Whether even a reply of unknown size needs a reservation. */
+  public boolean isShort() {
+    return ledger.lacksReplyMemory();
+  }
+
+  /**
+   * Reserves memory for a reply. After false, {@link ClientChannelHandler#onWritable} announces the
+   * client's turn.
+   */
+  public boolean reserve(long replyBytes) {
+    isWaiting =
+        isOpen() && current().reserve(connection.unsentBytes() + replyBytes) == MemoryGrant.WAIT;
+    return !isWaiting;
+  }
+
+  /** Whether the next command may run although the channel is full. */
+  boolean allowsBacklog() {
+    long bytes = connection.unsentBytes();
+    return bytes <= MAX_PIPELINE_BYTES && current().tryReserve(bytes);
+  }
+
+  /** Counts the output after a change that does not involve the channel. */
+  public void update() {
+    long bytes = connection.unsentBytes();
+    if (bytes <= uncountedBytes && reservation == null) {
+      return;
+    }
+    if (!isOpen()) {
+      close();
+    } else if (bytes > uncountedBytes || isWaiting || isRevoked()) {
+      current().charge(bytes);
+    } else {
+      release();
+    }
+  }
+
+  /** Counts the output after a write to the channel. Call it before the flush. */
+  public void onWritten(long bytes) {
+    writtenBytes += bytes;
+    update();
+    if (reservation != null && !awaitsDrain) {
+      awaitDrain();
+    }
+  }
+
+  /** Ordinary writes have no promise, so an empty one reports when they have been sent. */
+  private void awaitDrain() {
+    awaitsDrain = true;
+    connection
+        .channel
+        .write(Unpooled.EMPTY_BUFFER)
+        .addListener(
+            _ -> {
+              awaitsDrain = false;
+              update();
+            });
+  }
+
+  private boolean isOpen() {
+    return connection.channel.isActive() && !connection.discardsOutput();
+  }
+
+  void close() {
+    isWaiting = false;
+    release();
+  }
+
+  private Reservation current() {
+    MemoryKind kind = connection.outputKind();
+    if (reservation == null || reservation.kind() != kind && !isWaiting && !isRevoked()) {
+      release();
+      open(kind);
+      if (connection.isInternal()) {
+        reservation.protect();
+      }
+    }
+    return reservation;
+  }
+
+  @Override
+  void onGranted() {
+    isWaiting = false;
+    connection.onWritable();
+  }
+
+  @Override
+  void onTick() {
+    ChannelOutboundBuffer buffer = connection.channel.unsafe().outboundBuffer();
+    long pendingBytes = connection.outputBytes();
+    // Netty adds an overhead to each pending write, so only an increase proves progress.
+    long sentBytes = writtenBytes - pendingBytes + (buffer == null ? 0 : buffer.currentProgress());
+    reservation.tick(pendingBytes > 0 && sentBytes <= lastSentBytes);
+    lastSentBytes = sentBytes;
+    update();
+  }
+}
