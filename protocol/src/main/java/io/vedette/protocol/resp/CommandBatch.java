@@ -52,20 +52,8 @@ public final class CommandBatch {
   /** The declared length of the argument being received; -1 until its length line is parsed. */
   int bulkLength = -1;
 
-  /** Large values, indexed by argument; null until the first one arrives. */
-  private PagedBytes[] pages;
-
-  private long pagedBytes;
+  private final PagedArguments paged = new PagedArguments();
   private boolean allowsLargeValues;
-
-  /** The large value being received, or null. */
-  private PagedBytes arriving;
-
-  /** The announced size of the incomplete command's off-heap arguments. */
-  private long partialPagedBytes;
-
-  /** Whether those arguments must move into the array. */
-  private boolean needsInlining;
 
   /** Whether the parser skips the rest of the incomplete command. */
   boolean isDiscarding;
@@ -104,21 +92,17 @@ public final class CommandBatch {
 
   /** Returns whether any argument is stored off-heap. */
   public boolean hasPages() {
-    return pagedBytes > 0;
+    return paged.bytes > 0;
   }
 
   /** Returns the off-heap value of an argument, or null if the argument is in the array. */
   public PagedBytes pages(int command, int argument) {
-    return pagedBytes == 0 ? null : pages(firstArgument[command] + argument);
-  }
-
-  private PagedBytes pages(int argument) {
-    return argument < pages.length ? pages[argument] : null;
+    return paged.get(firstArgument[command] + argument);
   }
 
   /** Returns the index of a command's first off-heap argument, or 0 if it has none. */
   public int largeArgument(int command) {
-    if (pagedBytes > 0) {
+    if (paged.bytes > 0) {
       for (int i = 1; i < argumentCount(command); i++) {
         if (pages(command, i) != null) {
           return i;
@@ -183,9 +167,9 @@ public final class CommandBatch {
 
   /** Appends a copy of the given bytes, filling the {@link #incomplete} value first. */
   public void append(byte[] source, int offset, int length) {
-    int ofValue = arriving == null ? 0 : Math.min(length, arriving.missing());
+    int ofValue = paged.arriving == null ? 0 : Math.min(length, paged.arriving.missing());
     if (ofValue > 0) {
-      arriving.fill(source, offset, ofValue);
+      paged.arriving.fill(source, offset, ofValue);
     }
     int rest = length - ofValue;
     System.arraycopy(source, offset + ofValue, reserve(rest), limit, rest);
@@ -205,7 +189,7 @@ public final class CommandBatch {
 
   /** Returns {@link #bufferedBytes} plus the size of the large values, complete or not. */
   public long receivedBytes() {
-    return limit + pagedBytes + (arriving == null ? 0 : arriving.memoryBytes());
+    return limit + paged.bytes + (paged.arriving == null ? 0 : paged.arriving.memoryBytes());
   }
 
   /** Returns the allocated memory in excess of the buffered bytes. */
@@ -231,20 +215,20 @@ public final class CommandBatch {
    * Returns the size of the incomplete command and its index, to the end of its current argument.
    */
   public long announcedBytes() {
-    return limit - commandStart + partialPagedBytes + 2L * Integer.BYTES * partialArguments();
+    return limit - commandStart + paged.partialBytes + 2L * Integer.BYTES * partialArguments();
   }
 
   /** Returns the size of the complete commands. */
   public long completeBytes() {
     return commandStart
-        + pagedBytes
-        - partialPagedBytes
-        + (arriving == null ? 0 : arriving.length());
+        + paged.bytes
+        - paged.partialBytes
+        + (paged.arriving == null ? 0 : paged.arriving.length());
   }
 
   /** Like {@link #announcedBytes}, but without a value that stays off-heap. */
   public long announcedHeapBytes() {
-    return announcedBytes() - (needsInlining ? 0 : partialPagedBytes);
+    return announcedBytes() - (paged.needsInlining ? 0 : paged.partialBytes);
   }
 
   /**
@@ -253,8 +237,8 @@ public final class CommandBatch {
    */
   public void discardPartial() {
     if (argumentsMissing > 0) {
-      bulkLength = arriving == null ? bulkLength : arriving.missing();
-      releaseLargeValues(partialFirst);
+      bulkLength = paged.arriving == null ? bulkLength : paged.arriving.missing();
+      paged.releaseFrom(partialFirst);
       argumentTotal = partialFirst;
       isDiscarding = true;
       dropParsed();
@@ -285,16 +269,16 @@ public final class CommandBatch {
 
   /** Returns the large value that still lacks bytes, or null. */
   public PagedBytes incomplete() {
-    return arriving == null || arriving.isComplete() ? null : arriving;
+    return paged.arriving == null || paged.arriving.isComplete() ? null : paged.arriving;
   }
 
   /**
    * Handles a read into the {@link #incomplete} value: moves any bytes past its end to the array.
    */
   public void onLargeValueBytes() {
-    int more = arriving.surplus();
+    int more = paged.arriving.surplus();
     if (more > 0) {
-      arriving.copyTo(arriving.length(), reserve(more), limit, more);
+      paged.arriving.copyTo(paged.arriving.length(), reserve(more), limit, more);
       limit += more;
     }
   }
@@ -302,10 +286,10 @@ public final class CommandBatch {
   /** Passes the input between two array offsets to the visitor, including its large values. */
   public void visit(int from, int to, ReplyVisitor visitor) {
     int shown = from;
-    for (int i = 0; pagedBytes > 0 && i < pages.length; i++) {
-      if (pages[i] != null && offsets[i] > from && offsets[i] < to) {
+    for (int i = 0; paged.bytes > 0 && i < argumentTotal; i++) {
+      if (paged.get(i) != null && offsets[i] > from && offsets[i] < to) {
         visitor.bytes(bytes, shown, offsets[i] - shown);
-        visitor.pages(pages[i], 0, pages[i].length());
+        visitor.pages(paged.get(i), 0, lengths[i]);
         shown = offsets[i];
       }
     }
@@ -318,20 +302,18 @@ public final class CommandBatch {
    */
   public void inlineLargeValues(int command) {
     for (int i = firstArgument[command]; i < endArgument(command); i++) {
-      PagedBytes value = pages(i);
+      PagedBytes value = paged.get(i);
       if (value != null) {
         offsets[i] = limit;
         append(value);
-        pagedBytes -= value.length();
-        pages[i] = null;
-        value.release();
+        paged.remove(i).release();
         rawEnd[command] = rawStart[command];
       }
     }
   }
 
   boolean isReceivingLong() {
-    return arriving != null;
+    return paged.arriving != null;
   }
 
   /** Starts receiving the next argument off-heap, if this batch supports that. */
@@ -339,78 +321,38 @@ public final class CommandBatch {
     int argument = partialArguments();
     boolean isShared =
         argument > 0
-            && !needsInlining
+            && !paged.needsInlining
             && LargeArguments.mayBeShared(
                 bytes, offsets[partialFirst], lengths[partialFirst], argument);
     if (!allowsLargeValues || isDiscarding || !isShared && limit - position >= bulkLength) {
       return;
     }
-    needsInlining = !isShared;
-    partialPagedBytes += bulkLength;
-    arriving = PagedBytes.expecting(bulkLength);
+    paged.begin(bulkLength, isShared);
     int there = Math.min(limit - position, bulkLength);
-    arriving.fill(bytes, position, there);
+    paged.arriving.fill(bytes, position, there);
     limit -= there;
     System.arraycopy(bytes, position + there, bytes, position, limit - position);
   }
 
   /** Adds the large value as an argument if it and its trailing CRLF have been received. */
   boolean endLargeValue() {
-    if (!arriving.isComplete() || limit - position < 2) {
+    if (!paged.arriving.isComplete() || limit - position < 2) {
       return false;
     }
     addArgument(position, bulkLength);
-    addPages(arriving);
-    arriving = null;
+    paged.end(argumentTotal - 1);
     position += 2;
     return true;
   }
 
-  private void addPages(PagedBytes value) {
-    if (pages == null || pages.length < argumentTotal) {
-      pages = pages == null ? new PagedBytes[offsets.length] : Arrays.copyOf(pages, offsets.length);
-    }
-    pages[argumentTotal - 1] = value;
-    pagedBytes += value.length();
-  }
-
-  /**
-   * Inserts the off-heap arguments of the command that has just been parsed where they were sent.
-   */
   private void inlinePartial() {
-    int shift = Math.toIntExact(partialPagedBytes);
+    int shift = Math.toIntExact(paged.partialBytes);
     if (bytes.length - limit < shift) {
       bytes = Arrays.copyOf(bytes, Math.addExact(limit, shift));
     }
-    int end = limit;
+    paged.inline(bytes, limit, offsets, argumentTotal);
     limit += shift;
     position += shift;
-    for (int i = argumentTotal - 1; shift > 0; i--) {
-      if (pages(i) != null) {
-        System.arraycopy(bytes, offsets[i], bytes, offsets[i] + shift, end - offsets[i]);
-        end = offsets[i];
-        shift -= lengths[i];
-        pages[i].copyTo(0, bytes, offsets[i] + shift, lengths[i]);
-      }
-      offsets[i] += shift;
-    }
-    releaseLargeValues(partialFirst);
-  }
-
-  private void releaseLargeValues(int first) {
-    partialPagedBytes = 0;
-    needsInlining = false;
-    if (arriving != null) {
-      arriving.release();
-      arriving = null;
-    }
-    for (int i = first; pagedBytes > 0 && i < pages.length; i++) {
-      if (pages[i] != null) {
-        pagedBytes -= pages[i].length();
-        pages[i].release();
-        pages[i] = null;
-      }
-    }
   }
 
   /** Appends a copy of a command from another batch. This batch must have no incomplete command. */
@@ -472,21 +414,11 @@ public final class CommandBatch {
     next.bulkLength = bulkLength;
     for (int i = partialFirst; i < argumentTotal; i++) {
       next.addArgument(offsets[i] - shift, lengths[i]);
-      if (pagedBytes > 0 && pages(i) != null) {
-        next.addPages(pages[i]);
-        pagedBytes -= pages[i].length();
-        pages[i] = null;
-      }
     }
     next.allowsLargeValues |= allowsLargeValues;
-    next.arriving = arriving;
-    next.partialPagedBytes = partialPagedBytes;
-    next.needsInlining = needsInlining;
+    paged.movePartialTo(partialFirst, next.paged);
     next.isDiscarding = isDiscarding;
-    partialPagedBytes = 0;
-    needsInlining = false;
     isDiscarding = false;
-    arriving = null;
     argumentTotal = partialFirst;
     limit = commandStart;
     position = commandStart;
@@ -496,7 +428,7 @@ public final class CommandBatch {
 
   /** Empties the batch, and shrinks its arrays if they take more than {@code keepBytes}. */
   public void clear(int keepBytes) {
-    releaseLargeValues(0);
+    paged.releaseFrom(0);
     isDiscarding = false;
     discarded = null;
     limit = 0;
@@ -545,10 +477,10 @@ public final class CommandBatch {
 
   /** Completes the command that ends at {@link #position}. */
   void completeCommand(boolean inline) {
-    if (needsInlining) {
+    if (paged.needsInlining) {
       inlinePartial();
     }
-    partialPagedBytes = 0;
+    paged.partialBytes = 0;
     if (count == firstArgument.length) {
       firstArgument = Arrays.copyOf(firstArgument, count * 2);
       rawStart = Arrays.copyOf(rawStart, count * 2);

@@ -321,45 +321,19 @@ public final class ProxySession implements SessionReads.Client {
 
   @Override
   public void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
-    if (pending.isTimed()) {
-      core.replyLatencies().onReply(pending, core.nowNs());
-    }
-    try {
-      replies.answer(pending, bytes, from, to);
-    } catch (RuntimeException | Error e) {
-      // The client would wait for this reply for ever.
-      closeNow();
-      throw e;
-    }
+    output.answer(pending, bytes, from, to);
     afterReply();
   }
 
   @Override
   public void onReply(PendingCommand pending, PagedBytes reply) {
-    if (pending.isTimed()) {
-      core.replyLatencies().onReply(pending, core.nowNs());
-    }
-    replies.answer(pending, reply);
+    output.answer(pending, reply);
     afterReply();
   }
 
-  /**
-   * A read can be repeated only if no later command has started, and nothing depends on where it
-   * ran.
-   */
   @Override
   public boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
-    boolean isRepeatable =
-        replies.last() == pending
-            && replies.isNext(pending)
-            && reads == null
-            && transaction.isIdle()
-            && !info.isTracking();
-    if (!isRepeatable || socket.reserveReply(bytes, retry)) {
-      return true;
-    }
-    pauseUntilAnswered();
-    return false;
+    return output.acceptsReply(pending, bytes, retry);
   }
 
   /** Returns the size of the replies that wait for earlier ones. */

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ReplyMode;
@@ -96,6 +97,51 @@ final class SessionOutput {
       enforceOutputLimit();
     }
     reply.clear();
+  }
+
+  void answer(PendingCommand pending, byte[] bytes, int from, int to) {
+    recordLatency(pending);
+    try {
+      replies.answer(pending, bytes, from, to);
+    } catch (RuntimeException | Error e) {
+      // The client would wait for this reply for ever.
+      session.closeNow();
+      throw e;
+    }
+  }
+
+  void answer(PendingCommand pending, PagedBytes reply) {
+    recordLatency(pending);
+    try {
+      replies.answer(pending, reply);
+    } catch (RuntimeException | Error e) {
+      session.closeNow();
+      throw e;
+    }
+  }
+
+  private void recordLatency(PendingCommand pending) {
+    if (pending.isTimed()) {
+      core.replyLatencies().onReply(pending, core.nowNs());
+    }
+  }
+
+  /**
+   * A read can be repeated only if no later command has started, and nothing depends on where it
+   * ran.
+   */
+  boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
+    boolean isRepeatable =
+        replies.last() == pending
+            && replies.isNext(pending)
+            && session.reads() == null
+            && session.transaction.isIdle()
+            && !session.info().isTracking();
+    if (!isRepeatable || output.reserveReply(bytes, retry)) {
+      return true;
+    }
+    session.pauseUntilAnswered();
+    return false;
   }
 
   void push(byte[] bytes, int from, int to) {

@@ -15,7 +15,6 @@ import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.ClientChannelHandler;
-import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
 import java.io.IOException;
@@ -40,10 +39,6 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
               + " accepts connections only from the loopback interface. Set a password with"
               + " 'requirepass', or turn protected mode off in the proxy's configuration.\r\n")
           .getBytes(StandardCharsets.US_ASCII);
-  private static final int INITIAL_OUT_BYTES = 512;
-
-  /** A buffer does not grow beyond this size, because growing copies it. */
-  private static final int MAX_OUT_BYTES = 128 * 1024;
 
   /** A client that has sent nothing for this long is considered idle. */
   private static final int QUIET_MS = 100;
@@ -69,8 +64,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   /** Input that is not a complete command yet, or that the paused session has not run. */
   private CommandBatch batch;
 
-  private ByteBuf out;
-  private long unflushedBytes;
+  private UnflushedOutput out;
   private long lastReadNs;
   private boolean closeAfterOutput;
 
@@ -88,6 +82,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void onConnected() {
+    out = new UnflushedOutput(channel);
     ClientRegistry registry = loop.registry();
     boolean isDenied =
         handoffSnapshot == null
@@ -285,15 +280,8 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void onOutputEnded() {
-    dropOutput();
+    out.discard();
     onWritable();
-  }
-
-  private void dropOutput() {
-    if (out != null) {
-      out.release();
-      out = null;
-    }
   }
 
   @Override
@@ -307,7 +295,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   @Override
   protected void onClosed() {
     endOutput(true);
-    dropOutput();
+    out.discard();
     inputMemory.update(null, 0, 0);
     repeatPostponedRead();
     if (session != null) {
@@ -405,32 +393,23 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   public void append(byte[] bytes, int from, int to) {
-    if (!acceptsOutput()) {
-      return;
+    if (tryBeginOutput()) {
+      out.append(bytes, from, to - from);
     }
-    if (out != null && out.readableBytes() + to - from > MAX_OUT_BYTES) {
-      writeOut();
-    }
-    if (out == null) {
-      out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
-      loop.markForFlush(this);
-    }
-    out.writeBytes(bytes, from, to - from);
   }
 
   @Override
   public void append(PagedBytes pages) {
-    if (!acceptsOutput()) {
-      return;
+    if (tryBeginOutput()) {
+      out.append(pages);
     }
-    if (out == null) {
+  }
+
+  private boolean tryBeginOutput() {
+    if (out.isEmpty()) {
       loop.markForFlush(this);
-    } else {
-      writeOut();
     }
-    PagesBuf.write(channel, pages, 0, pages.length());
-    unflushedBytes += pages.length();
-    out = channel.alloc().directBuffer(INITIAL_OUT_BYTES);
+    return acceptsOutput();
   }
 
   /** Sends the output that was appended in this loop iteration. */
@@ -438,10 +417,8 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     if (leaving) {
       closeIfAnswered();
     }
-    if (out != null) {
-      writeOut();
-      outputMemory.onWritten(unflushedBytes);
-      unflushedBytes = 0;
+    if (!out.isEmpty()) {
+      outputMemory.onWritten(out.write());
       if (closeAfterOutput) {
         flushAndClose();
       } else {
@@ -450,28 +427,14 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     }
   }
 
-  private void writeOut() {
-    ByteBuf bytes = out;
-    out = null;
-    if (outputBytes() > 0 && bytes.writableBytes() > bytes.readableBytes() / 4) {
-      // The buffer may wait for long, and only its content is counted.
-      ByteBuf sparse = bytes;
-      bytes = sparse.copy();
-      sparse.release();
-    }
-    unflushedBytes += bytes.readableBytes();
-    channel.write(bytes, channel.voidPromise());
-  }
-
   @Override
   public boolean hasOutputCapacity() {
-    boolean taken = out == null || out.readableBytes() < ProxyPort.OUTPUT_HIGH;
-    return taken && channel.isWritable() || allowsBacklog();
+    return channel.isWritable() || allowsBacklog();
   }
 
   @Override
   public long queuedBytes() {
-    return outputBytes() + (out == null ? 0 : out.readableBytes());
+    return outputBytes() + out.bufferedBytes();
   }
 
   @Override
@@ -521,7 +484,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   public void closeAfterOutput() {
     closeAfterOutput = true;
     channel.config().setAutoRead(false);
-    if (out == null) {
+    if (out.isEmpty()) {
       flushAndClose();
     }
   }
