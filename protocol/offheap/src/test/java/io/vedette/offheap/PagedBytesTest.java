@@ -68,7 +68,7 @@ class PagedBytesTest {
 
   @Test
   void leakedPagesAreReclaimedAfterGarbageCollection() {
-    BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {}, () -> true);
+    BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {}, () -> {});
     PageLeakTracker claims = new PageLeakTracker(pool);
     fillAndForget(claims);
     assertThat(pool.usedBytes()).isPositive();
