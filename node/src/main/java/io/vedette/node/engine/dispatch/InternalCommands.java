@@ -23,14 +23,19 @@ import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
+import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Executes the commands of cross-shard transactions, which no connection is waiting for. The caller
  * has done the admission checks. Confined to the shard's thread.
  */
 public final class InternalCommands {
+  private static final byte[] ZADD = "ZADD".getBytes(StandardCharsets.US_ASCII);
+
   private final ShardCore core;
   private final Keyspace keyspace;
   private final CopyState state;
@@ -194,9 +199,27 @@ public final class InternalCommands {
   }
 
   private void apply(int database, CommandBatch batch, int command, boolean publishesEvents) {
-    KeyspaceEvents.Filter filter = events.setFilter(publishesEvents ? null : (_, _, _, _) -> true);
+    boolean[] hasEvents = {false};
+    KeyspaceEvents.Filter filter =
+        events.setFilter(
+            (_, _, _, _) -> {
+              hasEvents[0] = true;
+              return !publishesEvents;
+            });
     long transactionTimeMs = keyspace.nowMs();
     replayer.executeWithoutExpiry(batch, command, database);
+    if (publishesEvents
+        && !hasEvents[0]
+        && Arrays.equals(batch.copy(command, 0, ZADD.length), ZADD)) {
+      // Unlike its effect, ZMOVE has an event even if the destination already had the members.
+      events.emit(
+          EventClass.ZSET,
+          "zadd",
+          database,
+          batch.bytes(),
+          batch.offset(command, 1),
+          batch.length(command, 1));
+    }
     keyspace.advanceTo(transactionTimeMs);
     events.setFilter(filter);
   }

@@ -457,6 +457,17 @@ class TransactionFaultsTest {
   }
 
   @Test
+  void aMoveOfAMemberThatTheDestinationHasPublishesItsEvent() {
+    rig.call(client, "ZADD a 1 m", "ZADD b 1 m");
+    rig.shards.forEach(shard -> shard.events.select(EventSelection.parse("KA")));
+    ShardRig.Connection onB = shardB.connect();
+    onB.send("SUBSCRIBE __keyspace@0__:b");
+    rig.call(client, "ZMOVE a b MIN");
+    rig.awaitRest();
+    assertThat(onB.take()).isEqualTo("*3 $7 message $16 __keyspace@0__:b $4 zadd");
+  }
+
+  @Test
   void aShippedValueDoesNotAdvanceTheTimeOfAWatchedKey() {
     long deadlineMs = shardA.nowMs + 2_000;
     rig.call(client, "SET a 100 PXAT " + deadlineMs, "SET b x", "WATCH a");
