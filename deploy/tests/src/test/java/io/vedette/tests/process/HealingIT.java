@@ -11,6 +11,8 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real cluster with the default policy accepts writes again without an operator. */
 class HealingIT {
@@ -75,33 +79,41 @@ class HealingIT {
     cluster.restart(dead);
   }
 
-  @Test
-  void twoOfThreeNodesRecoverWithoutLossAfterACleanShutdown() {
-    write("shutdown");
+  @ParameterizedTest
+  @ValueSource(strings = {"TERM", "KILL"})
+  void twoOfThreeNodesRecoverWithoutLossAfterAShutdownOrCrash(String signal) {
+    write(signal);
     List<Running> nodes = nodes();
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
     // Without sentinels, no node is excluded while the others are still stopping.
     sentinels.forEach(cluster::kill);
-    nodes.forEach(node -> node.id().signal("TERM"));
+    nodes.forEach(node -> node.id().signal(signal));
     await().atMost(WAIT_TIMEOUT).until(() -> nodes.stream().noneMatch(it -> it.id().isAlive()));
 
     sentinels.forEach(cluster::restart);
     nodes.subList(1, 3).forEach(cluster::restart);
-    assertStored("shutdown");
+    assertStored(signal);
     write("after the shutdown");
     assertThat(cluster.view().recovery().dataLosses()).isEmpty();
     cluster.restart(nodes.getFirst());
   }
 
   @Test
-  void twoOfThreeNodesRecoverAfterACrashAndReportAPossibleLoss() throws IOException {
+  void twoOfThreeNodesRecoverAfterARebootAndReportAPossibleLoss() throws IOException {
     try (RespClient client = cluster.connect()) {
       KEYS.forEach(key -> awaitFsyncs(client, key));
     }
     List<Running> nodes = nodes();
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
+    List<Path> records = new ArrayList<>();
+    for (Running node : nodes) {
+      records.addAll(crashRecords(node));
+    }
     sentinels.forEach(cluster::kill);
     nodes.forEach(cluster::kill);
+    for (Path record : records) {
+      Files.delete(record);
+    }
 
     sentinels.forEach(cluster::restart);
     nodes.subList(1, 3).forEach(cluster::restart);
@@ -127,6 +139,15 @@ class HealingIT {
             "--faults=pause-node,reshard,kill-node");
     assertThat(drill.status()).as(drill.text()).isZero();
     assertThat(drill.text()).contains("verdict: green").doesNotContain("not checked");
+  }
+
+  /** Returns the files in shared memory that a reboot would delete. */
+  private static List<Path> crashRecords(Running node) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + node.id().pid() + "/maps")).stream()
+        .filter(line -> line.contains("/dev/shm/vedette-"))
+        .map(line -> Path.of(line.substring(line.indexOf("/dev/shm"))))
+        .distinct()
+        .toList();
   }
 
   private static List<Running> nodes() {
