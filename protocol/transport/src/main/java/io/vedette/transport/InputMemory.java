@@ -1,5 +1,6 @@
 package io.vedette.transport;
 
+import io.netty.channel.Channel;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryGrant;
@@ -100,10 +101,11 @@ public final class InputMemory extends ConnectionMemory {
   private void discard(CommandBatch arriving, MemoryGrant grant) {
     if (!hasLoggedRefusal) {
       hasLoggedRefusal = true;
+      Channel channel = connection.channel;
       LOG.warn(
           "Refusing a command of at least {} bytes from client {}: {}",
           arriving.announcedBytes(),
-          connection.channel.remoteAddress(),
+          channel.remoteAddress(),
           grant == MemoryGrant.HEAP_FULL
               ? "it needs three times its size in free heap; raise maxmemory or the memory limit"
               : "the process would exceed its memory limit");
