@@ -59,18 +59,40 @@ public final class HeapBudget {
     return Boolean.getBoolean(PROPERTY)
         ? new HeapBudget(
             HeapCapacity.OF_THIS_PROCESS.heapBytes(),
-            () -> measure(heap.offHeapBytes()),
+            new Meter(heap),
             heap::requestUrgentCollection)
         : none();
   }
 
-  private static Usage measure(long offHeapBytes) {
-    // Arriving commands are off-heap too, but only briefly.
-    if (offHeapBytes < SLACK_BYTES + MemoryLedger.ofProcess().budgets().inputBytes()) {
-      return Usage.NEGLIGIBLE;
+  /** Leaves out the pages of arriving commands, which holding writes would only keep longer. */
+  private static final class Meter implements Supplier<Usage> {
+    /** The pool keeps freed pages for less than this time. */
+    private static final long PEAK_NS = 3_000_000_000L;
+
+    private final SoftHeapLimit heap;
+    private long peakInputBytes;
+    private long peakAtNs;
+
+    Meter(SoftHeapLimit heap) {
+      this.heap = heap;
     }
-    long heapBytes = Runtime.getRuntime().totalMemory();
-    return new Usage(heapBytes, heapBytes - Runtime.getRuntime().freeMemory(), offHeapBytes);
+
+    @Override
+    public Usage get() {
+      if (heap.offHeapBytes() < SLACK_BYTES) {
+        return Usage.NEGLIGIBLE;
+      }
+      long inputBytes = MemoryLedger.ofProcess().arrivedInputBytes();
+      if (inputBytes >= peakInputBytes || System.nanoTime() - peakAtNs > PEAK_NS) {
+        peakInputBytes = inputBytes;
+        peakAtNs = System.nanoTime();
+      }
+      long offHeapBytes = heap.offHeapBytes() - peakInputBytes;
+      long heapBytes = Runtime.getRuntime().totalMemory();
+      return offHeapBytes < SLACK_BYTES
+          ? Usage.NEGLIGIBLE
+          : new Usage(heapBytes, heapBytes - Runtime.getRuntime().freeMemory(), offHeapBytes);
+    }
   }
 
   /** Measures the memory use, and returns whether writes must wait. */

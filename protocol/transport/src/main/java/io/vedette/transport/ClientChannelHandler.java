@@ -47,7 +47,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
 
   /**
    * What the socket has delivered although reading was paused for memory; null if nothing. io_uring
-   * can deliver a megabyte before it stops.
+   * can deliver megabytes before it stops.
    */
   private ArrayDeque<ByteBuf> deferredInput;
 

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 public final class MemoryLedger {
   private static final MemoryLedger PROCESS = new MemoryLedger(MemoryBudgets.ofThisProcess());
 
+  /** What a socket can deliver after it is paused: the size of the io_uring buffer ring. */
+  private static final long MAX_LATE_INPUT_BYTES = 4L << 20;
+
   private final MemoryBudgets budgets;
   private final AtomicLongArray counts = new AtomicLongArray(MemoryKind.values().length);
   private final Map<MemoryKind, ReservationPool> pools = new EnumMap<>(MemoryKind.class);
@@ -71,6 +74,11 @@ public final class MemoryLedger {
   /** Whether the process can grow by so many bytes within its memory limit. */
   boolean fitsLimit(long bytes) {
     return fitsLimit.test(bytes);
+  }
+
+  /** Estimates the input that has arrived. */
+  public synchronized long arrivedInputBytes() {
+    return bytes(MemoryKind.INPUT) + pools.get(MemoryKind.INPUT).waitingBytes(MAX_LATE_INPUT_BYTES);
   }
 
   /** Whether the unsent replies exceed their budget. */

@@ -29,6 +29,11 @@ final class ReservationPool {
     return bytes;
   }
 
+  /** Sums the waiting requests, each up to this size. */
+  long waitingBytes(long maxEachBytes) {
+    return waiting.values().stream().mapToLong(wanted -> Math.min(wanted, maxEachBytes)).sum();
+  }
+
   Set<Reservation> reservations() {
     return reservations;
   }
