@@ -18,10 +18,10 @@ final class MemoryBackpressure {
   static final long MIN_TRANSIENT_BYTES = 1L << 20;
 
   /**
-   * The longest time for which a replica may stop its master's writes. A stalled disk gets the same
-   * time.
+   * The longest time for which a replica may stop its master's writes. A proxy gives up on them
+   * after 10 s.
    */
-  static final long MAX_REPLICA_HOLD_MS = 10_000;
+  static final long MAX_REPLICA_HOLD_MS = 8_000;
 
   private static final long RECHECK_MS = 5;
   private static final long NEVER = Long.MIN_VALUE;
@@ -75,7 +75,8 @@ final class MemoryBackpressure {
         Math.max(
             inputBytes,
             (MemoryBudgets.COPIES_PER_COMMAND - 1) * share.ledger().budgets().inputBytes());
-    snapshotHoldSinceMs = shortSinceMs(snapshotBytes, inputBytes, snapshotHoldSinceMs, nowMs);
+    snapshotHoldSinceMs =
+        shortSinceMs(snapshotBytes, share.beyondReserve(inputBytes), snapshotHoldSinceMs, nowMs);
     lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);
     boolean mustHold =
         share.process().budget().check(nowMs)

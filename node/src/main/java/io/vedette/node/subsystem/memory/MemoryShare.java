@@ -88,7 +88,18 @@ public final class MemoryShare {
    */
   long maxLiveBytes() {
     return Math.max(
-        0, heapLiveBytes - ledger.bytes(MemoryKind.INTERNAL) - process.estimate().excessBytes());
+        0,
+        heapLiveBytes
+            - ledger.bytes(MemoryKind.INTERNAL)
+            - beyondReserve(process.estimate().excessBytes()));
+  }
+
+  /**
+   * Returns the part of some uncounted memory, such as that of large commands, for which the heap
+   * has no reserve.
+   */
+  long beyondReserve(long bytes) {
+    return Math.max(0, bytes - ledger.budgets().heap().reserveBytes());
   }
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */

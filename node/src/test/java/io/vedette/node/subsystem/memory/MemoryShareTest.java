@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.machine.LiveMemoryEstimate;
 import io.vedette.node.machine.ProcessMemory;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryKind;
@@ -69,5 +70,14 @@ class MemoryShareTest {
     assertThat(share.backlogs().allowsExceptions()).isTrue();
     add(0, 10 * MIB);
     assertThat(share.backlogs().allowsExceptions()).isFalse();
+  }
+
+  @Test
+  void uncountedMemoryWithinTheReserveCostsNoCapacity() {
+    MemoryShare reserved =
+        new MemoryShare(new HeapCapacity(364 * MIB, 48 * MIB), ProcessMemory.unmeasured());
+    reserved.process().estimate().onFullCollection(80 * MIB, 1, 0);
+    reserved.process().estimate().onFullCollection(80 * MIB, 1, LiveMemoryEstimate.CONFIRMATION_MS);
+    assertThat(reserved.maxLiveBytes()).isEqualTo(share.maxLiveBytes() - 8 * MIB);
   }
 }

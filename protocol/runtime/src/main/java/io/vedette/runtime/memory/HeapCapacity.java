@@ -4,8 +4,9 @@ package io.vedette.runtime.memory;
  * Relates the size of a heap to the data that it can hold and to the memory that its process needs.
  *
  * @param heapBytes the maximum heap size, without the reserve
+ * @param reserveBytes the part of {@link #RESERVE_BYTES} that the process has
  */
-public record HeapCapacity(long heapBytes) {
+public record HeapCapacity(long heapBytes, long reserveBytes) {
   /** The system property in which the launcher passes the heap size without the reserve. */
   public static final String PROPERTY = "vedette.memory.heap";
 
@@ -27,13 +28,19 @@ public record HeapCapacity(long heapBytes) {
   /** The JVM's memory outside the heap: code, class metadata, stacks and socket buffers. */
   private static final long NATIVE_BYTES = 112 * MIB;
 
+  public HeapCapacity(long heapBytes) {
+    this(heapBytes, 0);
+  }
+
   private static HeapCapacity ofThisProcess() {
     long maxBytes = Runtime.getRuntime().maxMemory();
     long plannedBytes = Long.getLong(PROPERTY, maxBytes);
     // The JVM rounds the size up. Any other difference comes from the operator's -Xmx.
     boolean isPlanned =
         maxBytes >= plannedBytes && maxBytes <= plannedBytes + RESERVE_BYTES + 2 * MIB;
-    return new HeapCapacity(isPlanned ? plannedBytes : maxBytes);
+    return isPlanned
+        ? new HeapCapacity(plannedBytes, maxBytes - plannedBytes)
+        : new HeapCapacity(maxBytes);
   }
 
   /** Returns a heap that holds this much data with ample room for garbage. */
