@@ -30,6 +30,7 @@ import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
 import java.util.List;
@@ -310,7 +311,9 @@ public final class ControlSubsystem implements Subsystem {
             control.onTopology(update.topology(), clock.leaseMs())
                 || wasRelay != replication.isRelay();
         restarts.onTopology(update.topology());
-        replication.settings().acknowledgesAll = !control.site().role().ownsStreams();
+        SiteRole site = control.site().role();
+        replication.settings().acknowledgesAll = !site.ownsStreams();
+        replication.settings().relayMayAdvance = site.isFollowing() || site == SiteRole.PROMOTING;
         boolean isMaster = control.role() == CopyRole.MASTER;
         control
             .shard()

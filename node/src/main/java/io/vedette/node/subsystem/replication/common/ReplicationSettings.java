@@ -66,6 +66,9 @@ public final class ReplicationSettings {
    */
   public boolean acknowledgesAll;
 
+  /** Whether a relay can still receive more of its history from the archive. */
+  public boolean relayMayAdvance;
+
   /** {@code rdbcompression}. */
   public boolean compressSnapshots = true;
 

@@ -128,7 +128,7 @@ public final class ReplicaRequests {
           ? Optional.empty()
           : Optional.of(Refusal.of(ErrorCode.TRYAGAIN, "another snapshot is in progress"));
     }
-    if (state.isRelay() && isAhead(progress)) {
+    if (state.isRelay() && state.settings().relayMayAdvance && isAhead(progress)) {
       return Optional.of(
           Refusal.of(
               ErrorCode.NOMASTERLINK,
