@@ -14,6 +14,11 @@ final class SuiteReport {
   private static final int MAX_FAILURE_LINES = 40;
   private static final int MAX_LINE_LENGTH = 400;
 
+  /**
+   * The summary repeats the start of each failure, because CI services keep only the end of a log.
+   */
+  private static final int MAX_SUMMARY_LINES = 12;
+
   private record ClassResult(String name, Duration elapsed, List<TestResult> tests) {}
 
   private final int classCount;
@@ -43,12 +48,7 @@ final class SuiteReport {
             failures.isEmpty() ? "" : " FAILED"));
     for (TestResult failure : failures) {
       lines.add("  " + failure.name());
-      failure
-          .detail()
-          .lines()
-          .limit(MAX_FAILURE_LINES)
-          .forEach(
-              it -> lines.add("    " + it.substring(0, Math.min(it.length(), MAX_LINE_LENGTH))));
+      lines.addAll(detailLines(failure, MAX_FAILURE_LINES));
     }
     return lines;
   }
@@ -73,7 +73,10 @@ final class SuiteReport {
     List<TestResult> skipped = with(Status.SKIPPED, tests());
     List<TestResult> failed = with(Status.FAILED, tests());
     skipped.forEach(it -> lines.add("skipped: " + it.name() + " (" + it.detail() + ")"));
-    failed.forEach(it -> lines.add("failed: " + it.name()));
+    for (TestResult failure : failed) {
+      lines.add("failed: " + failure.name());
+      lines.addAll(detailLines(failure, MAX_SUMMARY_LINES));
+    }
     int passed = with(Status.PASSED, tests()).size();
     lines.add(passed + " passed, " + failed.size() + " failed, " + skipped.size() + " skipped");
     return lines;
@@ -88,6 +91,15 @@ final class SuiteReport {
             slowestFirst()
                 .filter(it -> it.elapsed().toSeconds() >= ExpectedDurations.MIN_SECONDS)
                 .map(it -> it.elapsed().toSeconds() + " " + it.name()))
+        .toList();
+  }
+
+  private static List<String> detailLines(TestResult failure, int maxLines) {
+    return failure
+        .detail()
+        .lines()
+        .limit(maxLines)
+        .map(it -> "    " + it.substring(0, Math.min(it.length(), MAX_LINE_LENGTH)))
         .toList();
   }
 

@@ -38,7 +38,11 @@ class SuiteReportTest {
     add("A", 1, Status.SKIPPED, "no tool");
     assertThat(add("B", 1, Status.FAILED, "lost a write")).endsWith("  B#test", "    lost a write");
     assertThat(report.summary())
-        .endsWith("skipped: A#test (no tool)", "failed: B#test", "0 passed, 1 failed, 1 skipped");
+        .endsWith(
+            "skipped: A#test (no tool)",
+            "failed: B#test",
+            "    lost a write",
+            "0 passed, 1 failed, 1 skipped");
     assertThat(report.hasFailures()).isTrue();
   }
 }

@@ -17,6 +17,7 @@ import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -113,7 +114,8 @@ class MultipleFailuresIT {
     rewriteAof(cluster.masterOf(0));
     lost.forEach(cluster::kill);
     cluster.restart(survivor);
-    awaitProblem("run 'vedette recover'");
+    // The advice alone also appears while the master still seems to run.
+    awaitProblem("may hold newer data; if that data is lost for good, run 'vedette recover'");
 
     ExternalProgram.Output refused =
         run("recover", "--yes", "--promote", "shard-0=" + master.member().name());
@@ -127,8 +129,8 @@ class MultipleFailuresIT {
 
     lost.forEach(cluster::restart);
     cluster.awaitReady();
-    assertThat(master.member().dataDir(cluster.cluster().dir()).resolve("shard-0/replaced"))
-        .isNotEmptyDirectory();
+    Path replaced = master.member().dataDir(cluster.cluster().dir()).resolve("shard-0/replaced");
+    await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertThat(replaced).isNotEmptyDirectory());
     assertThat(run("status").text()).contains("data loss: shard-0: " + survivor.member().name());
     assertThat(run("recover", "--acknowledge").status()).isZero();
     assertThat(cluster.view().recovery().dataLosses()).isEmpty();

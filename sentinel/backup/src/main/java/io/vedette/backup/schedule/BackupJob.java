@@ -108,6 +108,11 @@ public final class BackupJob {
     stopArchiver();
   }
 
+  /** Whether the schedule may still use the destination. */
+  boolean isRunning() {
+    return thread.isAlive();
+  }
+
   /** Returns the running archiver, if there is one. */
   public synchronized Optional<Archiver> archiver() {
     return Optional.ofNullable(archiver);

@@ -94,6 +94,10 @@ class BackupJobTest {
           .until(() -> job.status("sentinel-1"), condition);
     } finally {
       job.stop();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> !job.isRunning());
     }
   }
 
