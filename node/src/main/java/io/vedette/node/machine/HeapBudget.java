@@ -23,7 +23,7 @@ public final class HeapBudget {
    * If writes have waited this long, the memory is assumed not to shrink, and the excess is
    * tolerated.
    */
-  static final long MAX_HOLD_MS = 3_000;
+  public static final long MAX_HOLD_MS = 3_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 

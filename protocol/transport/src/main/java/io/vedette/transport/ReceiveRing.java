@@ -1,14 +1,16 @@
 package io.vedette.transport;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.uring.AbstractIoUringBufferRingAllocator;
 import io.netty.channel.uring.IoUring;
 import io.netty.channel.uring.IoUringBufferRingConfig;
 import io.netty.channel.uring.IoUringChannelOption;
-import io.netty.channel.uring.IoUringFixedBufferRingAllocator;
 import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringIoHandlerConfig;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.Map;
 
 /**
@@ -25,6 +27,23 @@ final class ReceiveRing {
 
   private static final short MAX_BUFFERS = 256;
 
+  /**
+   * A socket can fill the whole ring before a pause takes effect, so the ring shrinks while clients
+   * wait for memory.
+   */
+  private static final class Allocator extends AbstractIoUringBufferRingAllocator {
+    private static final int SMALL_BUFFER_BYTES = 1024;
+
+    Allocator() {
+      super(ByteBufAllocator.DEFAULT, false);
+    }
+
+    @Override
+    protected int nextBufferSize() {
+      return MemoryLedger.ofProcess().lacksInputMemory() ? SMALL_BUFFER_BYTES : BUFFER_BYTES;
+    }
+  }
+
   private ReceiveRing() {}
 
   static boolean isAvailable() {
@@ -40,7 +59,7 @@ final class ReceiveRing {
               .bufferGroupId(GROUP)
               .bufferRingSize(MAX_BUFFERS)
               .batchSize(BUFFERS)
-              .allocator(new IoUringFixedBufferRingAllocator(BUFFER_BYTES))
+              .allocator(new Allocator())
               .build());
     }
     IoHandlerFactory sockets = IoUringIoHandler.newFactory(config);

@@ -24,7 +24,8 @@ final class FinalState {
   private static final long TIMEOUT_MS = 15_000;
   private static final long POLL_MS = 200;
   private static final Pattern TABLE_SIZE =
-      Pattern.compile("(transaction_locks|transaction_commit_records):(\\d+)");
+      Pattern.compile(
+          "(transaction_locks|transaction_commit_records|mem_ledger_(?:transactions|resync)):(\\d+)");
 
   private final SimCluster cluster;
   private final SimClients clients;
@@ -38,7 +39,10 @@ final class FinalState {
     this.keys = keys;
   }
 
-  /** Requires that the lock and commit record tables of all copies become empty. */
+  /**
+   * Requires that the lock and commit record tables of all copies become empty, and that their
+   * reserved memory is returned.
+   */
   void checkTablesEmpty() {
     eventually(SimViolation.Kind.TABLES_NOT_EMPTY, this::findTableEntries);
   }
@@ -46,7 +50,8 @@ final class FinalState {
   private Optional<String> findTableEntries() {
     for (Shard shard : cluster.topology().shards()) {
       for (CopyLocation copy : shard.copies()) {
-        String info = call(copy.endpoint(), List.of(List.of("INFO", "cluster"))).getFirst().text();
+        String info =
+            call(copy.endpoint(), List.of(List.of("INFO", "cluster", "memory"))).getFirst().text();
         List<MatchResult> sizes = TABLE_SIZE.matcher(info).results().toList();
         if (sizes.isEmpty() || sizes.stream().anyMatch(size -> !size.group(2).equals("0"))) {
           return Optional.of(shard.name() + " on " + copy.node() + ": " + info.lines().toList());

@@ -68,8 +68,7 @@ final class ErrorFunctions {
       error = e.value();
     } catch (StackOverflowError _) {
       error = LuaString.of("stack overflow");
-    } catch (OutOfMemoryError _) {
-      error = LuaString.of("not enough memory");
+
     } finally {
       if (before >= 0) {
         meter.endNested(before);

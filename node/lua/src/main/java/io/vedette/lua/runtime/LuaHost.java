@@ -12,10 +12,11 @@ public interface LuaHost {
    */
   void onInterval();
 
-  /** Returns the live memory above which a script fails with "not enough memory". */
-  default long memoryLimitBytes() {
-    return Runtime.getRuntime().maxMemory() / 4;
-  }
+  /**
+   * Returns the live memory above which a script fails with "not enough memory". Called at most
+   * once per script.
+   */
+  long memoryLimitBytes();
 
   /**
    * Returns the stack usage above which a script fails with "stack overflow". It must leave room

@@ -38,7 +38,7 @@ public final class ResourceMeter {
   public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
     this.host = host;
     this.stackLimitBytes = host.stackLimitBytes();
-    this.memory = new ScriptMemoryLimit(host.memoryLimitBytes());
+    this.memory = new ScriptMemoryLimit(host::memoryLimitBytes);
     this.stringMetatable = stringMetatable;
   }
 

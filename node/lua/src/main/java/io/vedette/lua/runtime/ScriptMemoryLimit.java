@@ -3,6 +3,7 @@ package io.vedette.lua.runtime;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.function.LongSupplier;
 
 /**
  * Enforces the memory limit of a script. It uses the JVM's per-thread allocation counter, and
@@ -14,14 +15,15 @@ public final class ScriptMemoryLimit {
   private static final int UNCHECKED_BYTES = 1 << 20;
   private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
-  private final long limitBytes;
+  private final LongSupplier limit;
+  private long limitBytes;
   private long heapAtStart;
-  private long allocatedAtCheck;
+  private long allocatedAtCheck = -1;
   private long allowance;
   private long unchecked;
 
-  ScriptMemoryLimit(long limitBytes) {
-    this.limitBytes = limitBytes;
+  ScriptMemoryLimit(LongSupplier limit) {
+    this.limit = limit;
   }
 
   /** Called before an allocation whose size the script controls. */
@@ -55,11 +57,10 @@ public final class ScriptMemoryLimit {
   void start() {
     heapAtStart = -1;
     allocatedAtCheck = -1;
-    allowance = limitBytes;
   }
 
   ScriptMemoryLimit withSameLimit() {
-    return new ScriptMemoryLimit(limitBytes);
+    return new ScriptMemoryLimit(limit);
   }
 
   /** Stops counting the thread's allocations until the returned action runs. */
@@ -83,11 +84,13 @@ public final class ScriptMemoryLimit {
 
   /** Throws if the additional bytes would exceed the limit. */
   void check(long moreBytes) {
-    if (moreBytes > limitBytes || moreBytes > MAX_BYTES) {
-      throw notEnough();
-    }
     if (allocatedAtCheck < 0) {
       allocatedAtCheck = THREADS.getCurrentThreadAllocatedBytes();
+      limitBytes = limit.getAsLong();
+      allowance = limitBytes;
+    }
+    if (moreBytes > limitBytes || moreBytes > MAX_BYTES) {
+      throw notEnough();
     }
     long allocated = THREADS.getCurrentThreadAllocatedBytes() - allocatedAtCheck + moreBytes;
     if (allocated > allowance) {

@@ -4,6 +4,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.machine.HeapBudget;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
 
@@ -36,6 +37,7 @@ final class MemoryBackpressure {
   private Runnable abortTransfer = () -> {};
   private long snapshotHoldSinceMs = NEVER;
   private long lagSinceMs = NEVER;
+  private long nearLimitSinceMs = NEVER;
   private long holdSinceMs = NEVER;
   private long heldMs;
   private boolean isRecheckScheduled;
@@ -78,8 +80,13 @@ final class MemoryBackpressure {
     snapshotHoldSinceMs =
         shortSinceMs(snapshotBytes, share.beyondReserve(inputBytes), snapshotHoldSinceMs, nowMs);
     lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);
+    nearLimitSinceMs =
+        !share.process().limit().isNear()
+            ? NEVER
+            : nearLimitSinceMs == NEVER ? nowMs : nearLimitSinceMs;
     boolean mustHold =
         share.process().budget().check(nowMs)
+            || nearLimitSinceMs != NEVER && nowMs - nearLimitSinceMs < HeapBudget.MAX_HOLD_MS
             || snapshotHoldSinceMs != NEVER
             || lagSinceMs != NEVER && nowMs - lagSinceMs < MAX_REPLICA_HOLD_MS;
     boolean wasHolding = isHolding();

@@ -10,6 +10,7 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.subsystem.transaction.isolation.ScriptHost;
 import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.script.LibraryHeader;
 import io.vedette.store.script.ScriptHeader;
@@ -160,6 +161,11 @@ final class CommandPredictor implements ScriptHost.Predictor, LuaHost {
       throw STOP;
     }
     return command == null ? null : run.log.latest(command.spec());
+  }
+
+  @Override
+  public long memoryLimitBytes() {
+    return MemoryLedger.ofProcess().scriptBytes();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.script;
 import io.vedette.lua.runtime.LuaHost;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,11 @@ final class ScriptWatchdog implements LuaHost {
 
   void onLoadFinished() {
     loadingEndsMs = NEVER;
+  }
+
+  @Override
+  public long memoryLimitBytes() {
+    return MemoryLedger.ofProcess().scriptBytes();
   }
 
   @Override

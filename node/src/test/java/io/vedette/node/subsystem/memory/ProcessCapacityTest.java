@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.log.LogReader;
+import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.LiveMemoryEstimate;
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryGrant;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.Reservation;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -20,7 +25,12 @@ class ProcessCapacityTest {
   private static final long PROGRAM_BYTES = 24 * MIB;
   private static final String VALUE = "v".repeat(10_000);
 
-  private final ProcessMemory process = ProcessMemory.unmeasured();
+  private long footprintBytes;
+  private final ProcessMemoryLimit limit =
+      new ProcessMemoryLimit(
+          256 * MIB, () -> new ProcessMemoryLimit.Footprint(footprintBytes, 0, 0), () -> {});
+  private final ProcessMemory process =
+      new ProcessMemory(new LiveMemoryEstimate(), HeapBudget.none(), limit, _ -> {});
   private final LiveMemoryEstimate estimate = process.estimate();
   private final MemoryShare share = new MemoryShare(new HeapCapacity(64 * MIB), process);
   private final ShardRig rig = new ShardRig(share);
@@ -71,6 +81,39 @@ class ProcessCapacityTest {
     measure(17 * MIB);
     fill(400);
     assertThat(rig.keyspace.memoryBytes()).isBetween(MIB / 2, 3 * MIB);
+  }
+
+  @Test
+  void writesWaitNearTheMemoryLimitBeforeTheyAreRefused() {
+    footprintBytes = 250 * MIB;
+    limit.onOffHeapGrown();
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    assertThat(rig.memory.isFull()).isFalse();
+    passMs(HeapBudget.MAX_HOLD_MS);
+    assertThat(client.send("SET k v")).startsWith("-OOM");
+  }
+
+  @Test
+  void aLargeCommandWaitsAtTheMemoryLimitBeforeItIsRefused() {
+    share.ledger().setLimit(limit::checkGrowth);
+    Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
+    footprintBytes = 250 * MIB;
+    for (long ms = 0; ms < HeapBudget.MAX_HOLD_MS; ms += Reservation.TICK_MS) {
+      assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.WAIT);
+      input.tick(false);
+    }
+    assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.LIMIT_REACHED);
+    footprintBytes = 0;
+    assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.GRANTED);
+  }
+
+  @Test
+  void dataReducesTheMemoryOfAScript() {
+    assertThat(share.ledger().scriptBytes()).isEqualTo(16 * MIB);
+    fill(600);
+    share.add(MemoryKind.DATA, 14 * MIB);
+    assertThat(share.ledger().scriptBytes()).isLessThan(10 * MIB);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.vedette.store.command;
 
-import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keyspace.layout.HashedBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +23,7 @@ public final class SourceKeys {
    * @param view converts an entry, which is null for a missing key, or throws the type error
    */
   public static <V> List<V> find(Execution x, int first, int end, Function<Object, V> view) {
-    long copiedBytes = 0;
+    WorkingMemory memory = new WorkingMemory(x);
     List<V> values = new ArrayList<>(end - first);
     Map<HashedBytes, Object> copies = end - first > MAX_UNSHARED_KEYS ? new HashMap<>() : null;
     for (int i = first; i < end; i++) {
@@ -32,10 +31,7 @@ public final class SourceKeys {
       if (copies != null && entry instanceof byte[] copy) {
         entry =
             copies.computeIfAbsent(new HashedBytes(x.bytes(), x.offset(i), x.length(i)), _ -> copy);
-        copiedBytes += entry == copy ? copy.length : 0;
-        if (!MemoryLedger.ofProcess().hasHeapFor(2 * copiedBytes)) {
-          throw new CommandError("OOM not enough memory to read this many keys");
-        }
+        memory.add(entry == copy ? 2L * copy.length : 0);
       }
       values.add(view.apply(entry));
     }

@@ -4,6 +4,7 @@ import io.vedette.runtime.glob.Glob;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.value.ValueType;
@@ -24,6 +25,7 @@ public final class IterationCommands {
 
   static void keys(Execution x) {
     Database db = x.db();
+    WorkingMemory memory = new WorkingMemory(x);
     Predicate<Object> wanted = matching(x, 1);
     List<byte[]> found = new ArrayList<>();
     db.forEach(
@@ -31,6 +33,7 @@ public final class IterationCommands {
           if (wanted.test(entry)
               && !db.isExpired(entry)
               && !x.keyspace().migration().hides(entry)) {
+            memory.addElement(Entry.keyLength(entry));
             found.add(Entry.copyKey(entry));
           }
         });
@@ -55,6 +58,7 @@ public final class IterationCommands {
       Predicate<Object> wanted,
       LongConsumer replyCursor) {
     Database db = x.db();
+    WorkingMemory memory = new WorkingMemory(x);
     List<Visited> visited = new ArrayList<>();
     long next =
         db.scan(
@@ -64,6 +68,7 @@ public final class IterationCommands {
               if (matches(options, entry)
                   && wanted.test(entry)
                   && !x.keyspace().migration().hides(entry)) {
+                memory.addElement(Entry.keyLength(entry));
                 visited.add(
                     new Visited(
                         Entry.copyKey(entry), Entry.type(entry), Entry.expiresAtMs(entry) >= 0));

@@ -3,7 +3,7 @@ package io.vedette.runtime.memory;
 /** The answer to a request for memory. */
 public enum MemoryGrant {
   GRANTED,
-  /** Other clients hold the memory. The requester is notified when it is its turn. */
+  /** The memory is in use. The requester asks again when it is notified, and at each tick. */
   WAIT,
   /** Refused, because the data leaves too little of the heap. */
   HEAP_FULL,

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public final class MemoryLedger {
   private static final MemoryLedger PROCESS = new MemoryLedger(MemoryBudgets.ofThisProcess());
 
-  /** What a socket can deliver after it is paused: the size of the io_uring buffer ring. */
+  /** What a socket can deliver after it is paused: the largest size of the io_uring buffer ring. */
   private static final long MAX_LATE_INPUT_BYTES = 4L << 20;
 
   private final MemoryBudgets budgets;
@@ -69,6 +69,20 @@ public final class MemoryLedger {
   /** Whether the running command may allocate so many bytes on the heap. */
   public boolean hasHeapFor(long bytes) {
     return bytes <= MemoryBudgets.SMALL_BYTES || bytes <= budgets.commandBytes(storedBytes());
+  }
+
+  /**
+   * Returns the heap that a script may hold. A script is measured late, so it gets less than a
+   * command.
+   */
+  public long scriptBytes() {
+    return Math.min(budgets.heap().heapBytes(), 3 * budgets.commandBytes(storedBytes())) / 4;
+  }
+
+  /** Whether a client waits for input memory. Needs no lock. */
+  public boolean lacksInputMemory() {
+    return pools.get(MemoryKind.INPUT).hasWaiters()
+        || pools.get(MemoryKind.PROXY_INPUT).hasWaiters();
   }
 
   /** Whether the process can grow by so many bytes within its memory limit. */

@@ -14,6 +14,8 @@ public final class Reservation {
    */
   static final int MAX_STALLED_TICKS = 12;
 
+  private static final int NOT_AT_LIMIT = -1;
+
   /** The connection. It is called on any thread under the ledger's lock, and must not call back. */
   public interface Holder {
     /** Called when a request that had to wait has been granted. */
@@ -31,6 +33,7 @@ public final class Reservation {
   long largestGrowthBytes;
   int stalledTicks;
   private long checkedBytes;
+  private int limitTicks = NOT_AT_LIMIT;
   boolean isProtected;
   private volatile boolean isRevoked;
 
@@ -75,10 +78,14 @@ public final class Reservation {
     }
     // Only now have the commands before this one freed their memory.
     long moreBytes = wantedBytes - checkedBytes;
-    checkedBytes = wantedBytes;
-    return moreBytes <= 0 || ledger.fitsLimit(moreBytes)
-        ? MemoryGrant.GRANTED
-        : MemoryGrant.LIMIT_REACHED;
+    if (moreBytes <= 0 || ledger.fitsLimit(moreBytes)) {
+      checkedBytes = wantedBytes;
+      limitTicks = NOT_AT_LIMIT;
+      return MemoryGrant.GRANTED;
+    }
+    // The JVM returns unused heap after a second or two. The holder asks again at each tick.
+    limitTicks = Math.max(0, limitTicks);
+    return limitTicks < MAX_STALLED_TICKS ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
   }
 
   /** Takes memory only if it is within the budget. */
@@ -106,6 +113,7 @@ public final class Reservation {
   /** Returns all memory, and withdraws a waiting request. */
   public void release() {
     checkedBytes = 0;
+    limitTicks = NOT_AT_LIMIT;
     synchronized (ledger) {
       pool.cancelWait(this);
       pool.resize(this, 0);
@@ -119,6 +127,7 @@ public final class Reservation {
    *     call
    */
   public void tick(boolean isIdle) {
+    limitTicks += limitTicks == NOT_AT_LIMIT ? 0 : 1;
     synchronized (ledger) {
       stalledTicks = isIdle && bytes > 0 ? stalledTicks + 1 : 0;
       if (isStalled()) {

@@ -16,6 +16,7 @@ final class ReservationPool {
   private final Set<Reservation> reservations = new LinkedHashSet<>();
   private final Map<Reservation, Long> waiting = new LinkedHashMap<>();
   private volatile long bytes;
+  private volatile boolean hasWaiters;
 
   /** The reservation that does not count toward the budget, or null. */
   private Reservation exempt;
@@ -27,6 +28,11 @@ final class ReservationPool {
   /** Needs no lock. */
   long bytes() {
     return bytes;
+  }
+
+  /** Needs no lock. */
+  boolean hasWaiters() {
+    return hasWaiters;
   }
 
   /** Sums the waiting requests, each up to this size. */
@@ -47,6 +53,7 @@ final class ReservationPool {
   MemoryGrant reserve(Reservation one, long wantedBytes) {
     if (!tryAdmit(one, wantedBytes)) {
       waiting.put(one, wantedBytes);
+      hasWaiters = true;
       return MemoryGrant.WAIT;
     }
     cancelWait(one);
@@ -64,6 +71,7 @@ final class ReservationPool {
 
   void cancelWait(Reservation one) {
     waiting.remove(one);
+    hasWaiters = !waiting.isEmpty();
   }
 
   /** Sets the size regardless of the budget, and passes freed memory on. */
@@ -76,6 +84,7 @@ final class ReservationPool {
     }
     if (hasFreed && !waiting.isEmpty()) {
       waiting.entrySet().removeIf(next -> tryGrant(next.getKey(), next.getValue()));
+      hasWaiters = !waiting.isEmpty();
     }
   }
 

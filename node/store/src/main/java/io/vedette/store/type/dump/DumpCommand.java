@@ -4,10 +4,12 @@ import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.keyspace.value.ValueViews;
 import io.vedette.store.type.string.StringBytes;
+import io.vedette.store.type.string.StringPieces;
 
 /** DUMP: a value as RDB, with version and checksum. */
 final class DumpCommand {
@@ -27,6 +29,11 @@ final class DumpCommand {
     if (entry == null) {
       x.reply().nullBulk();
     } else {
+      new WorkingMemory(x)
+          .addSerialized(
+              StringBytes.isString(entry)
+                  ? StringPieces.of(entry).length()
+                  : values.of(entry).memoryBytes());
       x.reply().bulk(payload(entry, values));
     }
   }

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZSetValue;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class GeoSearchCommands {
 
   private static void search(Execution x, GeoSearch.Kind kind) {
     GeoSearch search = new GeoSearch(x, kind);
-    List<Found> found = search.set == null ? List.of() : found(search);
+    List<Found> found = search.set == null ? List.of() : found(search, new WorkingMemory(x));
     if (search.isStored()) {
       store(x, search, found, kind.isSearch() ? "geosearchstore" : "georadiusstore");
     } else {
@@ -40,7 +41,7 @@ final class GeoSearchCommands {
     }
   }
 
-  private static List<Found> found(GeoSearch search) {
+  private static List<Found> found(GeoSearch search, WorkingMemory memory) {
     List<Found> all = new ArrayList<>();
     for (GeoCell cell : search.shape.cells(search.centre)) {
       if (!search.any || all.size() < search.count) {
@@ -51,6 +52,7 @@ final class GeoSearchCommands {
               Position at = GeoCell.position(score);
               double distanceM = search.shape.distanceM(search.centre, at);
               if (distanceM != GeoShape.OUTSIDE) {
+                memory.addElement(4 * Double.BYTES + length);
                 byte[] copy = Arrays.copyOfRange(member, offset, offset + length);
                 all.add(new Found(copy, score, at, distanceM));
               }

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.type.hash.FieldReplies.Form;
 
 /** Implements the commands that iterate over all fields of a hash. */
@@ -59,6 +60,7 @@ final class HashIterationCommands {
       return;
     }
     ScanOptions options = ScanOptions.parse(x, CURSOR + 1);
+    WorkingMemory memory = new WorkingMemory(x);
     ReplyBuffer found = new ReplyBuffer();
     int[] elements = new int[1];
     FieldReplies.Filter filter =
@@ -67,6 +69,7 @@ final class HashIterationCommands {
               || due != null && due.isExpired(field, at, length, x.keyspace().nowMs())) {
             return false;
           }
+          memory.addElements(hash, 1);
           elements[0] += options.namesOnly() ? 1 : 2;
           return true;
         };

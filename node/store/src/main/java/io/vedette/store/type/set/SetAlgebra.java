@@ -1,5 +1,6 @@
 package io.vedette.store.type.set;
 
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.keyspace.value.PackedLimits;
 import java.util.Arrays;
 import java.util.Collections;
@@ -80,7 +81,8 @@ final class SetAlgebra {
   }
 
   /** Counts the members that any set has, up to a limit. The largest set is not visited. */
-  static long unionSize(PackedLimits limits, List<SetValue> sets, long limit) {
+  static long unionSize(
+      PackedLimits limits, List<SetValue> sets, long limit, WorkingMemory memory) {
     List<SetValue> existing = sets.stream().filter(Objects::nonNull).toList();
     if (existing.isEmpty()) {
       return 0;
@@ -91,8 +93,8 @@ final class SetAlgebra {
       if (set != largest && largest.elements() + rest.elements() < limit) {
         set.whileTrue(
             (bytes, at, length) -> {
-              if (!largest.contains(bytes, at, length)) {
-                rest.add(limits, bytes, at, length);
+              if (!largest.contains(bytes, at, length) && rest.add(limits, bytes, at, length)) {
+                memory.addElement(length);
               }
               return largest.elements() + rest.elements() < limit;
             });
@@ -101,7 +103,7 @@ final class SetAlgebra {
     return Math.min(limit, largest.elements() + rest.elements());
   }
 
-  static SetValue union(PackedLimits limits, List<SetValue> sets) {
+  static SetValue union(PackedLimits limits, List<SetValue> sets, WorkingMemory memory) {
     long members = 0;
     for (SetValue set : sets) {
       members = set == null || set.isPacked() ? members : Math.max(members, set.elements());
@@ -109,7 +111,7 @@ final class SetAlgebra {
     SetValue all = SetValue.expecting(limits, members, true);
     for (SetValue set : sets) {
       if (set != null) {
-        all.addAll(limits, set);
+        all.addAll(limits, set, memory);
       }
     }
     return all;

@@ -5,6 +5,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.SourceKeys;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 import java.util.List;
 
@@ -55,7 +56,7 @@ final class SetAlgebraCommands {
 
   static void union(Execution x) {
     List<SetValue> sets = sets(x, TARGET, x.argumentCount());
-    SetCommands.reply(x.reply(), SetAlgebra.union(x.limits(), sets));
+    SetCommands.reply(x.reply(), SetAlgebra.union(x.limits(), sets, new WorkingMemory(x)));
   }
 
   /** Produces the members of a result one at a time. */
@@ -65,10 +66,12 @@ final class SetAlgebraCommands {
   }
 
   private static void replyCounted(Execution x, Members members) {
+    WorkingMemory memory = new WorkingMemory(x);
     ReplyBuffer found = new ReplyBuffer();
     int[] count = new int[1];
     members.forEach(
         (bytes, at, length) -> {
+          memory.addElement(length);
           found.bulk(bytes, at, length);
           count[0]++;
         });
@@ -80,10 +83,12 @@ final class SetAlgebraCommands {
 
   static void interStore(Execution x) {
     List<SetValue> sets = sets(x, FIRST_SOURCE, x.argumentCount());
+    WorkingMemory memory = new WorkingMemory(x);
     SetValue result = new SetValue();
     SetAlgebra.inter(
         sets,
         (bytes, at, length) -> {
+          memory.addElement(length);
           result.add(x.limits(), bytes, at, length);
           return true;
         });
@@ -92,13 +97,19 @@ final class SetAlgebraCommands {
 
   static void unionStore(Execution x) {
     List<SetValue> sets = sets(x, FIRST_SOURCE, x.argumentCount());
-    store(x, SetAlgebra.union(x.limits(), sets), "sunionstore");
+    store(x, SetAlgebra.union(x.limits(), sets, new WorkingMemory(x)), "sunionstore");
   }
 
   static void diffStore(Execution x) {
     List<SetValue> sets = sets(x, FIRST_SOURCE, x.argumentCount());
+    WorkingMemory memory = new WorkingMemory(x);
     SetValue result = new SetValue();
-    SetAlgebra.diff(sets, (bytes, at, length) -> result.add(x.limits(), bytes, at, length));
+    SetAlgebra.diff(
+        sets,
+        (bytes, at, length) -> {
+          memory.addElement(length);
+          result.add(x.limits(), bytes, at, length);
+        });
     store(x, result, "sdiffstore");
   }
 
@@ -149,6 +160,8 @@ final class SetAlgebraCommands {
   /** The result is exact, which also satisfies APPROX. */
   private static void unionCard(Execution x) {
     CardRequest request = CardRequest.parse(x, true);
-    x.reply().integer(SetAlgebra.unionSize(x.limits(), request.sets, request.limit));
+    x.reply()
+        .integer(
+            SetAlgebra.unionSize(x.limits(), request.sets, request.limit, new WorkingMemory(x)));
   }
 }

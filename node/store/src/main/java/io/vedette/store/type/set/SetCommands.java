@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.command.WorkingMemory;
 
 /** Registers the set commands, and implements those that read one set. */
 public final class SetCommands {
@@ -70,6 +71,7 @@ public final class SetCommands {
       return;
     }
     ScanOptions options = ScanOptions.parse(x, CURSOR + 1);
+    WorkingMemory memory = new WorkingMemory(x);
     ReplyBuffer found = new ReplyBuffer();
     int[] members = new int[1];
     long next =
@@ -78,6 +80,7 @@ public final class SetCommands {
             options.count(),
             (bytes, at, length) -> {
               if (options.matches(bytes, at, length)) {
+                memory.addElement(length);
                 found.bulk(bytes, at, length);
                 members[0]++;
               }

@@ -1,6 +1,7 @@
 package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
@@ -151,14 +152,21 @@ public final class SetValue extends PackableValue {
   }
 
   /** Adds all members of another set. Two large sets share their long members. */
-  void addAll(PackedLimits limits, SetValue other) {
+  void addAll(PackedLimits limits, SetValue other, WorkingMemory memory) {
     if (isPacked() || other.isPacked()) {
-      other.forEach((bytes, at, length) -> add(limits, bytes, at, length));
+      other.forEach(
+          (bytes, at, length) -> {
+            if (add(limits, bytes, at, length)) {
+              memory.addElement(length);
+            }
+          });
       return;
     }
+    int averageBytes = (int) (other.memoryBytes() / Math.max(1, other.elements()));
     other.table.forEach(
         entry -> {
           if (!locate(entry)) {
+            memory.addElement(averageBytes);
             table.putLocated(entry, other.table.attachment(entry));
           }
         });

@@ -5,8 +5,10 @@ import static io.vedette.store.type.sort.SortRequest.KEY;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.dump.DumpCommands;
 import io.vedette.store.type.list.ListValue;
@@ -36,44 +38,38 @@ public final class SortCommands {
       // Set order differs between servers, but STORE and scripts need a deterministic result.
       request.forceLexicographicSort();
     }
-    byte[][] elements = entry == null ? new byte[0][] : elements(entry, request);
+    WorkingMemory memory = new WorkingMemory(x);
+    byte[][] elements = entry == null ? new byte[0][] : elements(entry, request, memory);
     if (!request.isUnsorted()) {
       order(x, elements, request);
       int size = elements.length;
       elements = Arrays.copyOfRange(elements, request.from(size), request.until(size));
     }
     if (request.target() > 0) {
-      store(x, elements, request);
+      store(x, elements, request, memory);
     } else {
       reply(x, elements, request);
     }
   }
 
   /** Returns all elements to sort or, without sorting, the LIMIT range in the requested order. */
-  private static byte[][] elements(Object entry, SortRequest request) {
-    return switch (Entry.type(entry)) {
-      case LIST -> {
-        ListValue list = ListValue.KIND.of(entry);
-        int size = (int) list.elements();
-        yield request.isUnsorted()
-            ? list.texts(request.from(size), request.until(size), request.isDescending())
-            : list.texts(0, size, false);
-      }
-      case SET -> {
-        SetValue set = SetValue.KIND.of(entry);
-        int size = (int) set.elements();
-        yield request.isUnsorted()
-            ? members(set, request.from(size), request.until(size))
-            : members(set, 0, size);
-      }
-      case ZSET -> {
-        ZSetValue set = ZSetValue.KIND.of(entry);
-        int size = (int) set.elements();
-        yield request.isUnsorted()
-            ? set.members(request.from(size), request.until(size), request.isDescending())
-            : set.members(0, size, false);
-      }
-      default -> throw CommandError.WRONG_TYPE;
+  private static byte[][] elements(Object entry, SortRequest request, WorkingMemory memory) {
+    Value value =
+        switch (Entry.type(entry)) {
+          case LIST -> ListValue.KIND.of(entry);
+          case SET -> SetValue.KIND.of(entry);
+          case ZSET -> ZSetValue.KIND.of(entry);
+          default -> throw CommandError.WRONG_TYPE;
+        };
+    int size = (int) value.elements();
+    int from = request.isUnsorted() ? request.from(size) : 0;
+    int until = request.isUnsorted() ? request.until(size) : size;
+    boolean isReversed = request.isUnsorted() && request.isDescending();
+    memory.addElements(value, until - from);
+    return switch (value) {
+      case ListValue list -> list.texts(from, until, isReversed);
+      case ZSetValue set -> set.members(from, until, isReversed);
+      default -> members((SetValue) value, from, until);
     };
   }
 
@@ -121,7 +117,8 @@ public final class SortCommands {
     }
   }
 
-  private static void store(Execution x, byte[][] elements, SortRequest request) {
+  private static void store(
+      Execution x, byte[][] elements, SortRequest request, WorkingMemory memory) {
     List<byte[]> results = new ArrayList<>(elements.length);
     for (byte[] element : elements) {
       if (request.gets().isEmpty()) {
@@ -129,6 +126,7 @@ public final class SortCommands {
       }
       for (SortPattern get : request.gets()) {
         byte[] value = get.value(x, element);
+        memory.addElement(value == null ? 0 : value.length);
         results.add(value == null ? NOTHING : value);
       }
     }

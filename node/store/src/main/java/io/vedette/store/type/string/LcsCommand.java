@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,6 +58,7 @@ final class LcsCommand {
       throw new CommandError(
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
     }
+    new WorkingMemory(x).add(cells * Integer.BYTES);
     LcsCommand lcs = new LcsCommand(StringEntry.copy(first), StringEntry.copy(second));
     if (options.positions()) {
       lcs.replyPositions(x, options);

@@ -1,5 +1,6 @@
 package io.vedette.store.type.zset;
 
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
 import java.util.Arrays;
@@ -43,13 +44,14 @@ final class ZCombination {
   }
 
   /** The resulting elements, in no order. */
-  MemberTable result() {
+  MemberTable result(WorkingMemory memory) {
     if (operation == Operation.UNION) {
-      return union();
+      return union(memory);
     }
     MemberTable result = new MemberTable(MemberLayout.AFTER_8_BYTES);
     ScoreSource.Visitor keep =
         (score, member, offset, length) -> {
+          memory.addElement(Double.BYTES + length);
           result.put(ScoredMember.of(score, member, offset, length));
           return true;
         };
@@ -125,7 +127,7 @@ final class ZCombination {
     }
   }
 
-  private MemberTable union() {
+  private MemberTable union(WorkingMemory memory) {
     MemberTable table =
         new MemberTable(MemberLayout.AFTER_8_BYTES, inputs[inputs.length - 1].source().elements());
     for (Input input : inputs) {
@@ -136,6 +138,7 @@ final class ZCombination {
                 double score = input.weighted(merge.counted(own));
                 byte[] before = table.locate(member, offset, length);
                 if (before == null) {
+                  memory.addElement(Double.BYTES + length);
                   table.putLocated(ScoredMember.of(score, member, offset, length));
                   return true;
                 }

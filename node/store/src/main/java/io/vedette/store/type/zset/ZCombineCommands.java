@@ -5,6 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.SourceKeys;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZCombination.Operation;
 import java.util.Arrays;
@@ -28,14 +29,14 @@ final class ZCombineCommands {
 
   private static void answer(Execution x, Operation operation) {
     Request request = new Request(x, 1, operation, Request.Kind.ANSWER);
-    byte[][] elements = ScoredMember.sorted(request.combination().result());
+    byte[][] elements = ScoredMember.sorted(request.combination().result(new WorkingMemory(x)));
     ZSetCursor cursor = ZSetCursor.over(elements);
     ZRangeCommands.reply(x.reply(), cursor, elements.length, request.withScores);
   }
 
   private static void store(Execution x, Operation operation) {
     Request request = new Request(x, 2, operation, Request.Kind.STORE);
-    ZSetValue result = ZSetValue.of(request.combination().result(), x.limits());
+    ZSetValue result = ZSetValue.of(request.combination().result(new WorkingMemory(x)), x.limits());
     x.store(TARGET, result, EventClass.ZSET, x.spec().name());
     if (request.merge == ScoreMerge.COUNT && x.changes() > 0) {
       replicateResult(x, result);

@@ -6,6 +6,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.RandomSample;
 import io.vedette.store.command.ScanOptions;
+import io.vedette.store.command.WorkingMemory;
 import java.util.random.RandomGenerator;
 
 /** Implements ZSCAN and ZRANDMEMBER. */
@@ -30,6 +31,7 @@ final class ZSetIterationCommands {
       return;
     }
     ScanOptions options = ScanOptions.parse(x, CURSOR + 1);
+    WorkingMemory memory = new WorkingMemory(x);
     ReplyBuffer found = new ReplyBuffer();
     int[] elements = new int[1];
     long next =
@@ -38,6 +40,7 @@ final class ZSetIterationCommands {
             options.count(),
             (member, at, length, score) -> {
               if (options.matches(member, at, length)) {
+                memory.addElement(length);
                 found.bulk(member, at, length);
                 elements[0]++;
                 if (!options.namesOnly()) {
