@@ -16,7 +16,9 @@ public interface LuaHost {
    * Returns the live memory above which a script fails with "not enough memory". Called at most
    * once per script.
    */
-  long memoryLimitBytes();
+  default long memoryLimitBytes() {
+    return Runtime.getRuntime().maxMemory() / 4;
+  }
 
   /**
    * Returns the stack usage above which a script fails with "stack overflow". It must leave room

@@ -313,7 +313,7 @@ public final class ControlSubsystem implements Subsystem {
         restarts.onTopology(update.topology());
         SiteRole site = control.site().role();
         replication.settings().acknowledgesAll = !site.ownsStreams();
-        replication.settings().relayMayAdvance = site.isFollowing() || site == SiteRole.PROMOTING;
+        replication.settings().relayMayAdvance = site.isFollowing();
         boolean isMaster = control.role() == CopyRole.MASTER;
         control
             .shard()

@@ -81,7 +81,7 @@ final class MemoryBackpressure {
         shortSinceMs(snapshotBytes, share.beyondReserve(inputBytes), snapshotHoldSinceMs, nowMs);
     lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);
     nearLimitSinceMs =
-        !share.process().limit().isNear()
+        stream.isReplica() || !share.process().limit().isNear()
             ? NEVER
             : nearLimitSinceMs == NEVER ? nowMs : nearLimitSinceMs;
     boolean mustHold =

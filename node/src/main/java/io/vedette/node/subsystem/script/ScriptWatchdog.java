@@ -4,6 +4,7 @@ import io.vedette.lua.runtime.LuaHost;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.store.command.ClientKind;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +69,8 @@ final class ScriptWatchdog implements LuaHost {
 
   @Override
   public long memoryLimitBytes() {
-    return MemoryLedger.ofProcess().scriptBytes();
+    boolean isReplayed = run.isRunning() && run.caller().session().kind() == ClientKind.MASTER;
+    return isReplayed ? LuaHost.super.memoryLimitBytes() : MemoryLedger.ofProcess().scriptBytes();
   }
 
   @Override

@@ -104,6 +104,10 @@ class ProcessCapacityTest {
       input.tick(false);
     }
     assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.LIMIT_REACHED);
+    input.release();
+    assertThat(input.reserveCommand(MIB, MIB))
+        .as("the next command")
+        .isEqualTo(MemoryGrant.LIMIT_REACHED);
     footprintBytes = 0;
     assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.GRANTED);
   }

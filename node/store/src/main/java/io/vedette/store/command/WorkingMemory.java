@@ -46,7 +46,8 @@ public final class WorkingMemory {
     }
     nextCheckBytes = bytes + MemoryBudgets.SMALL_BYTES;
     // A replica that refused a write would diverge from its master.
-    if (x.session().kind() != ClientKind.MASTER && !MemoryLedger.ofProcess().hasHeapFor(bytes)) {
+    if (x.session().client().kind() != ClientKind.MASTER
+        && !MemoryLedger.ofProcess().hasHeapFor(bytes)) {
       throw new CommandError("OOM not enough memory to execute '" + x.spec().name() + "'");
     }
   }

@@ -33,6 +33,7 @@ class WorkingMemoryTest {
       redis.runArguments("SADD", "set", member);
       redis.runArguments("GEOADD", "places", "0", "0", member);
       redis.runArguments("SET", member, "");
+      redis.run("RPUSH repeats text text text text text text");
     }
     redis.runArguments("SET", "text", "t".repeat(11_000));
     LEDGER.add(MemoryKind.DATA, HEAP_BYTES);
@@ -57,6 +58,8 @@ class WorkingMemoryTest {
         "ZSCAN places 0 COUNT 1000000",
         "SORT set ALPHA STORE target",
         "DUMP set",
+        "ZRANGESTORE target places 0 -1",
+        "SORT repeats BY * ALPHA",
         "GEOSEARCHSTORE target places FROMLONLAT 0 0 BYRADIUS 1 km",
         "KEYS *",
         "SCAN 0 COUNT 1000000",

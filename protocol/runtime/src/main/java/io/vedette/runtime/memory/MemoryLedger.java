@@ -25,6 +25,11 @@ public final class MemoryLedger {
   private final Map<MemoryKind, ReservationPool> pools = new EnumMap<>(MemoryKind.class);
   private volatile LongPredicate fitsLimit = _ -> true;
 
+  /**
+   * The growth from which commands are refused without waiting, until such a command fits again.
+   */
+  private volatile long timedOutBytes = Long.MAX_VALUE;
+
   public MemoryLedger(MemoryBudgets budgets) {
     this.budgets = budgets;
     pools.put(MemoryKind.INPUT, new ReservationPool(budgets.inputBytes()));
@@ -86,8 +91,24 @@ public final class MemoryLedger {
   }
 
   /** Whether the process can grow by so many bytes within its memory limit. */
-  boolean fitsLimit(long bytes) {
-    return fitsLimit.test(bytes);
+  boolean checkLimit(long bytes) {
+    boolean fits = fitsLimit.test(bytes);
+    if (fits && bytes >= timedOutBytes) {
+      timedOutBytes = Long.MAX_VALUE;
+    }
+    return fits;
+  }
+
+  /**
+   * Whether growth by so many bytes may wait. Commands wait in turn, so their timeouts would add
+   * up.
+   */
+  boolean mayWaitAtLimit(long bytes) {
+    return bytes < timedOutBytes;
+  }
+
+  void onLimitTimedOut(long bytes) {
+    timedOutBytes = bytes / 2;
   }
 
   /** Estimates the input that has arrived. */

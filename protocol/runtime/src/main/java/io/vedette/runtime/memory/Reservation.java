@@ -78,14 +78,17 @@ public final class Reservation {
     }
     // Only now have the commands before this one freed their memory.
     long moreBytes = wantedBytes - checkedBytes;
-    if (moreBytes <= 0 || ledger.fitsLimit(moreBytes)) {
+    if (moreBytes <= 0 || ledger.checkLimit(moreBytes)) {
       checkedBytes = wantedBytes;
       limitTicks = NOT_AT_LIMIT;
       return MemoryGrant.GRANTED;
     }
     // The JVM returns unused heap after a second or two. The holder asks again at each tick.
     limitTicks = Math.max(0, limitTicks);
-    return limitTicks < MAX_STALLED_TICKS ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
+    if (limitTicks >= MAX_STALLED_TICKS) {
+      ledger.onLimitTimedOut(moreBytes);
+    }
+    return ledger.mayWaitAtLimit(moreBytes) ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
   }
 
   /** Takes memory only if it is within the budget. */

@@ -69,7 +69,11 @@ final class HashIterationCommands {
               || due != null && due.isExpired(field, at, length, x.keyspace().nowMs())) {
             return false;
           }
-          memory.addElements(hash, 1);
+          if (options.namesOnly()) {
+            memory.addElement(length);
+          } else {
+            memory.addElements(hash, 1);
+          }
           elements[0] += options.namesOnly() ? 1 : 2;
           return true;
         };

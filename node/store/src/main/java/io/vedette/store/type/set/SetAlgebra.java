@@ -108,10 +108,11 @@ final class SetAlgebra {
     for (SetValue set : sets) {
       members = set == null || set.isPacked() ? members : Math.max(members, set.elements());
     }
+    memory.add(members * Long.BYTES);
     SetValue all = SetValue.expecting(limits, members, true);
     for (SetValue set : sets) {
       if (set != null) {
-        all.addAll(limits, set, memory);
+        all.addAll(limits, set, memory::addElement);
       }
     }
     return all;

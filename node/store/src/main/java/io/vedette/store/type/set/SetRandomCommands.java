@@ -106,7 +106,7 @@ final class SetRandomCommands {
 
   private static SetValue rebuildSet(Execution x, SetValue set) {
     SetValue made = SetValue.expecting(x.limits(), set.elements(), false);
-    set.forEach((bytes, at, length) -> made.add(x.limits(), bytes, at, length));
+    made.addAll(x.limits(), set, _ -> {});
     return made;
   }
 

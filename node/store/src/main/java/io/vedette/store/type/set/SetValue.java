@@ -1,7 +1,6 @@
 package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
@@ -17,6 +16,7 @@ import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
 import io.vedette.store.type.table.MemberWalk;
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -152,21 +152,21 @@ public final class SetValue extends PackableValue {
   }
 
   /** Adds all members of another set. Two large sets share their long members. */
-  void addAll(PackedLimits limits, SetValue other, WorkingMemory memory) {
+  void addAll(PackedLimits limits, SetValue other, IntConsumer onCopied) {
     if (isPacked() || other.isPacked()) {
       other.forEach(
           (bytes, at, length) -> {
             if (add(limits, bytes, at, length)) {
-              memory.addElement(length);
+              onCopied.accept(length);
             }
           });
       return;
     }
-    int averageBytes = (int) (other.memoryBytes() / Math.max(1, other.elements()));
+
     other.table.forEach(
         entry -> {
           if (!locate(entry)) {
-            memory.addElement(averageBytes);
+            onCopied.accept(entry.length);
             table.putLocated(entry, other.table.attachment(entry));
           }
         });

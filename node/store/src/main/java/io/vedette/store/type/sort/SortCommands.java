@@ -41,7 +41,7 @@ public final class SortCommands {
     WorkingMemory memory = new WorkingMemory(x);
     byte[][] elements = entry == null ? new byte[0][] : elements(entry, request, memory);
     if (!request.isUnsorted()) {
-      order(x, elements, request);
+      order(x, elements, request, memory);
       int size = elements.length;
       elements = Arrays.copyOfRange(elements, request.from(size), request.until(size));
     }
@@ -86,7 +86,8 @@ public final class SortCommands {
     return members.toArray(byte[][]::new);
   }
 
-  private static void order(Execution x, byte[][] elements, SortRequest request) {
+  private static void order(
+      Execution x, byte[][] elements, SortRequest request, WorkingMemory memory) {
     SortPattern by = request.by();
     UnaryOperator<byte[]> weights =
         by == null ? element -> element : element -> by.value(x, element);
@@ -95,8 +96,14 @@ public final class SortCommands {
     } else if (by == null) {
       SortOrder.byText(elements, request.isDescending());
     } else {
-      SortOrder.byText(elements, weights, request.isDescending());
+      SortOrder.byText(
+          elements, element -> count(weights.apply(element), memory), request.isDescending());
     }
+  }
+
+  private static byte[] count(byte[] kept, WorkingMemory memory) {
+    memory.addElement(kept == null ? 0 : kept.length);
+    return kept;
   }
 
   private static void reply(Execution x, byte[][] elements, SortRequest request) {
@@ -126,8 +133,7 @@ public final class SortCommands {
       }
       for (SortPattern get : request.gets()) {
         byte[] value = get.value(x, element);
-        memory.addElement(value == null ? 0 : value.length);
-        results.add(value == null ? NOTHING : value);
+        results.add(count(value == null ? NOTHING : value, memory));
       }
     }
     ListValue list = ListValue.of(x.limits(), results);

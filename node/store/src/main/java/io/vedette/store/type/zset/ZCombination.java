@@ -128,8 +128,9 @@ final class ZCombination {
   }
 
   private MemberTable union(WorkingMemory memory) {
-    MemberTable table =
-        new MemberTable(MemberLayout.AFTER_8_BYTES, inputs[inputs.length - 1].source().elements());
+    long members = inputs[inputs.length - 1].source().elements();
+    memory.add(members * Long.BYTES);
+    MemberTable table = new MemberTable(MemberLayout.AFTER_8_BYTES, members);
     for (Input input : inputs) {
       input
           .source()

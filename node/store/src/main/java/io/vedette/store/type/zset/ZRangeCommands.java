@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 
 /** Implements ZRANGE and its variants, including ZRANGESTORE. */
@@ -150,6 +151,7 @@ final class ZRangeCommands {
     ZSetValue result = new ZSetValue();
     if (source != null) {
       RankRange ranks = request.in(source);
+      new WorkingMemory(x).addElements(source, ranks.size());
       // As in Redis, only rank ranges are presized. Otherwise the result starts packed, which loses
       // the sign of zero.
       if (request.by == By.RANK && ranks.size() > x.limits().zsetMaxListpackEntries) {
