@@ -235,7 +235,7 @@ public enum Transport {
     }
   }
 
-  /** Returns a bootstrap for a TCP listener whose connections use {@code TCP_NODELAY}. */
+  /** Returns a bootstrap for a TCP listener. Netty sets {@code TCP_NODELAY} on its connections. */
   public ServerBootstrap listener(EventLoopGroup loops) {
     ServerBootstrap listener =
         new ServerBootstrap()
@@ -243,8 +243,7 @@ public enum Transport {
             .channelFactory(
                 FaultPoints.network()
                     .accepting(new ReflectiveChannelFactory<>(channels.get().server())))
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true);
+            .option(ChannelOption.SO_REUSEADDR, true);
     if (this == IO_URING) {
       ReceiveRing.options().forEach(listener::childOption);
     }

@@ -59,10 +59,10 @@ public final class ShardPort {
     this.loop = loop;
     this.shard = shard;
     this.backlog = backlog;
-    ServerBootstrap bootstrap =
-        accepting(
-            transport.listener(loop),
+    KeepAliveScheduler keepAlive =
+        new KeepAliveScheduler(
             connection -> transport.keepAlive(connection, settings.keepAliveSeconds));
+    ServerBootstrap bootstrap = accepting(transport.listener(loop), keepAlive::add);
     this.sockets = new ListeningSockets(bootstrap);
     this.tlsSockets = new ListeningSockets(bootstrap);
   }
