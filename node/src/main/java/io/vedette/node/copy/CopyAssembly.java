@@ -298,6 +298,11 @@ public final class CopyAssembly {
               internal,
               cutHolds,
               adapters.peers().orElseGet(this::peerConnector),
+              peer ->
+                  control
+                          .downReports()
+                          .count(peer.name(), peer.master(), copy.clock().monotonicMs())
+                      == 0,
               () -> control.control().role() == CopyRole.MASTER);
       add(new ExactlyOnceSubsystem(copy, internal));
       add(new SiteSubsystem(copy, control.control(), replication));

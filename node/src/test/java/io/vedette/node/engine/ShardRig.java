@@ -230,6 +230,7 @@ public final class ShardRig {
               internal,
               new CutHolds(),
               peers,
+              _ -> false,
               () -> true);
       parts.add(transactions);
       exactlyOnce = new ExactlyOnceSubsystem(copy, internal);

@@ -165,6 +165,9 @@ final class ScriptCalls {
     }
     if (run.host != null) {
       logReply(reply.toByteArray());
+      if (spec.name().equals("time")) {
+        run.host.onTimeRead();
+      }
     }
     return toLua(reply.bytes(), raises);
   }

@@ -39,6 +39,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
@@ -47,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Connects cross-shard transactions (two-phase commit) to a shard copy. Commands, messages and
@@ -103,6 +105,7 @@ public final class TransactionSubsystem implements Subsystem {
   /**
    * Creates the subsystem.
    *
+   * @param isMasterUp whether the sentinels consider the master of a shard alive
    * @param isAppointed whether the sentinels have made this copy the master
    */
   public TransactionSubsystem(
@@ -115,6 +118,7 @@ public final class TransactionSubsystem implements Subsystem {
       InternalCommands commands,
       CutHolds cuts,
       PeerConnector connector,
+      Predicate<Shard> isMasterUp,
       BooleanSupplier isAppointed) {
     this.copy = copy;
     this.isAppointed = isAppointed;
@@ -122,6 +126,8 @@ public final class TransactionSubsystem implements Subsystem {
         new PeerLinks(
             shard,
             connector,
+            // Without a lease, this copy may be cut off from the sentinels and their reports.
+            peer -> copy.state().mayAcknowledge() && isMasterUp.test(peer),
             () -> login(replication),
             copy.clock()::monotonicMs,
             this::schedule,

@@ -28,6 +28,18 @@ class RemoteCallsTest {
     return "EVAL " + script.replaceAll("\\bcall\\(", "redis.call(").replace(' ', '\t') + " 2 b c";
   }
 
+  /** The rig has no process commands. This TIME returns only the seconds. */
+  private void registerTime() {
+    for (ShardRig shard : rig.shards) {
+      shard.commands.register(
+          "time",
+          x -> {
+            x.reply().array(1);
+            x.reply().bulkLong(shard.nowMs / 1_000);
+          });
+    }
+  }
+
   private long runs() {
 
     return rig.shards.getFirst().stats.calls(CommandTable.standard().find("echo"));
@@ -279,5 +291,56 @@ class RemoteCallsTest {
     rig.proxies.getFirst().advance(11_000);
     rig.deaf.clear();
     assertThat(replyOf(client)).isEqualTo("$-1|:1");
+  }
+
+  @Test
+  void aShortLoopOverListedIdsFetchesItsKeysTogether() {
+    fill(0, "for i=10,19 do redis.call('zadd','b',1,i) end");
+    fill(2, "for i=10,19 do redis.call('hset','{a}'..i,'queue',i%2) end");
+    String script =
+        "local ids,n=call('zscan','b',0)[2],0 for i=1,#ids,2 do local k='{a}'..ids[i]"
+            + " if call('hget',k,'queue')=='1' then n=n+call('del',k) end end return n";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo(":5");
+    assertThat(rig.peerRequests).isLessThanOrEqualTo(3);
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":6");
+  }
+
+  @Test
+  void timeIsNotBehindAValueThatTheScriptReads() {
+    registerTime();
+    rig.deaf.add(2);
+    client.send(
+        eval(
+            "local now=call('time')[1] call('incr','b') call('incr','c') call('incr','{a}runs')"
+                + " return now-call('get','a')"));
+    rig.settle();
+    rig.shards.forEach(shard -> shard.nowMs += 1_000);
+    fill(2, "redis.call('set','a',redis.call('time')[1])");
+    rig.deaf.clear();
+
+    assertThat(replyOf(client)).matches(":[01]");
+    assertThat(rig.call(client, "MGET b c {a}runs")).isEqualTo("*3|$1|1|$1|1|$1|1");
+  }
+
+  @Test
+  void aScriptThatReadsTheTimeAndRandomKeysFinishes() {
+    registerTime();
+    fill(2, "for i=1,2000 do redis.call('set','{a}'..i,'payload') redis.call('sadd','a',i) end");
+
+    assertThat(rig.call(client, eval("call('time') return call('getdel','{a}'..call('spop','a'))")))
+        .isEqualTo("$7|payload");
+    assertThat(rig.call(client, "SCARD a", "DBSIZE")).isEqualTo(":1999|:2000");
+  }
+
+  @Test
+  void scriptKillSparesAScriptThatOnlyWaits() {
+    rig.deaf.add(2);
+    client.send(eval("return call('incr','a')"));
+    rig.settle();
+
+    assertThat(rig.ask(0, "SCRIPT", "KILL")).startsWith("-NOTBUSY");
+    rig.deaf.clear();
+    assertThat(replyOf(client)).isEqualTo(":1");
   }
 }

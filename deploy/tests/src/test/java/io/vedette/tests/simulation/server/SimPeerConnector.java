@@ -6,6 +6,8 @@ import io.vedette.tests.simulation.world.SimSocket;
 
 /** Carries a master's transaction messages to the RESP ports of other masters. */
 final class SimPeerConnector implements PeerConnector {
+  private static final long ACK_TIMEOUT_US = 2_000_000;
+
   private final SimCopy copy;
 
   SimPeerConnector(SimCopy copy) {
@@ -30,6 +32,17 @@ final class SimPeerConnector implements PeerConnector {
     @Override
     public void send(byte[] bytes) {
       socket.send(bytes);
+      // Like DeadPeerDetector, close a connection whose segments stay unacknowledged.
+      if (socket.isCutOff()) {
+        copy.node()
+            .schedule(
+                ACK_TIMEOUT_US,
+                () -> {
+                  if (socket.isCutOff()) {
+                    close();
+                  }
+                });
+      }
     }
 
     @Override

@@ -91,6 +91,11 @@ public final class SimSocket {
     return peer.owner;
   }
 
+  /** Whether the peer's kernel cannot acknowledge a segment now. */
+  public boolean isCutOff() {
+    return network.isBlocked(route) || network.isBlocked(peer.route) || !peer.owner.hasPower();
+  }
+
   /** Identifies the connection within the simulation. */
   public int number() {
     return number;

@@ -35,6 +35,7 @@ public final class CommitDelivery {
     private final long resendAfterMs;
 
     private boolean isDurable;
+    private boolean isSent;
     private long resendAtMs;
 
     Delivery(CommitRecord record, Map<String, byte[]> operations, ConfirmPolicy policy) {
@@ -96,8 +97,13 @@ public final class CommitDelivery {
     }
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
     delivery.pending.forEach(
-        (shard, operations) ->
-            context.send(shard, new Commit(delivery.id, true, delivery.policy, operations)));
+        (shard, operations) -> {
+          // A busy shard still has the record in its socket.
+          if (!delivery.isSent || !context.peers.isBusy(shard)) {
+            context.send(shard, new Commit(delivery.id, true, delivery.policy, operations));
+          }
+        });
+    delivery.isSent = true;
   }
 
   void onAcknowledged(String participant, String id) {

@@ -112,6 +112,10 @@ public final class RunningTransactions {
     x.reply().simple(ProxyCommands.WAITING);
   }
 
+  void startTogether(List<Member> members) {
+    batcher.restart(members);
+  }
+
   void startAlone(Member member) {
     start(List.of(member), () -> {});
   }

@@ -2,16 +2,27 @@ package io.vedette.node.subsystem.transaction.coordinator;
 
 import io.vedette.node.subsystem.transaction.common.ProxyResults;
 import io.vedette.node.subsystem.transaction.common.TransactionContext;
+import io.vedette.node.subsystem.transaction.execution.Branches;
 import io.vedette.node.subsystem.transaction.execution.ClientCall;
 import io.vedette.node.subsystem.transaction.execution.TransactionSteps;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.store.reply.NumberedCommands.Deferred;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The clients' transactions that share one two-phase commit. Their steps run one after the other,
@@ -19,7 +30,25 @@ import java.util.List;
  */
 final class TransactionBatch {
   /** The transaction of one client. */
-  record Member(ClientCall call, TransactionSteps steps) {}
+  record Member(ClientCall call, TransactionSteps steps) {
+    /** Returns the declared keys. */
+    Set<String> keys() {
+      Set<String> keys = new HashSet<>();
+      steps.all().forEach(step -> keys.addAll(step.keys()));
+      return keys;
+    }
+
+    /** Returns the shards of the declared keys. */
+    Set<String> shards() {
+      Set<String> shards = new TreeSet<>();
+      steps.all().forEach(step -> step.keys().forEach(key -> shards.add(steps.ownerOf(key))));
+      return shards;
+    }
+
+    int bytes() {
+      return call.request().commands().length;
+    }
+  }
 
   /**
    * What an attempt of the batch has produced.
@@ -60,6 +89,38 @@ final class TransactionBatch {
 
   boolean isShared() {
     return members.size() > 1;
+  }
+
+  /**
+   * Groups the members by their most used key. The members of a group would wait for each other
+   * even if they ran alone.
+   */
+  Collection<List<Member>> byHottestKey() {
+    if (!isShared()) {
+      return List.of(members);
+    }
+    Map<String, Integer> uses = new HashMap<>();
+    members.forEach(member -> member.keys().forEach(key -> uses.merge(key, 1, Integer::sum)));
+    Comparator<String> byUses =
+        Comparator.<String>comparingInt(uses::get).thenComparing(Comparator.naturalOrder());
+    Map<String, List<Member>> groups = new LinkedHashMap<>();
+    for (Member member : members) {
+      groups
+          .computeIfAbsent(Collections.max(member.keys(), byUses), _ -> new ArrayList<>())
+          .add(member);
+    }
+    return groups.values();
+  }
+
+  /**
+   * Whether a failure is a temporary one of the shards that every member needs. The proxy then
+   * retries the members, and they form a batch again.
+   */
+  boolean concernsAllMembers(Failure failure, Branches branches) {
+    Set<String> shards = members.getFirst().shards();
+    return failure instanceof Failure.Rejected(Refusal refusal)
+        && refusal.is(ErrorCode.TRYAGAIN)
+        && !branches.any(branch -> !shards.contains(branch.shard));
   }
 
   /** Returns the first member's call. The others have the same connection, protocol and policy. */

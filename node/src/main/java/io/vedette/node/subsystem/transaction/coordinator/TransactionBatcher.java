@@ -17,13 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Groups small writing transactions on the same shards into batches. While the batches in a window
+ * Groups writing transactions on the same shards into batches. While the batches in a window
  * acquire their locks, the next one fills, so an idle shard adds no delay and a busy one commits
  * many transactions at once.
  *
@@ -38,10 +37,13 @@ final class TransactionBatcher {
   private static final int MAX_WINDOW = 32;
 
   /**
-   * The size limit of one batched transaction, which keeps the commands of a batch within {@link
-   * MemoryReservation#FREE_BYTES}.
+   * The limit on the total size of a batch's commands, within which they need no memory
+   * reservation.
    */
-  private static final long MAX_MEMBER_BYTES = MemoryReservation.FREE_BYTES / MAX_MEMBERS;
+  private static final long MAX_BYTES = MemoryReservation.FREE_BYTES;
+
+  /** The longest time for which a transaction waits for earlier batches on its keys. */
+  private static final int MAX_WAIT_TICKS = 10;
 
   /** What the members of a batch have in common. */
   private record Group(
@@ -60,6 +62,10 @@ final class TransactionBatcher {
     /** The keys of each batch that has not reached its decision. */
     private final Map<List<Member>, Set<String>> undecided = new IdentityHashMap<>();
 
+    /** The undecided batches that have started since the last tick. Only they fill the window. */
+    private final Set<List<Member>> recent = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private int waitedTicks;
     private boolean isPosted;
   }
 
@@ -81,40 +87,47 @@ final class TransactionBatcher {
 
   /** Queues a transaction; returns false if it must run alone. */
   boolean tryAdd(Member member) {
-    ClientCall call = member.call();
-    TransactionRequest request = call.request();
+    TransactionRequest request = member.call().request();
     TransactionSteps steps = member.steps();
     if (!request.watchedKeys().isEmpty()
         || !request.undeclaredKeys().isEmpty()
-        || request.commands().length > MAX_MEMBER_BYTES
+        || member.bytes() > MAX_BYTES
         || !steps.isWrite()
         || steps.needsAllShards()) {
       return false;
     }
-    Set<String> shards = new TreeSet<>();
-    steps.all().forEach(step -> step.keys().forEach(key -> shards.add(steps.ownerOf(key))));
-
-    if (shards.size() < 2) {
+    Group group = groupOf(member);
+    if (group.shards.size() < 2) {
       return false;
     }
-    Account actor = steps.actor();
-    String user = actor == null ? "" : actor.user().name() + " " + actor.user().rights();
-    Group group =
-        new Group(
-            call.proxy(),
-            call.number() == null ? null : call.number().source(),
-            request.mayAnswerEarly(),
-            call.protocol(),
-            call.policy(),
-            user,
-            steps.topology().handovers(),
-            shards);
     Queue queue = queues.computeIfAbsent(group, _ -> new Queue());
     queue.waiting.add(member);
-    if (queue.undecided.size() < window()) {
+    if (queue.recent.size() < window()) {
       postStart(group, queue);
     }
     return true;
+  }
+
+  /** Starts some members of an aborted batch as a batch of their own. */
+  void restart(List<Member> members) {
+    Group group = groupOf(members.getFirst());
+    startBatch(group, queues.computeIfAbsent(group, _ -> new Queue()), members);
+  }
+
+  private static Group groupOf(Member member) {
+    ClientCall call = member.call();
+    TransactionSteps steps = member.steps();
+    Account actor = steps.actor();
+    String user = actor == null ? "" : actor.user().name() + " " + actor.user().rights();
+    return new Group(
+        call.proxy(),
+        call.number() == null ? null : call.number().source(),
+        call.request().mayAnswerEarly(),
+        call.protocol(),
+        call.policy(),
+        user,
+        steps.topology().handovers(),
+        member.shards());
   }
 
   private long window() {
@@ -132,32 +145,52 @@ final class TransactionBatcher {
     queue.isPosted = false;
     List<Member> ready = new ArrayList<>();
     List<Member> later = new ArrayList<>();
-    // Transactions on a hot key would only wait for each other's locks. They do better in one
-    // batch.
-    queue.waiting.forEach(member -> (isIndependent(member, queue) ? ready : later).add(member));
+    // Transactions on a hot key do better in one batch than in the lock queue. But only that queue
+    // is fair and has a timeout, so they do start: the later, the more batches are in it already.
+    boolean isOverdue = queue.waitedTicks >= Math.min(MAX_WAIT_TICKS, queue.undecided.size());
+    queue.waiting.forEach(
+        member -> (isOverdue || isIndependent(member, queue) ? ready : later).add(member));
     queue.waiting = later;
-    for (int from = 0; from < ready.size(); from += MAX_MEMBERS) {
-      List<Member> members =
-          List.copyOf(ready.subList(from, Math.min(ready.size(), from + MAX_MEMBERS)));
-      queue.undecided.put(members, keysOf(members));
-      start.accept(
-          members,
-          () -> {
-            if (queue.undecided.remove(members) != null) {
-              postStart(group, queue);
-            }
-          });
+    if (later.isEmpty()) {
+      queue.waitedTicks = 0;
+    }
+    for (int from = 0; from < ready.size(); ) {
+      int end = endOfBatch(ready, from);
+      startBatch(group, queue, List.copyOf(ready.subList(from, end)));
+      from = end;
     }
     if (queue.waiting.isEmpty() && queue.undecided.isEmpty()) {
       queues.remove(group, queue);
     }
   }
 
-  private static boolean isIndependent(Member member, Queue queue) {
-    if (queue.undecided.isEmpty()) {
-      return true;
+  private static int endOfBatch(List<Member> members, int from) {
+    int limit = Math.min(members.size(), from + MAX_MEMBERS);
+    long bytes = 0;
+    for (int i = from; i < limit; i++) {
+      bytes += members.get(i).bytes();
+      if (bytes > MAX_BYTES) {
+        return i;
+      }
     }
-    Set<String> keys = keysOf(List.of(member));
+    return limit;
+  }
+
+  private void startBatch(Group group, Queue queue, List<Member> members) {
+    queue.undecided.put(members, keysOf(members));
+    queue.recent.add(members);
+    start.accept(
+        members,
+        () -> {
+          if (queue.undecided.remove(members) != null) {
+            queue.recent.remove(members);
+            postStart(group, queue);
+          }
+        });
+  }
+
+  private static boolean isIndependent(Member member, Queue queue) {
+    Set<String> keys = member.keys();
     return queue.undecided.values().stream().allMatch(other -> Collections.disjoint(other, keys));
   }
 
@@ -167,11 +200,12 @@ final class TransactionBatcher {
     return keys;
   }
 
-  /** Starts all waiting transactions, so that one locked key does not hold up the others. */
+  /** Reopens the window, so that one locked key does not hold up the others. */
   void tick() {
     queues.forEach(
         (group, queue) -> {
-          queue.undecided.clear();
+          queue.recent.clear();
+          queue.waitedTicks++;
           postStart(group, queue);
         });
   }

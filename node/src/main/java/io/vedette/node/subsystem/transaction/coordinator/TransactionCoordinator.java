@@ -51,8 +51,8 @@ import java.util.Comparator;
  * COMMITTING --timeout, demotion--&gt; DONE                             the client gets UNKNOWN
  * </pre>
  *
- * <p>A shared {@link TransactionBatch} that fails is aborted, and its members start again alone, so
- * that no client gets the error of another.
+ * <p>If a shared {@link TransactionBatch} fails for a reason that may concern only some members,
+ * they start again alone, so that no client gets the error of another.
  *
  * <p>From COMMITTING on, the outcome is fixed by the commit record, which {@link CommitDelivery}
  * delivers independently of this object. Confined to the shard's thread.
@@ -68,7 +68,9 @@ final class TransactionCoordinator {
    */
   private static final int MAX_WHOLE_SHARD_ATTEMPTS = 3;
 
-  /** How long the members of a batch wait for a lock that only some of them may need. */
+  /**
+   * How long the members of a batch without a common key wait for a lock that only some may need.
+   */
   private static final long BATCH_TIMEOUT_MS = 300;
 
   /**
@@ -76,9 +78,6 @@ final class TransactionCoordinator {
    * by one and would wait for each value.
    */
   private static final int MAX_BATCH_STUBS = 8;
-
-  /** SCRIPT KILL spares a younger script, which is probably only waiting for another shard. */
-  private static final long MIN_KILLED_AGE_MS = 100;
 
   private enum State implements ProtocolState<State> {
     NEW,
@@ -112,8 +111,9 @@ final class TransactionCoordinator {
   private final TransactionSteps steps;
   private final MemoryReservation memory;
   private final long timestamp;
+  private final StepTimer timer = new StepTimer();
   private State state = State.NEW;
-  private long progressAtMs;
+
   private int timeouts;
 
   // The current attempt.
@@ -143,6 +143,10 @@ final class TransactionCoordinator {
   }
 
   void on(TransactionEvent event) {
+    if (event instanceof Tick) {
+      timer.tick(
+          context.nowMs(), state.compareTo(State.COMMITTING) < 0 && branches.probeParticipants());
+    }
     try {
       switch (state) {
         case NEW -> beginAttempt();
@@ -159,7 +163,7 @@ final class TransactionCoordinator {
   /** The only method that changes the state. */
   private void transitionTo(State next) {
     state = state.transitionTo(next);
-    progressAtMs = context.nowMs();
+    timer.restart(context.nowMs());
     if (next.compareTo(State.PREPARING) > 0) {
       lockingEnded.run();
     }
@@ -223,7 +227,7 @@ final class TransactionCoordinator {
       case Blocked _ when branch != null -> branch.isBlocked = !branch.isIdle();
       case Voted vote when branch != null -> branch.onVoted(vote.sequence());
       case Response response when branch != null -> {
-        progressAtMs = context.nowMs();
+        timer.restart(context.nowMs());
         branch.onResponse(response);
         execution.checkDeferredReplies();
       }
@@ -277,7 +281,7 @@ final class TransactionCoordinator {
   private void resume() {
     commit.checkAdmission(false);
     TransactionFiber.Status status = execution.fiber().run();
-    progressAtMs = context.nowMs();
+    timer.restart(context.nowMs());
     if (status == TransactionFiber.Status.FINISHED) {
       transitionTo(State.PREPARING);
       prepare();
@@ -336,7 +340,7 @@ final class TransactionCoordinator {
       // The script is running, or the commit waits for a backup cut, which has its own timeout.
       return;
     }
-    long waitedMs = context.nowMs() - progressAtMs;
+    long waitedMs = timer.waitedMs();
     // A command that takes long, such as KEYS, is no reason to release the locks early.
     boolean isStalled = state == State.LOCKING || late.isBlocked || late.isIdle();
     if (isStalled && branches.any(Branch::isWholeShard) && waitedMs >= WHOLE_SHARD_TIMEOUT_MS) {
@@ -345,27 +349,22 @@ final class TransactionCoordinator {
               ? new Failure.Restart()
               : new Failure.Rejected(TransactionErrors.shardLockTimeout(late.shard)));
     }
-    boolean blocksBatch = batch.isShared() && (state == State.LOCKING || late.isBlocked);
-    if (waitedMs >= (blocksBatch ? BATCH_TIMEOUT_MS : timeoutMs())) {
+    if (late.isBlocked && waitedMs >= BATCH_TIMEOUT_MS && batch.byHottestKey().size() > 1) {
+      abort();
+      batch.byHottestKey().forEach(coordinator::startTogether);
+    } else if (isOverdue()) {
       throw new TransactionAbort(TransactionErrors.lockTimeout(late.shard));
     }
   }
 
-  private long timeoutMs() {
-    long bytes = Math.max(memory.coveredBytes(), execution.remoteValues().largestBytes());
-    return context.stepTimeoutMs() + bytes / PeerLinks.MIN_BYTES_PER_MS;
-  }
-
   private boolean isOverdue() {
-    return context.nowMs() - progressAtMs >= timeoutMs();
+    long bytes = Math.max(memory.coveredBytes(), execution.remoteValues().largestBytes());
+    return timer.hasExceeded(context.stepTimeoutMs() + bytes / PeerLinks.MIN_BYTES_PER_MS);
   }
 
   /** Stops the script or function that this transaction has been running for a while. */
   boolean tryKill(boolean isEval) {
-    TransactionCommand script =
-        state == State.EXECUTING
-            ? execution.scriptRunningSince(context.nowMs() - MIN_KILLED_AGE_MS)
-            : null;
+    TransactionCommand script = state == State.EXECUTING ? execution.longRunningScript() : null;
     if (script == null || script.spec().name().startsWith("eval") != isEval) {
       return false;
     }
@@ -443,18 +442,21 @@ final class TransactionCoordinator {
       endAttempt();
       transitionTo(State.NEW);
       on(new Start());
-    } else if (batch.isShared()) {
+    } else if (batch.isShared() && !batch.concernsAllMembers(failure, branches)) {
       split();
     } else {
-      branches.all().forEach(Branch::release);
-      finish();
+      abort();
       batch.fail(commit.outcome(), failure);
     }
   }
 
-  private void split() {
+  private void abort() {
     branches.all().forEach(Branch::release);
     finish();
+  }
+
+  private void split() {
+    abort();
     batch.members().forEach(coordinator::startAlone);
   }
 

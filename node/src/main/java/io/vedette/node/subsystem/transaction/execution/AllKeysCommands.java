@@ -2,7 +2,9 @@ package io.vedette.node.subsystem.transaction.execution;
 
 import io.vedette.node.subsystem.transaction.isolation.KeyPatterns;
 import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
+import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.node.subsystem.transaction.workspace.ScanPage;
+import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Shard;
@@ -19,12 +21,26 @@ import java.util.random.RandomGenerator;
  * a command reads is locked as a whole until the transaction ends.
  */
 final class AllKeysCommands {
+  /** The number of pages that a script gets with exactly its own COUNT. */
+  private static final int EXACT_PAGES = 8;
+
+  private static final int DEFAULT_COUNT = 10;
+  private static final int COUNT_GROWTH_PER_PAGE = 8;
+
+  /** Far below the 8,000 values that a script can pass to {@code unpack}. */
+  private static final int MAX_GROWN_COUNT = 1_000;
+
   private final CommandDispatcher dispatcher;
   private final RandomGenerator random;
+  private long scannedPages;
 
   AllKeysCommands(CommandDispatcher dispatcher, RandomGenerator random) {
     this.dispatcher = dispatcher;
     this.random = random;
+  }
+
+  void beginStep() {
+    scannedPages = 0;
   }
 
   PendingReply submit(TransactionCommand command) {
@@ -89,6 +105,13 @@ final class AllKeysCommands {
     }
     List<byte[]> words = new ArrayList<>(command.call().words());
     words.set(1, RespArrayBuilder.bytes(Long.toUnsignedString(inShard)));
+    // COUNT is a hint. A script that keeps scanning gets larger pages, and so needs fewer round
+    // trips.
+    long count = Math.min(MAX_GROWN_COUNT, (++scannedPages - EXACT_PAGES) * COUNT_GROWTH_PER_PAGE);
+    if (words.size() % 2 == 0 && count > countOf(command.call())) {
+      words.add(RespArrayBuilder.bytes("COUNT"));
+      words.add(RespArrayBuilder.bytes(Long.toString(count)));
+    }
     PendingReply reply =
         submitTo(
             topology.shards().get(index).name(),
@@ -105,5 +128,17 @@ final class AllKeysCommands {
     out.bulkLong(ClusterCursor.next(index, page.cursor(), end, counter));
     out.raw(page.keys());
     return PendingReply.of(out.toByteArray());
+  }
+
+  /** Returns the COUNT of a SCAN. The shard reports an invalid one. */
+  private static long countOf(Call scan) {
+    long count = DEFAULT_COUNT;
+    for (int i = 2; i + 1 < scan.words().size(); i += 2) {
+      byte[] value = scan.words().get(i + 1);
+      if (scan.text(i).equalsIgnoreCase("COUNT") && Decimal.isLong(value, 0, value.length)) {
+        count = Decimal.parse(value, 0, value.length);
+      }
+    }
+    return count;
   }
 }

@@ -7,8 +7,10 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.transaction.LockScope;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The part of a transaction's attempt that concerns one shard, as its coordinator sees it. */
@@ -23,8 +25,12 @@ public abstract sealed class Branch permits OwnBranch, RemoteBranch {
   public final String shard;
   final boolean isExclusive;
 
-  /** The keys that the shard has locked, or is about to. */
-  private final Set<String> keys = new LinkedHashSet<>();
+  /** The keys that the shard has locked, or is about to, each with its position in that order. */
+  private final Map<String, Integer> keys = new LinkedHashMap<>();
+
+  // The locks that were held at the last mark.
+  private int markedKeyCount;
+  private boolean isWholeShardMarked;
 
   private Set<String> unrequestedKeys = new LinkedHashSet<>();
   private boolean isWholeShard;
@@ -57,7 +63,7 @@ public abstract sealed class Branch permits OwnBranch, RemoteBranch {
   public abstract void release();
 
   void lock(String key) {
-    if (!isWholeShard && keys.add(key)) {
+    if (!isWholeShard && keys.putIfAbsent(key, keys.size()) == null) {
       unrequestedKeys.add(key);
     }
   }
@@ -68,7 +74,32 @@ public abstract sealed class Branch permits OwnBranch, RemoteBranch {
   }
 
   Set<String> keys() {
-    return keys;
+    return keys.keySet();
+  }
+
+  /**
+   * Remembers the locks that are held now. The previous mark stays if some may not be granted yet.
+   */
+  void markHeldLocks() {
+    if (isIdle()) {
+      markedKeyCount = keys.size();
+      isWholeShardMarked = isWholeShard;
+    }
+  }
+
+  boolean wasLockedAtMark(String key) {
+    return isWholeShardMarked || keys.getOrDefault(key, markedKeyCount) < markedKeyCount;
+  }
+
+  boolean hasLockedSinceMark() {
+    return !isWholeShardMarked && (isWholeShard || keys.size() > markedKeyCount);
+  }
+
+  /** Drops the effects of all commands, and keeps the locks. The branch must be idle. */
+  void rollBack() {
+    operations.clear();
+    operationBytes = 0;
+    needsMemory = false;
   }
 
   public boolean isWholeShard() {

@@ -116,6 +116,24 @@ public final class Branches {
     return false;
   }
 
+  /** Requests a heartbeat from each participant, and returns whether one of them is busy. */
+  public boolean probeParticipants() {
+    remote.keySet().forEach(context.peers::probe);
+    return remote.keySet().stream().anyMatch(context.peers::isBusy);
+  }
+
+  void markHeldLocks() {
+    all.values().forEach(Branch::markHeldLocks);
+  }
+
+  /** Drops the effects of all commands, and keeps the locks. All branches must be idle. */
+  void rollBack() {
+    all.values().forEach(Branch::rollBack);
+    commandBytes = 0;
+    effectBytes = 0;
+    hasChanges = false;
+  }
+
   /** Reserves memory for a command that waits to be sent to a participant. */
   void countCommand(RemoteBranch branch, TransactionCommand command, long inputBytes) {
     long bytes = Branch.weigh(command.call().argumentBytes(), command.spec()) + inputBytes;

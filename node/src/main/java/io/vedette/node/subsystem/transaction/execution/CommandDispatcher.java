@@ -178,6 +178,19 @@ final class CommandDispatcher {
     return reply;
   }
 
+  /** Queues a command with one key before the script issues it, if that saves a round trip. */
+  boolean tryPredict(TransactionCommand command) {
+    String key = command.keys().getFirst();
+    if (!values.hasCopy(command.inDatabase(key))
+        && command.call().argumentBytes() <= RemoteValues.MAX_COPIED_BYTES
+        && branches.of(steps.ownerOf(key)) instanceof RemoteBranch branch) {
+      values.evict(key);
+      predictions.add(branch, command);
+      return true;
+    }
+    return false;
+  }
+
   private static Executed requireKeys(Executed result) {
     if (!result.missing().isEmpty()) {
       throw new TransactionAbort(Failure.retry("slots are moving"));
@@ -203,6 +216,19 @@ final class CommandDispatcher {
   private void rebuild(RemoteBranch branch) {
     fiber.await(branch::isIdle);
     branch.reset();
+  }
+
+  void beginStep() {
+    allKeys.beginStep();
+  }
+
+  /** Undoes all commands, and keeps the locks. */
+  void rollBack() {
+    awaitAll();
+    branches.participants().forEach(predictions::discard);
+    values.evictAll();
+    workspace.clear();
+    branches.rollBack();
   }
 
   void awaitOwnLock() {

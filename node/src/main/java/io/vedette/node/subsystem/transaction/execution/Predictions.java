@@ -38,6 +38,7 @@ final class Predictions {
 
   private final Map<String, ArrayDeque<Prediction>> byKey = new HashMap<>();
   private int usedCount;
+  private boolean hasDiscardedEffects;
 
   /** Returns the keys that have predictions. */
   Set<String> keys() {
@@ -82,7 +83,9 @@ final class Predictions {
    */
   boolean discard(String key) {
     ArrayDeque<Prediction> queue = byKey.isEmpty() ? null : byKey.remove(key);
-    return queue != null && queue.stream().anyMatch(Prediction::hasEffects);
+    boolean hasEffects = queue != null && queue.stream().anyMatch(Prediction::hasEffects);
+    hasDiscardedEffects |= hasEffects;
+    return hasEffects;
   }
 
   /** Like {@link #discard(String)}, for all keys of a participant. */
@@ -94,6 +97,11 @@ final class Predictions {
       }
     }
     return hasEffects;
+  }
+
+  /** Whether a predicted write has been wrong. */
+  boolean hasDiscardedEffects() {
+    return hasDiscardedEffects;
   }
 
   /** Returns how many predictions were right so far. */

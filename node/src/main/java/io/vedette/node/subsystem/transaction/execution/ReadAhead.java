@@ -68,13 +68,7 @@ final class ReadAhead {
 
   private boolean add(TransactionCommand command, Set<String> skipped) {
     if (command.keys().size() == 1 && !command.spec().hasUndeclaredKeys()) {
-      String key = command.keys().getFirst();
-      if (!skipped.contains(key)
-          && !dispatcher.values.hasCopy(command.inDatabase(key))
-          && command.call().argumentBytes() <= RemoteValues.MAX_COPIED_BYTES
-          && dispatcher.branches.of(dispatcher.steps.ownerOf(key)) instanceof RemoteBranch branch) {
-        dispatcher.values.evict(key);
-        dispatcher.predictions.add(branch, command);
+      if (!skipped.contains(command.keys().getFirst()) && dispatcher.tryPredict(command)) {
         predicted++;
       }
     }

@@ -85,6 +85,13 @@ public final class RemoteBranch extends Branch {
     unapplied.add(operation);
   }
 
+  @Override
+  void rollBack() {
+    super.rollBack();
+    commandBytes = 0;
+    reset();
+  }
+
   /** Makes the participant rebuild its private versions. The branch must be idle. */
   void reset() {
     unapplied.clear();

@@ -8,6 +8,7 @@ import io.vedette.store.transaction.DatabaseKey;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -56,6 +57,10 @@ public final class RemoteValues {
       executor.install(workspace, result.value());
       copies.add(key);
     }
+  }
+
+  List<DatabaseKey> copiedKeys() {
+    return List.copyOf(copies);
   }
 
   boolean hasCopy(DatabaseKey key) {

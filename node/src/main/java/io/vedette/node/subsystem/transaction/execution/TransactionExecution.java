@@ -24,13 +24,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs the commands and scripts of one attempt of a transaction, once and in order. It waits for a
- * reply only if a script uses it.
+ * Runs the commands and scripts of one attempt of a transaction, in order. It waits for a reply
+ * only if a script uses it.
  */
 public final class TransactionExecution implements ScriptHost {
 
   /** The number of commands after which the shard serves its sockets. */
   private static final int COMMANDS_PER_SLICE = 2048;
+
+  /** SCRIPT KILL spares a script that has worked for a shorter time. */
+  private static final long MIN_KILLED_WORK_MS = 100;
+
+  /** A script that reads TIME and other keys in each of so many runs gets locks on whole shards. */
+  private static final int MAX_RUNS_WITH_KEY_LOCKS = 3;
 
   private static final String KILLED = "ERR Script killed by user with SCRIPT KILL...";
 
@@ -42,6 +48,7 @@ public final class TransactionExecution implements ScriptHost {
   private final Branches branches;
   private final TransactionFiber fiber;
   private final CommandDispatcher dispatcher;
+  private final ScriptTime time;
   private final Session session;
   private final PendingReply[] replies;
   private final ArrayDeque<Unchecked> unchecked = new ArrayDeque<>();
@@ -57,6 +64,7 @@ public final class TransactionExecution implements ScriptHost {
 
   private long commandCount;
   private ReadAhead readAhead;
+  private ListedKeys listedKeys;
   private TransactionCommand runningScript;
   private long scriptStartedAtMs;
   private TransactionAbort abort;
@@ -79,7 +87,8 @@ public final class TransactionExecution implements ScriptHost {
     this.steps = steps;
     this.branches = branches;
     this.checkedFrom = checkedFrom;
-    this.fiber = new TransactionFiber(context.scripts, this::runSteps);
+    this.fiber = new TransactionFiber(context.scripts, context::nowMs, this::runUntilTimeIsCurrent);
+    this.time = new ScriptTime(steps, branches, fiber);
     this.dispatcher = new CommandDispatcher(context, attempt.id(), steps, branches, fiber, memory);
     this.replies = new PendingReply[steps.all().size()];
     Session proxy = attempt.call().proxy();
@@ -148,24 +157,46 @@ public final class TransactionExecution implements ScriptHost {
 
   // ---- steps
 
-  private void runSteps() {
+  private void runUntilTimeIsCurrent() {
     context.scripts.setHost(this);
     try {
-      for (int i = 0; i < replies.length; i++) {
-        replies[i] = run(steps.all().get(i));
-        if (abort != null) {
-          throw abort;
+      runSteps();
+      for (int runs = 1; time.isStale(); runs++) {
+        rollBack();
+        if (runs >= MAX_RUNS_WITH_KEY_LOCKS) {
+          branches.all().forEach(Branch::lockWholeShard);
         }
-        countCommand();
+        dispatcher.awaitAll();
+        runSteps();
       }
     } finally {
       context.scripts.setHost(null);
     }
   }
 
+  private void runSteps() {
+    time.beginRun();
+    for (int i = 0; i < replies.length; i++) {
+      replies[i] = run(steps.all().get(i));
+      if (abort != null) {
+        throw abort;
+      }
+      countCommand();
+    }
+  }
+
+  /** Prepares another run under the same locks, and asks again for the values that were copied. */
+  private void rollBack() {
+    List<DatabaseKey> copied = dispatcher.values.copiedKeys();
+    dispatcher.rollBack();
+    copied.forEach(key -> lock(key, true));
+    commandCount = 0;
+  }
+
   private PendingReply run(TransactionCommand step) {
     CommandSpec spec = step.spec();
     session.select(step.call().database());
+    dispatcher.beginStep();
     Refusal refusal =
         steps.actor() == null
             ? null
@@ -186,8 +217,10 @@ public final class TransactionExecution implements ScriptHost {
       return dispatcher.submit(step);
     }
     runningScript = spec.runsScript() ? step : null;
-    scriptStartedAtMs = context.nowMs();
+    scriptStartedAtMs = fiber.workClockMs();
     readAhead = null;
+    listedKeys = null;
+    time.beginScript();
     Execution x = context.takeExecution();
     byte[] reply =
         context.commands.call(x, session, step.call().toBatch(), 0, spec, branches.timeMs());
@@ -247,7 +280,7 @@ public final class TransactionExecution implements ScriptHost {
       noteKeys(command);
       PendingReply reply = dispatcher.submit(command);
       if (reply.isComplete()) {
-        return reply.bytes();
+        return deliver(command, use, reply.bytes());
       }
       boolean mayDefer =
           command.spec().isWrite() && (use == ReplyUse.UNUSED || commandCount < checkedFrom);
@@ -258,18 +291,36 @@ public final class TransactionExecution implements ScriptHost {
         return null;
       }
       await(command, predictor);
-      return reply.bytes();
+      return deliver(command, use, reply.bytes());
     } catch (TransactionAbort e) {
       abort = e;
       return null;
     }
   }
 
+  private byte[] deliver(TransactionCommand command, ReplyUse use, byte[] reply) {
+    if (use == ReplyUse.USED) {
+      time.onReply(command, reply);
+      if (ListedKeys.isListing(command, reply)) {
+        listedKeys = listedKeys == null ? new ListedKeys(dispatcher) : listedKeys;
+        listedKeys.onListing(command, reply);
+      }
+    }
+    return reply;
+  }
+
+  @Override
+  public void onTimeRead() {
+    time.onTimeRead();
+  }
+
   private void await(TransactionCommand command, Predictor predictor) {
     if (readAhead == null) {
       readAhead = new ReadAhead(dispatcher, context.peers::maxRoundTripMs);
     }
-    if (!readAhead.beforeWait(predictor) && command.keys().size() == 1) {
+    boolean isReadingAhead =
+        listedKeys != null && listedKeys.beforeWait(command) || readAhead.beforeWait(predictor);
+    if (!isReadingAhead && command.keys().size() == 1) {
       // A script often uses a key again. If the value is small, that needs no further round trip.
       lock(command.inDatabase(command.keys().getFirst()), true);
     }
@@ -323,9 +374,12 @@ public final class TransactionExecution implements ScriptHost {
     return abort != null;
   }
 
-  /** Returns the script that was already running at this monotonic time; null if there is none. */
-  public TransactionCommand scriptRunningSince(long monotonicMs) {
-    return scriptStartedAtMs <= monotonicMs ? runningScript : null;
+  /**
+   * Returns the paused script if it has worked for a while and waits for no lock; otherwise null.
+   */
+  public TransactionCommand longRunningScript() {
+    boolean isLong = fiber.workClockAtPauseMs() - scriptStartedAtMs >= MIN_KILLED_WORK_MS;
+    return isLong && !branches.any(branch -> branch.isBlocked) ? runningScript : null;
   }
 
   /** Whether a command needs memory on the coordinator's shard, which is full. */

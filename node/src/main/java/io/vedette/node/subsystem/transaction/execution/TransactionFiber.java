@@ -5,6 +5,7 @@ import io.vedette.node.subsystem.transaction.isolation.TransactionScripts;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Runs the commands of a transaction as a coroutine, which pauses while it waits for a lock or for
@@ -12,6 +13,9 @@ import java.util.function.BooleanSupplier;
  */
 public final class TransactionFiber {
   private static final Fiber.Scope SCOPE = new Fiber.Scope("transaction");
+
+  /** The part of one wait that counts as work, so that an endless loop of round trips adds up. */
+  private static final long MAX_COUNTED_WAIT_MS = 10;
 
   /** Why {@link #run} has returned. */
   public enum Status {
@@ -24,12 +28,17 @@ public final class TransactionFiber {
 
   private final TransactionScripts scripts;
   private final Fiber fiber;
+  private final LongSupplier nowMs;
+  private long pausedAtMs;
+  private long uncountedMs;
+  private long pauseCount;
   private Status status;
   private BooleanSupplier condition = () -> true;
   private Throwable thrown;
   private boolean isAborted;
 
-  TransactionFiber(TransactionScripts scripts, Runnable body) {
+  TransactionFiber(TransactionScripts scripts, LongSupplier nowMs, Runnable body) {
+    this.nowMs = nowMs;
     this.scripts = scripts;
     this.fiber =
         new Fiber(
@@ -60,6 +69,20 @@ public final class TransactionFiber {
     };
   }
 
+  /** Reads a clock that stands still during long waits. The fiber must be running. */
+  long workClockMs() {
+    return nowMs.getAsLong() - uncountedMs;
+  }
+
+  /** Returns what {@link #workClockMs} showed when the fiber last paused. */
+  long workClockAtPauseMs() {
+    return pausedAtMs - uncountedMs;
+  }
+
+  long pauseCount() {
+    return pauseCount;
+  }
+
   boolean isPaused() {
     return status == Status.WAITING || status == Status.YIELDED;
   }
@@ -86,7 +109,12 @@ public final class TransactionFiber {
   private void pause(Status reason) {
     status = reason;
     Runnable resumeScript = scripts.suspend();
+    pauseCount++;
+    pausedAtMs = nowMs.getAsLong();
     SCOPE.pause();
+    if (reason == Status.WAITING) {
+      uncountedMs += Math.max(0, nowMs.getAsLong() - pausedAtMs - MAX_COUNTED_WAIT_MS);
+    }
     resumeScript.run();
     if (isAborted) {
       throw new TransactionAbort(new Failure.Restart());

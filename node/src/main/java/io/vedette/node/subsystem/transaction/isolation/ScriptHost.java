@@ -40,6 +40,9 @@ public interface ScriptHost {
    */
   byte[] call(TransactionCommand command, ReplyUse use, Predictor predictor);
 
+  /** Notes that the script calls TIME. */
+  void onTimeRead();
+
   /** Lets the shard serve other clients during a long script. */
   void yieldThread();
 

@@ -389,19 +389,26 @@ public final class TransactionParticipant {
   /** Asks about in-doubt transactions. */
   public void tick() {
     for (Lock lock : locksOfOthers()) {
-      Transaction transaction = transactions.get(lock.id());
+
       if (context.topology().shard(lock.coordinator()).isEmpty()) {
         // The coordinator's shard was removed, which requires that it has no commit record left.
         // The transaction therefore did not commit.
         if (context.commands.mayWrite()) {
           on(lock.coordinator(), new Abort(lock.id()));
         }
-      } else if (transaction != null && ++transaction.silentTicks >= MAX_SILENT_TICKS) {
-        abandon(lock.id());
-      } else if (lock.ageTicks() % INQUIRE_TICKS == 0 && stateOf(lock.id()) != State.DECIDED) {
-        inquiries++;
-        context.send(lock.coordinator(), new Inquire(lock.id()));
+      } else if (!context.peers.isBusy(lock.coordinator())) {
+        inquireOrAbandon(lock);
       }
+    }
+  }
+
+  private void inquireOrAbandon(Lock lock) {
+    Transaction transaction = transactions.get(lock.id());
+    if (transaction != null && ++transaction.silentTicks >= MAX_SILENT_TICKS) {
+      abandon(lock.id());
+    } else if (lock.ageTicks() % INQUIRE_TICKS == 0 && stateOf(lock.id()) != State.DECIDED) {
+      inquiries++;
+      context.send(lock.coordinator(), new Inquire(lock.id()));
     }
   }
 

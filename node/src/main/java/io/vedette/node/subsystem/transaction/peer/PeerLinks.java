@@ -1,10 +1,12 @@
 package io.vedette.node.subsystem.transaction.peer;
 
+import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,8 +27,11 @@ import org.slf4j.LoggerFactory;
  * <p>All messages that are queued between two flushes leave in one write, as {@code VEDETTE PEER
  * <from> <MORE|LAST> <chunk>} commands that have no reply unless they fail. A connection opens with
  * {@code VEDETTE PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent.
- * When a connection fails, its messages are dropped and the failure is reported. Confined to the
- * shard's thread.
+ * When a connection fails, its messages are dropped and the failure is reported.
+ *
+ * <p>An unanswered heartbeat means only that the peer is busy, as long as the sentinels consider it
+ * alive. The heartbeats continue, so that the transport notices a network path that has failed.
+ * Confined to the shard's thread.
  */
 public final class PeerLinks {
   public static final String HELLO = "HELLO";
@@ -48,13 +54,23 @@ public final class PeerLinks {
   private static final long BACKLOGGED_BYTES = 16L << 20;
   private static final long RECONNECT_MS = 10;
   private static final long HEARTBEAT_MS = 500;
+  private static final long BUSY_AFTER_MS = 1_000;
+
+  /** The timeout for a peer that the sentinels do not consider alive. */
   private static final long REPLY_TIMEOUT_MS = 2_000;
+
+  /**
+   * The limit for failures that the transport misses. The sentinels allow a command as much time.
+   */
+  private static final long MAX_BUSY_MS = HeartbeatResponder.MAX_RUNNING_MS;
+
   private static final int MAX_OVERDUE_TICKS = 2;
   private static final long IDLE_TIMEOUT_MS = 30_000;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final String self;
   private final PeerConnector connector;
+  private final Predicate<Shard> isMasterUp;
   private final Supplier<byte[]> login;
   private final LongSupplier nowMs;
   private final Runnable flushWanted;
@@ -73,12 +89,14 @@ public final class PeerLinks {
   public PeerLinks(
       String self,
       PeerConnector connector,
+      Predicate<Shard> isMasterUp,
       Supplier<byte[]> login,
       LongSupplier nowMs,
       Runnable flushWanted,
       Consumer<String> failed) {
     this.self = self;
     this.connector = connector;
+    this.isMasterUp = isMasterUp;
     this.login = login;
     this.nowMs = nowMs;
     this.flushWanted = flushWanted;
@@ -146,6 +164,26 @@ public final class PeerLinks {
         .allMatch(link -> link.connection == null && link.queued.size() == 0);
   }
 
+  /**
+   * Requests a heartbeat to a shard, so that {@link #isBusy} stays current while no message is
+   * sent.
+   */
+  public void probe(String shard) {
+    Link link = links.get(shard);
+    if (link != null) {
+      link.needsHeartbeat = true;
+      link.usedAtMs = nowMs.getAsLong();
+    }
+  }
+
+  /** Whether a shard is connected but does not read its messages. Repeating one only adds work. */
+  public boolean isBusy(String shard) {
+    Link link = links.get(shard);
+    return link != null
+        && link.awaitedReplies > 0
+        && nowMs.getAsLong() - link.silentSinceMs >= BUSY_AFTER_MS;
+  }
+
   /** Whether so much waits to be sent to a shard that large messages should be held back. */
   public boolean isBacklogged(String shard) {
     Link link = links.get(shard);
@@ -194,7 +232,14 @@ public final class PeerLinks {
 
     private int awaitedReplies;
     private long helloAtMs;
-    private long replyDeadlineMs;
+    private boolean needsHeartbeat;
+
+    /** The start of the wait for the next reply. */
+    private long silentSinceMs;
+
+    /** The bytes that were sent since the peer last had no heartbeat to answer. */
+    private long unconfirmedBytes;
+
     private long bytesSinceHello;
     private int overdueTicks;
 
@@ -230,6 +275,7 @@ public final class PeerLinks {
       clearQueue();
       usedAtMs = nowMs.getAsLong();
       bytesSinceHello += bytes.length;
+      needsHeartbeat = true;
       PeerConnector.Connection open = connection;
       for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
         int to = Math.min(bytes.length, from + CHUNK_BYTES);
@@ -253,6 +299,7 @@ public final class PeerLinks {
         return;
       }
       connection = connector.connect(endpoint, new Events(generation));
+      beginSilence();
       byte[] auth = login.get();
       if (auth.length > 0) {
         awaitedReplies++;
@@ -261,11 +308,19 @@ public final class PeerLinks {
       sendHello();
     }
 
-    private void sendHello() {
-      helloAtMs = nowMs.getAsLong();
-      replyDeadlineMs = helloAtMs + REPLY_TIMEOUT_MS + bytesSinceHello / MIN_BYTES_PER_MS;
-      bytesSinceHello = 0;
+    private void beginSilence() {
+      silentSinceMs = nowMs.getAsLong();
       overdueTicks = 0;
+    }
+
+    private void sendHello() {
+      if (awaitedReplies == 0) {
+        beginSilence();
+      }
+      helloAtMs = nowMs.getAsLong();
+      unconfirmedBytes += bytesSinceHello;
+      bytesSinceHello = 0;
+      needsHeartbeat = false;
       awaitedReplies++;
       connection.send(command(HELLO, RespArrayBuilder.bytes(shard)));
     }
@@ -283,7 +338,9 @@ public final class PeerLinks {
         return;
       }
       awaitedReplies -= (int) text.chars().filter(c -> c == '\n').count();
+      beginSilence();
       if (awaitedReplies == 0) {
+        unconfirmedBytes = 0;
         minRoundTripMs = Math.min(minRoundTripMs, nowMs.getAsLong() - helloAtMs);
       }
       if (!isOpen && awaitedReplies == 0) {
@@ -296,19 +353,28 @@ public final class PeerLinks {
       long currentMs = nowMs.getAsLong();
       // Allow a few more ticks after the deadline: if this thread has stalled, the reply may be
       // waiting unread.
-      if (awaitedReplies > 0 && currentMs > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
+      if (awaitedReplies > 0
+          && currentMs - silentSinceMs > replyTimeoutMs()
+          && ++overdueTicks > MAX_OVERDUE_TICKS) {
         fail();
       } else if (isOpen
-          && awaitedReplies == 0
-          && bytesSinceHello > 0
+          && (needsHeartbeat || awaitedReplies > 0)
           && currentMs - helloAtMs >= HEARTBEAT_MS) {
         sendHello();
-      } else if (isOpen && queued.size() == 0 && currentMs - usedAtMs > IDLE_TIMEOUT_MS) {
+      } else if (isOpen
+          && awaitedReplies == 0
+          && queued.size() == 0
+          && currentMs - usedAtMs > IDLE_TIMEOUT_MS) {
         disconnect();
       }
       if (queued.size() > 0) {
         markDirty(this);
       }
+    }
+
+    private long replyTimeoutMs() {
+      boolean isAlive = topology.shard(shard).filter(isMasterUp).isPresent();
+      return (isAlive ? MAX_BUSY_MS : REPLY_TIMEOUT_MS) + unconfirmedBytes / MIN_BYTES_PER_MS;
     }
 
     void fail() {
@@ -323,6 +389,7 @@ public final class PeerLinks {
       minRoundTripMs = Long.MAX_VALUE;
       awaitedReplies = 0;
       bytesSinceHello = 0;
+      unconfirmedBytes = 0;
       clearQueue();
       PeerConnector.Connection open = connection;
       connection = null;

@@ -17,6 +17,12 @@ public record ScanPage(long cursor, byte[] keys) {
         Decimal.parse(reply, from, to - from - 2), Arrays.copyOfRange(reply, to, reply.length));
   }
 
+  /** Returns the RESP array in a successful reply of any command of the SCAN family. */
+  public static byte[] elementsOf(byte[] reply) {
+    return Arrays.copyOfRange(
+        reply, afterLine(reply, afterLine(reply, afterLine(reply, 0))), reply.length);
+  }
+
   private static int afterLine(byte[] bytes, int from) {
     int at = from;
     while (bytes[at] != '\n') {

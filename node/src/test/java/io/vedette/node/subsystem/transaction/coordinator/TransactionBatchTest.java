@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.node.subsystem.transaction.ShardsRig;
 import io.vedette.store.transaction.Lock;
@@ -30,6 +31,28 @@ class TransactionBatchTest {
       assertThat(replyOf(clients.get(i - 1))).endsWith("*2|:" + i + "|:" + i);
     }
     rig.awaitRest();
+  }
+
+  @Test
+  void transactionsOfSeveralKilobytesShareOneLock() {
+    String job = "MULTI|INCR a|LPUSH b " + "x".repeat(5_000) + "|EXEC";
+
+    assertThat(locksUntilAnswered(sendTogether(Collections.nCopies(20, job)))).hasSizeLessThan(5);
+  }
+
+  @Test
+  void aBatchOnOneKeyStaysTogetherWhileItWaits() {
+    ShardRig shard = rig.shards.get(2);
+    shard
+        .keyspace
+        .locks()
+        .put(new Lock("slow", "shard-2", 0, new LockScope(Set.of("a"), true), false));
+    List<FakeClient> clients = sendTogether(Collections.nCopies(20, TRANSFER));
+    long untilMs = shard.nowMs + 1_000;
+    rig.runUntil(() -> shard.nowMs >= untilMs);
+    shard.keyspace.locks().remove("slow");
+
+    assertThat(locksUntilAnswered(clients)).hasSizeLessThan(5);
   }
 
   @Test
