@@ -220,11 +220,10 @@ class AllKeysScriptsTest {
   }
 
   @Test
-  void aDiscardedRunDoesNotBreakTheWatch() {
+  void aCommandOnAllKeysDoesNotBreakTheWatch() {
     String[] lines = {"WATCH b", "MULTI", "INCR b", eval("return redis.call('dbsize')"), "EXEC"};
     rig.call(client, "SET a 1");
 
-    assertThat(rig.call(client, lines)).endsWith("*-1");
     assertThat(rig.call(client, lines)).endsWith("*2|:1|:2");
   }
 
@@ -236,5 +235,27 @@ class AllKeysScriptsTest {
 
     assertThat(rig.call(client, eval("return redis.call('flushdb')"))).startsWith("-NOREPLICAS");
     assertThat(rig.call(client, eval("return #redis.call('keys','*')"))).isEqualTo(":2");
+  }
+
+  @Test
+  void aScanWithTheDefaultCountSharesItsRoundTrips() {
+    fill(2, "{a}", 5_000);
+    String script =
+        "local s,n={'0'},0 repeat s=redis.call('scan',s[1]) for _,k in ipairs(s[2]) do"
+            + " n=n+redis.call('del',k) end until s[1]=='0' return n";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo(":5000");
+    assertThat(rig.peerRequests).isLessThan(150);
+  }
+
+  @Test
+  void aScanDeletesOnlyTheKeysThatTheScriptChooses() {
+    fill(2, "{a}", 300);
+    String script =
+        "local s,n={'0'},0 repeat s=redis.call('scan',s[1]) for _,k in ipairs(s[2]) do"
+            + " if k:sub(4)%3>0 then n=n+redis.call('del',k) end end until s[1]=='0'"
+            + " return {n,redis.call('dbsize')}";
+
+    assertThat(rig.call(client, eval(script), "DBSIZE")).isEqualTo("*2|:200|:100|:100");
   }
 }

@@ -371,14 +371,13 @@ class CrossShardSimTest {
         .isEqualTo(one.keyspace.size());
   }
 
-  /** The first EXEC aborts as if a watched key had changed. The retry succeeds. */
   @Test
   void watchWorksWithUndeclaredScriptKeys() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
     String script = "EVAL for\ti=0,4\tdo\tredis.call('incr','c'..i)end\treturn(5) 0";
     String[] lines = {"WATCH k1", "MULTI", script, "EXEC"};
-    assertThat(sim.call(client, lines)).isEqualTo("+OK|+OK|+QUEUED|*-1");
+
     assertThat(sim.call(client, lines)).isEqualTo("+OK|+OK|+QUEUED|*1|:5");
     assertThat(sim.call(client, "MGET c0 c1 c2 c3 c4")).isEqualTo("*5" + "|$1|1".repeat(5));
   }

@@ -323,7 +323,8 @@ public final class ProxyTransaction {
         || selects
         || needsAllShards && core.routing().shards() > 1
         || needsUndeclaredKeys
-        || callsScripts && !missingKeys.isEmpty()
+        // A rollback on one shard would end the watch, so the retry could not check it.
+        || callsScripts && !watches.isEmpty() && core.routing().shards() > 1
         || only == null && !watches.isEmpty()
         || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
   }
