@@ -12,6 +12,7 @@ import java.util.List;
  */
 public final class CommandSpec {
   private static final CommandSpec[] NONE = {};
+  private static final KeyPosition CHANNEL = new KeyPosition.Range(1, 1, 1);
   private static final int TOUCHES_DATA =
       CommandFlag.READONLY.bit() | CommandFlag.WRITE.bit() | CommandFlag.PUBLISHES.bit();
 
@@ -201,13 +202,17 @@ public final class CommandSpec {
   }
 
   /**
-   * Returns the argument indexes of all keys.
+   * Returns the argument indexes of all keys. The channel of a message counts as a key: it is
+   * routed and locked like one, which keeps its messages in order.
    *
    * @param base the index of the command name; above 0 if another command wraps it
    * @return indexes relative to {@code base}; empty if there are no keys or the command is
    *     malformed
    */
   public int[] keysIn(CommandBatch batch, int command, int base) {
+    if (has(CommandFlag.PUBLISHES)) {
+      return CHANNEL.in(batch, command, base);
+    }
     int[] keys = KeyPosition.NONE;
     for (KeySpec spec : keySpecs) {
       int[] more = spec.place().in(batch, command, base);

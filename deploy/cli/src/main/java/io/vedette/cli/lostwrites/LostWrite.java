@@ -33,7 +33,7 @@ public record LostWrite(
         CommandTable.standard()
             .find(batch.bytes(), batch.offset(command, 0), batch.length(command, 0));
     List<String> keys = new ArrayList<>();
-    if (spec != null && spec.accepts(arguments.size())) {
+    if (spec != null && !spec.keySpecs().isEmpty() && spec.accepts(arguments.size())) {
       for (int key : spec.keysIn(batch, command, 0)) {
         keys.add(arguments.get(key));
       }

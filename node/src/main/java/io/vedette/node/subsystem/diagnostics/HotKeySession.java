@@ -71,7 +71,7 @@ final class HotKeySession {
     long bytes = replyBytes + requestBytes(batch, command);
     all.add(tookNs, bytes);
     int[] keys = spec.keysIn(batch, command, 0);
-    if (keys.length == 0 || !isSelected(batch, command, keys[0])) {
+    if (keys.length == 0 || spec.keySpecs().isEmpty() || !isSelected(batch, command, keys[0])) {
       return;
     }
     selected.add(tookNs, bytes);

@@ -22,6 +22,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -129,6 +130,11 @@ final class ScriptCalls {
           isKeys
               ? KeyPatterns.onlySlot(RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
               : KeyPatterns.ANY_SLOT);
+    }
+    if (spec.has(CommandFlag.PUBLISHES) && run.host == null && !port.hasKeysOf(spec, words)) {
+      // A message must leave its channel's shard, and follow those of prepared transactions.
+      speculation.beforeAllKeysCommand(
+          Slots.slotOf(words.bytes(), words.offset(0, 1), words.length(0, 1)));
     }
     if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
@@ -278,7 +284,10 @@ final class ScriptCalls {
     if (run.isReadOnly() && spec.mayReplicate()) {
       return Refusal.of(ErrorCode.ERR, "Write commands are not allowed from read-only scripts.");
     }
-    if (run.host == null && !speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
+    if (run.host == null
+        && !speculation.isRetryable()
+        && !spec.keySpecs().isEmpty()
+        && !port.hasKeysOf(spec, words)) {
       return FOREIGN_KEY;
     }
     // A script that has already written is never stopped halfway.

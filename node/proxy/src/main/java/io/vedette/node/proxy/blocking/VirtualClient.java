@@ -9,7 +9,6 @@ import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.queue.WaitLocation;
 import io.vedette.offheap.PagedBytes;
-import java.util.List;
 
 /**
  * Represents a client to the upstream connections while one of its commands blocks on several
@@ -95,11 +94,6 @@ abstract class VirtualClient implements Requester, WaitLocation {
   @Override
   public final byte[] preface() {
     return null;
-  }
-
-  @Override
-  public final void onUndeclaredKeys(List<byte[]> keys) {
-    throw new IllegalStateException("an internal client does not call scripts");
   }
 
   @Override

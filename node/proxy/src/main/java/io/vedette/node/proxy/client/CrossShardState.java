@@ -1,8 +1,5 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.resp.CommandBatch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -14,6 +11,9 @@ public final class CrossShardState {
 
     /** Adds commands and reserves the position of their reply; returns false if they do not fit. */
     boolean tryAdd(CrossShardCommands commands);
+
+    /** Like {@link #tryAdd}, for a command that needs only this shard and no transaction. */
+    boolean tryAddPlain(CrossShardCommands command, int shard);
 
     void submit();
   }
@@ -28,38 +28,6 @@ public final class CrossShardState {
   private Set<String> unappliedShards;
 
   private boolean needsAppliedCommits;
-
-  /**
-   * One counting action for each call of a new script that may be unanswered; null if there are
-   * none.
-   */
-  private List<Runnable> newScripts;
-
-  /** Whether an open group, an unapplied write or a new script may affect the next command. */
-  public boolean isActive() {
-    return openGroup != null || unappliedShards != null || newScripts != null;
-  }
-
-  /**
-   * Makes the client's next command wait for a call of a new script. If the script turns out to
-   * need other shards, later commands must not have reached them first.
-   */
-  public void noteScript(CrossShardScripts scripts, CommandBatch batch, int command) {
-    if (scripts.isNew(batch, command)) {
-      newScripts = newScripts == null ? new ArrayList<>() : newScripts;
-      newScripts.add(scripts.counter(batch, command));
-    }
-  }
-
-  public boolean awaitsNewScripts() {
-    return newScripts != null;
-  }
-
-  /** Called when the calls of {@link #noteScript} are answered. */
-  public void onNewScriptsAnswered() {
-    newScripts.forEach(Runnable::run);
-    newScripts = null;
-  }
 
   public boolean hasUnapplied() {
     return unappliedShards != null;

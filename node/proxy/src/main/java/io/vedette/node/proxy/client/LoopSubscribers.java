@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The proxy publishes a message on the shard that owns the channel's slot. However, a client
  * connected directly to a shard can publish to any channel there, and each shard publishes its own
- * keyspace notifications. Scripts publish on the shard that runs them. Every name is therefore
- * subscribed to on every shard. A subscription is confirmed when all shards have confirmed it, or
- * the owner for a shard channel. The class does no I/O.
+ * keyspace notifications. Every name is therefore subscribed to on every shard. A subscription is
+ * confirmed when all shards have confirmed it, or the owner for a shard channel. The class does no
+ * I/O.
  */
 public final class LoopSubscribers {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");

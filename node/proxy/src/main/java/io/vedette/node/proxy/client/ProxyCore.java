@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.replica.ReplicaPool;
+import io.vedette.node.proxy.script.KnownScripts;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamContext;
@@ -79,7 +80,7 @@ public final class ProxyCore implements UpstreamContext {
 
   private final KnownShards shards = new KnownShards(this);
   private final MisroutedCommandRouter misroutedRouter = new MisroutedCommandRouter(this);
-  private final CrossShardScripts crossShardScripts = new CrossShardScripts();
+  private final KnownScripts scripts = new KnownScripts();
   private ShardResolver shardResolver;
   private CrossShardExecutor across;
 
@@ -215,9 +216,8 @@ public final class ProxyCore implements UpstreamContext {
     return across;
   }
 
-  /** Returns the scripts that are known to access more keys than they declare. */
-  public CrossShardScripts crossShardScripts() {
-    return crossShardScripts;
+  public KnownScripts scripts() {
+    return scripts;
   }
 
   /** Returns a counter that changes whenever keys may have moved to another shard. */

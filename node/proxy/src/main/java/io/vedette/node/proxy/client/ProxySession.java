@@ -17,7 +17,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.command.ReplyMode;
-import java.util.List;
 
 /**
  * The proxy's state for one client connection. It starts the client's commands, returns the replies
@@ -67,6 +66,7 @@ public final class ProxySession implements SessionReads.Client {
 
   public final ProxyTransaction transaction;
   public final CrossShardState crossShard = new CrossShardState();
+  public final CommandOrder order;
 
   /** The registry that still lists this client after its disconnect; otherwise null. */
   private ClientRegistry listedIn;
@@ -82,6 +82,7 @@ public final class ProxySession implements SessionReads.Client {
     this.socket = socket;
     this.info = info;
     this.replies = new ReplyOrder(core.pool(), socket);
+    this.order = new CommandOrder(replies);
     this.input = new SessionInput(this, router, replies, socket);
     this.output = new SessionOutput(this, replies, socket);
     info.session = this;
@@ -200,11 +201,6 @@ public final class ProxySession implements SessionReads.Client {
   /** Returns whether all commands before this one are answered, or replies are discarded. */
   public boolean isNext(PendingCommand pending) {
     return replies.isNext(pending);
-  }
-
-  @Override
-  public void onUndeclaredKeys(List<byte[]> keys) {
-    transaction.onUndeclaredKeys(keys);
   }
 
   @Override
@@ -348,6 +344,7 @@ public final class ProxySession implements SessionReads.Client {
 
   private void afterReply() {
     if (replies.isEmpty()) {
+      order.onAllAnswered();
       input.onAllAnswered();
       transaction.onAllAnswered();
       if (!state.startsCommands()) {

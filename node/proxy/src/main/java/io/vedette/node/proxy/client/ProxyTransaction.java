@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.codec.BufferedRequest;
@@ -10,8 +11,8 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -36,14 +37,11 @@ public final class ProxyTransaction {
   private boolean hasQueueError;
   private boolean isDedicated;
 
-  /** Whether a queued command publishes a message. */
-  public boolean publishes;
+  /** The shards of the channels on which queued commands publish. */
+  private final BitSet channelShards = new BitSet(0);
 
-  /** Whether a queued command calls a script. */
-  public boolean callsScripts;
-
-  /** Whether a queued script is known to need undeclared keys on other shards. */
-  public boolean needsUndeclaredKeys;
+  private boolean callsScripts;
+  private ScriptScope scriptScope = ScriptScope.DECLARED_KEYS;
 
   /** Whether SCRIPT FLUSH is queued. */
   public boolean flushesScripts;
@@ -74,9 +72,6 @@ public final class ProxyTransaction {
   private int handovers;
 
   private final WatchConnections watches;
-
-  /** The undeclared keys that aborted the last transaction, kept for the client's retry. */
-  private List<byte[]> missingKeys = List.of();
 
   ProxyTransaction(ProxyCore core, ProxySession session) {
     this.core = core;
@@ -282,7 +277,7 @@ public final class ProxyTransaction {
       return false;
     } else if (watches.isEmpty() && count == 0) {
       execWithoutShards();
-    } else if (publishes && !core.publishOrder().mayPublish(session, publisher(isCrossShard))) {
+    } else if (!isCrossShard && !maySend() || !acquirePublishPermits()) {
       return false;
     } else if (isCrossShard) {
       if (deferred != null) {
@@ -310,9 +305,19 @@ public final class ProxyTransaction {
     session.reply(reply);
   }
 
-  /** Records that a transaction was aborted because its scripts need these undeclared keys. */
-  public void onUndeclaredKeys(List<byte[]> keys) {
-    missingKeys = List.copyOf(keys);
+  /** Records that a queued command calls a script. */
+  public void addScript(ScriptScope scope) {
+    callsScripts = true;
+    scriptScope = scriptScope.union(scope);
+  }
+
+  /** Records that a queued command publishes on a channel of this shard. */
+  public void addMessage(int channelShard) {
+    channelShards.set(channelShard);
+  }
+
+  private boolean hasUnprovenScript() {
+    return scriptScope != ScriptScope.DECLARED_KEYS;
   }
 
   /** Whether the transaction spans several shards, counting watched keys. */
@@ -322,33 +327,36 @@ public final class ProxyTransaction {
         || session.crossShard.hasOpenGroup()
         || selects
         || needsAllShards && core.routing().shards() > 1
-        || needsUndeclaredKeys
-        || callsScripts && !missingKeys.isEmpty()
+        || scriptScope == ScriptScope.CROSS_SHARD
+        // A shard that refuses the script would also end the watches.
+        || hasUnprovenScript() && !watches.isEmpty() && core.routing().shards() > 1
         || only == null && !watches.isEmpty()
         || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
   }
 
-  /** Returns the index of the shard that will execute or coordinate the queued commands. */
-  private int publisher(boolean isCrossShard) {
-    if (!isCrossShard) {
-      return Math.max(0, shard);
+  /** Returns the shard of a transaction that is not cross-shard. */
+  private int onlyShard() {
+    return watches.only() != null ? watches.only().shard().index() : Math.max(0, shard);
+  }
+
+  private boolean maySend() {
+    boolean mayPublish = !channelShards.isEmpty() || hasUnprovenScript();
+    return session.order.maySendTo(onlyShard())
+        && (!mayPublish || session.order.mayPublishOn(onlyShard()));
+  }
+
+  private boolean acquirePublishPermits() {
+    for (int i = channelShards.nextSetBit(0); i >= 0; i = channelShards.nextSetBit(i + 1)) {
+      if (i < core.routing().shards() && !core.publishOrder().mayPublish(session, i)) {
+        return false;
+      }
     }
-    List<byte[]> keys =
-        new ArrayList<>(
-            core.keysOf(BufferedRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
-    keys.addAll(watches.keys());
-    byte[] first = keys.isEmpty() ? new byte[0] : keys.getFirst();
-    return core.routing().shardOf(first, 0, first.length);
+    return true;
   }
 
   /** Whether the block may share a request with the neighboring cross-shard commands. */
   private boolean isGroupable() {
-    return count > 0
-        && deferred == null
-        && watches.isIdle()
-        && !publishes
-        && !needsAllShards
-        && (!callsScripts || missingKeys.isEmpty());
+    return count > 0 && deferred == null && watches.isIdle() && !needsAllShards;
   }
 
   /** Returns the queued commands without the leading MULTI. */
@@ -360,7 +368,7 @@ public final class ProxyTransaction {
         true,
         writes || changesAllShards,
         callsScripts,
-        callsScripts ? missingKeys : List.of(),
+        List.of(),
         watches.isEmpty() ? null : watches,
         isGroupable() ? count : 0);
   }
@@ -394,7 +402,17 @@ public final class ProxyTransaction {
     PendingCommand pending =
         deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
     pending.blockReplies = count + 1;
+    int target = onlyShard();
     upstream.add(pending, block.bytes(), 0, block.size());
+    if (!channelShards.isEmpty()) {
+      session.order.onMessage(target);
+    }
+    if (writes) {
+      session.order.onWrite(target);
+    }
+    if (hasUnprovenScript()) {
+      session.order.onUnprovenScript(target);
+    }
     if (!watches.isEmpty()) {
       watches.release();
     }
@@ -403,9 +421,9 @@ public final class ProxyTransaction {
   private void close() {
     open = false;
     hasQueueError = false;
-    publishes = false;
+    channelShards.clear();
     callsScripts = false;
-    needsUndeclaredKeys = false;
+    scriptScope = ScriptScope.DECLARED_KEYS;
     flushesScripts = false;
     needsAllShards = false;
     changesAllShards = false;

@@ -12,6 +12,7 @@ import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.local.LocalCommands;
 import io.vedette.node.proxy.local.ProxyUsers;
+import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
@@ -50,6 +51,7 @@ public final class CommandRouter implements CommandDispatch {
   private final ScriptBroadcast scripts;
   private final TransactionRouter transactions;
   private final ReplicaReadRouter replicaReads;
+  private final PipelineRules rules;
 
   public CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
     this.core = core;
@@ -62,6 +64,7 @@ public final class CommandRouter implements CommandDispatch {
     this.scripts = new ScriptBroadcast(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
     this.replicaReads = new ReplicaReadRouter(core, table, routes, local.config().isAtomic());
+    this.rules = new PipelineRules(core, table, routes, local.config());
     core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
     core.across(new TransactionForwarder(core));
   }
@@ -154,8 +157,7 @@ public final class CommandRouter implements CommandDispatch {
       session.transaction.refuse(refusal.reply());
       return true;
     }
-    if (session.crossShard.isActive()
-        && !mayFollowTransaction(session, batch, command, spec, route)) {
+    if (!tryFollowEarlierCommands(session, batch, command, spec, route)) {
       return false;
     }
     if (session.reads() != null && !replicaReads.tryBegin(session, batch, command, spec, route)) {
@@ -188,13 +190,7 @@ public final class CommandRouter implements CommandDispatch {
         } else if (route == Route.BLOCKING) {
           return await(session, batch, command, spec);
         } else if (route == Route.PUBLISH) {
-          int channel = batch.offset(command, 1);
-          int length = batch.length(command, 1);
-          int shard = core.routing().shardOf(batch.bytes(), channel, length);
-          if (!core.publishOrder().mayPublish(session, shard)) {
-            return false;
-          }
-          send(session, batch, command, spec, shard);
+          return publish(session, batch, command, spec);
         } else if (route == Route.MANY_KEYS) {
           return spread(session, batch, command, spec);
         } else if (route == Route.SCAN) {
@@ -209,6 +205,8 @@ public final class CommandRouter implements CommandDispatch {
         } else {
           if (spec.name().equals("script|flush")) {
             scripts.forget();
+          } else if (spec.name().equals("script|load") && core.routing().shards() > 1) {
+            core.scripts().learn(batch.copy(command, 2, Integer.MAX_VALUE));
           }
           if (Scatter.isScriptControlCommand(spec) && session.hasUnanswered()) {
             return false;
@@ -219,6 +217,7 @@ public final class CommandRouter implements CommandDispatch {
               command,
               spec,
               local.localContribution(session, batch, command, spec));
+          recordWrite(session, spec, core.routing().shards() == 1 ? 0 : SlotRouting.CROSS);
         }
       }
       case TRANSACTION ->
@@ -227,34 +226,22 @@ public final class CommandRouter implements CommandDispatch {
     return true;
   }
 
-  /** Whether a command may start although the client's cross-shard transactions have not ended. */
-  private boolean mayFollowTransaction(
+  /**
+   * Returns false if the command must wait for the client's scripts or cross-shard transactions.
+   */
+  private boolean tryFollowEarlierCommands(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
-    if (!session.crossShard.hasOpenGroup()) {
-      if (session.crossShard.awaitsNewScripts() && !session.transaction.isOpen()) {
-        if (session.hasUnanswered()) {
-          return false;
-        }
-        session.crossShard.onNewScriptsAnswered();
-      }
-      boolean needsAppliedWrites =
-          session.crossShard.hasUnapplied() && (route == Route.WAIT || session.reads() != null);
-      if (needsAppliedWrites) {
-        scatter.awaitAppliedCommits(session);
-      }
-      return !needsAppliedWrites;
+    if (session.crossShard.hasOpenGroup()) {
+      return rules.mayJoinGroup(session, batch, command, spec);
     }
-    if (session.transaction.isOpen()) {
-      return spec.name().equals("exec")
-          || route != Route.ALWAYS_LOCAL && route != Route.TRANSACTION && route != Route.WAIT;
+    if (session.order.awaitsScript() && !rules.mayFollowScript(session, batch, command, spec)) {
+      return false;
     }
-    return switch (route) {
-      case TRANSACTION -> spec.name().equals("multi");
-      case ONE_SHARD -> spec.runsScript() || shardOf(batch, command, spec) == SlotRouting.CROSS;
-      case MANY_KEYS ->
-          local.config().isAtomic() && shardOf(batch, command, spec) == SlotRouting.CROSS;
-      default -> false;
-    };
+    if (session.crossShard.hasUnapplied() && (route == Route.WAIT || session.reads() != null)) {
+      scatter.awaitAppliedCommits(session);
+      return false;
+    }
+    return true;
   }
 
   private boolean isResharding() {
@@ -277,19 +264,53 @@ public final class CommandRouter implements CommandDispatch {
     if (shard == SlotRouting.CROSS) {
       return across(session, batch, command, spec);
     }
-    if (!spec.runsScript()) {
+    return spec.runsScript()
+        ? callScript(session, batch, command, spec, shard)
+        : sendOrJoinGroup(session, batch, command, spec, shard);
+  }
+
+  private boolean callScript(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    ScriptScope scope = ScriptLookup.scopeOf(core, session, batch, command, spec, shard);
+    if (session.crossShard.hasOpenGroup() || scope == ScriptScope.CROSS_SHARD) {
+      return across(session, batch, command, spec);
+    }
+    if (scope == ScriptScope.UNPROVEN && !session.order.mayPublishOn(shard)) {
+      return false;
+    }
+    sendWithAclRules(session, batch, command, spec, shard);
+    if (scope == ScriptScope.UNPROVEN) {
+      session.order.onUnprovenScript(shard);
+    }
+    scripts.broadcastIfNeeded(batch, command, spec, shard, session);
+    return true;
+  }
+
+  private boolean publish(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    int shard = shardOf(batch, command, spec);
+    return session.order.mayPublishOn(shard)
+        && core.publishOrder().mayPublish(session, shard)
+        && sendOrJoinGroup(session, batch, command, spec, shard);
+  }
+
+  private boolean sendOrJoinGroup(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    if (!session.crossShard.hasOpenGroup()) {
       send(session, batch, command, spec, shard);
       return true;
     }
-    if (session.crossShard.hasOpenGroup() || core.crossShardScripts().has(batch, command)) {
-      return across(session, batch, command, spec);
+    byte[] request = core.request(batch, command).toByteArray();
+    CrossShardCommands plain =
+        new CrossShardCommands(request, false, spec.mayReplicate(), false, List.of(), null, 1);
+    return session.crossShard.openGroup().tryAddPlain(plain, shard);
+  }
+
+  private static void recordWrite(ProxySession session, CommandSpec spec, int shard) {
+    if (spec.has(CommandFlag.PUBLISHES)) {
+      session.order.onMessage(shard);
+    } else if (RouteTable.kindOf(spec) == Kind.WRITE) {
+      session.order.onWrite(shard);
     }
-    if (core.routing().shards() > 1) {
-      session.crossShard.noteScript(core.crossShardScripts(), batch, command);
-    }
-    sendWithAclRules(session, batch, command, spec, shard);
-    scripts.broadcastIfNeeded(batch, command, spec, shard, session);
-    return true;
   }
 
   /** Runs the command as a cross-shard transaction, coordinated by one of its keys' shards. */
@@ -328,6 +349,7 @@ public final class CommandRouter implements CommandDispatch {
       send(session, batch, command, spec, shard);
     } else {
       scatter.judged(session, judged, RouteTable.kindOf(spec), spec.runsScript(), shard);
+      recordWrite(session, spec, shard);
     }
   }
 
@@ -389,11 +411,12 @@ public final class CommandRouter implements CommandDispatch {
   private boolean spread(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
     if (shard != SlotRouting.CROSS) {
-      send(session, batch, command, spec, shard);
+      return sendOrJoinGroup(session, batch, command, spec, shard);
     } else if (local.config().isAtomic()) {
       return across(session, batch, command, spec);
     } else {
       scatter.spread(session, batch, command, spec);
+      recordWrite(session, spec, shard);
     }
     return true;
   }
@@ -420,6 +443,7 @@ public final class CommandRouter implements CommandDispatch {
       ReplyBuffer request = core.request(batch, command);
       upstream.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());
     }
+    recordWrite(session, spec, shard);
   }
 
   private int shardOf(CommandBatch batch, int command, CommandSpec spec) {

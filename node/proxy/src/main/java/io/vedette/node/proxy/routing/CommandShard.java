@@ -15,6 +15,9 @@ final class CommandShard {
       return of(routing, batch, command, spec.keysIn(batch, command, 0));
     }
     byte[] bytes = batch.bytes();
+    if (spec.has(CommandFlag.PUBLISHES)) {
+      return routing.shardOf(bytes, batch.offset(command, 1), batch.length(command, 1));
+    }
     int first = spec.firstKey();
     int last =
         Math.min(spec.lastKeyIn(batch.argumentCount(command)), batch.argumentCount(command) - 1);

@@ -57,9 +57,6 @@ final class KeyShardResolver implements ShardResolver {
   @Override
   public int shardOf(CommandBatch request) {
     int last = request.size() - 1;
-    if (isMessage(request)) {
-      return shardOf(request, last, 1);
-    }
     int shard = ANY;
     for (int command = 0; command <= last; command++) {
       int of = shardOf(request, command);
@@ -88,7 +85,6 @@ final class KeyShardResolver implements ShardResolver {
     return keys;
   }
 
-  /** A published message is routed by its channel, unless it is in a transaction. */
   @Override
   public boolean isMessage(CommandBatch request) {
     CommandSpec last = specOf(request, request.size() - 1);

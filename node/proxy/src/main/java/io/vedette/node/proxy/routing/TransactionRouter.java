@@ -132,9 +132,10 @@ final class TransactionRouter {
     ProxyTransaction transaction = session.transaction;
     Route route = routes.of(spec);
     boolean hasKeys =
-        !spec.keySpecs().isEmpty()
-            && (!spec.has(CommandFlag.NO_MANDATORY_KEYS)
-                || spec.keysIn(batch, command, 0).length > 0);
+        route == Route.PUBLISH
+            || !spec.keySpecs().isEmpty()
+                && (!spec.has(CommandFlag.NO_MANDATORY_KEYS)
+                    || spec.keysIn(batch, command, 0).length > 0);
     int shard =
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
     if (route == Route.SORT && SortPatterns.mayCrossShards(core.routing(), batch, command)) {
@@ -144,10 +145,11 @@ final class TransactionRouter {
         spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch aclWrapped =
         needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
-    transaction.publishes |= route == Route.PUBLISH;
-    transaction.callsScripts |= spec.runsScript();
-    transaction.needsUndeclaredKeys |=
-        spec.runsScript() && core.crossShardScripts().has(batch, command);
+    if (route == Route.PUBLISH) {
+      transaction.addMessage(shard);
+    } else if (spec.runsScript()) {
+      transaction.addScript(ScriptLookup.scopeOf(core, session, batch, command, spec, shard));
+    }
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE;
     if (aclWrapped == null) {
       transaction.queue(batch, command, shard, writes);
@@ -155,7 +157,6 @@ final class TransactionRouter {
       transaction.queue(aclWrapped, 0, shard, writes);
     }
     if (spec.runsScript() && core.routing().shards() > 1) {
-      session.crossShard.noteScript(core.crossShardScripts(), batch, command);
       // The shard of the script's keys needs it too, because another shard may coordinate.
       scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
     }

@@ -281,9 +281,8 @@ final class ForwardedTransaction {
       }
       at += length + 2;
     }
-    if (commands.callsScripts()) {
-      core.crossShardScripts()
-          .recordExecution(parsed, undeclaredKeys == UndeclaredKeys.ON_OTHER_SHARDS);
+    if (commands.callsScripts() && undeclaredKeys == UndeclaredKeys.ON_OTHER_SHARDS) {
+      core.scripts().markCrossShard(parsed, core.nowMs());
     }
     core.answer(place, result, at, to);
     // No shard tracks undeclared keys, so the client must not cache what it has read.

@@ -4,7 +4,9 @@ import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.CrossShardState;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
@@ -14,11 +16,14 @@ import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * The cross-shard commands that a client has pipelined one after the other. They run as one
- * transaction, so they share its round trips and its commit, and take effect in their order.
+ * The cross-shard commands that a client has pipelined, and the plain commands between them. They
+ * run as one transaction, so they share its round trips and its commit, and take effect in their
+ * order.
  */
 final class TransactionGroup implements CrossShardState.Group {
   private static final int MAX_MEMBERS = 256;
@@ -30,12 +35,22 @@ final class TransactionGroup implements CrossShardState.Group {
   private static final List<String> PARTIAL_REFUSALS =
       List.of("-OOM ", "-EXECABORT ", "-ERR This command would send more");
 
-  private record Member(PendingCommand place, CrossShardCommands commands) {}
+  private static final byte[] DISK_ERROR = ReplyBytes.ascii("-MISCONF ");
+
+  /**
+   * What a member needs in order to succeed: a shard or {@link SlotRouting#CROSS}, and the access.
+   */
+  private record Need(int shard, boolean writes) {}
+
+  private record Member(PendingCommand place, CrossShardCommands commands, Need need) {}
 
   private final ProxyCore core;
   private final ProxySession session;
   private final List<Member> members = new ArrayList<>(1);
   private int bytes;
+
+  /** The errors of unavailable shards, so that members that run alone wait for each only once. */
+  private final Map<Need, byte[]> outages = new HashMap<>();
 
   TransactionGroup(ProxyCore core, ProxySession session) {
     this.core = core;
@@ -44,17 +59,26 @@ final class TransactionGroup implements CrossShardState.Group {
 
   @Override
   public boolean tryAdd(CrossShardCommands commands) {
+    return (members.isEmpty() || commands.writes() == writes())
+        && tryAppend(commands, SlotRouting.CROSS);
+  }
+
+  @Override
+  public boolean tryAddPlain(CrossShardCommands command, int shard) {
+    // A write would make the locks of a read-only group exclusive and durable.
+    return (writes() || !command.writes()) && tryAppend(command, shard);
+  }
+
+  private boolean tryAppend(CrossShardCommands commands, int shard) {
     int length = commands.requests().length;
-    // A read must not fail because a shard refuses writes.
     if (commands.groupableCount() == 0
         || members.size() == MAX_MEMBERS
-        || length > MAX_BYTES - bytes
-        || !members.isEmpty() && commands.writes() != writes()) {
+        || length > MAX_BYTES - bytes) {
       return false;
     }
     bytes += length;
-    members.add(
-        new Member(session.begin(commands.writes() ? Kind.WRITE : Kind.READ, length), commands));
+    PendingCommand place = session.begin(commands.writes() ? Kind.WRITE : Kind.READ, length);
+    members.add(new Member(place, commands, new Need(shard, commands.writes())));
     return true;
   }
 
@@ -92,12 +116,22 @@ final class TransactionGroup implements CrossShardState.Group {
   /** Runs the commands from this index on as separate transactions, one after another. */
   private void runAlone(int index) {
     Member member = members.get(index);
+    if (outages.get(member.need) instanceof byte[] error) {
+      core.answer(member.place, error);
+      if (index + 1 < members.size()) {
+        runAlone(index + 1);
+      }
+      return;
+    }
     PendingCommand place = member.place;
     if (index + 1 < members.size()) {
       place =
           part(
               index,
               (_, reply, from, to) -> {
+                if (ShardError.of(reply, from, to).isUnavailable()) {
+                  outages.put(member.need, Arrays.copyOfRange(reply, from, to));
+                }
                 core.answer(member.place, reply, from, to);
                 runAlone(index + 1);
               });
@@ -113,9 +147,23 @@ final class TransactionGroup implements CrossShardState.Group {
     String error = RespArrayBuilder.text(reply, from, to - from);
     if (PARTIAL_REFUSALS.stream().anyMatch(error::startsWith)) {
       runAlone(0);
+    } else if (hasPlainMembers() && isRefusal(reply, from, to)) {
+      // A read must not fail because writes are refused, nor a command because of another's shard.
+      runAlone(0);
     } else {
       members.forEach(member -> core.answer(member.place, RespArrayBuilder.bytes(error)));
     }
+  }
+
+  private boolean hasPlainMembers() {
+    return members.stream().anyMatch(member -> member.need.shard != SlotRouting.CROSS);
+  }
+
+  private static boolean isRefusal(byte[] reply, int from, int to) {
+    ShardError error = ShardError.of(reply, from, to);
+    return error.isUnavailable()
+        || error == ShardError.READONLY_SITE
+        || ReplyBytes.startsWith(DISK_ERROR, reply, from, to);
   }
 
   private void distribute(byte[] replies) {

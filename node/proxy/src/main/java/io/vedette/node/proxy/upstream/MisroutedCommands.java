@@ -7,9 +7,12 @@ import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reroutes the queued commands of an upstream connection whose keys have migrated to another shard,
@@ -55,9 +58,7 @@ final class MisroutedCommands {
 
   /** Records that a command's scripts need undeclared keys on other shards. */
   void onUndeclaredKeys(PendingCommand pending, List<byte[]> keys) {
-    if (isWatchRelated(pending)) {
-      pending.client.onUndeclaredKeys(keys);
-    } else {
+    if (!isWatchRelated(pending)) {
       pending.missingKeys = keys;
       holdClient(pending);
       expected = true;
@@ -105,11 +106,28 @@ final class MisroutedCommands {
    * Whether the command is rerouted as a cross-shard transaction. That starts later than a plain
    * command, so the client's next commands must wait.
    */
-  private boolean becomesTransaction(PendingCommand pending) {
+  private boolean becomesTransaction(PendingCommand pending, Set<Requester> scattered) {
     return !pending.isOwn()
         && pending.kind != Kind.WAIT
         && !isWatchRelated(pending)
-        && core.needsTransaction(pending.commands());
+        && (pending.outermost().isBarrier && scattered.contains(pending.client)
+            || core.needsTransaction(pending.commands()));
+  }
+
+  /**
+   * Returns the clients with a barrier whose order this connection no longer keeps, because some of
+   * their commands leave it.
+   */
+  private Set<Requester> scatteredClients(List<PendingCommand> all) {
+    Set<Requester> withBarrier = Collections.newSetFromMap(new IdentityHashMap<>());
+    all.stream()
+        .filter(pending -> pending.outermost().isBarrier)
+        .forEach(pending -> withBarrier.add(pending.client));
+    return all.stream()
+        .filter(pending -> withBarrier.contains(pending.client))
+        .filter(pending -> !core.isRoutedCorrectly(upstream, pending.commands()))
+        .map(pending -> pending.client)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isWatchRelated(PendingCommand pending) {
@@ -138,6 +156,7 @@ final class MisroutedCommands {
     Map<Requester, List<PendingCommand>> behind = new IdentityHashMap<>();
     List<LockedCommand> locked = new ArrayList<>();
     List<PendingCommand> lacking = new ArrayList<>();
+    Set<Requester> scattered = scatteredClients(all);
     for (PendingCommand pending : all) {
       List<PendingCommand> waiting = pending.isOwn() ? null : behind.get(pending.client);
       boolean isVoid = isWatchRelated(pending) && upstream.watch().isBroken();
@@ -146,7 +165,7 @@ final class MisroutedCommands {
       } else if (pending.lockedKeys != null) {
         locked.add(new LockedCommand(core, upstream, pending, this::send));
         behind.put(pending.client, locked.getLast().behind());
-      } else if (pending.missingKeys != null || becomesTransaction(pending)) {
+      } else if (pending.missingKeys != null || becomesTransaction(pending, scattered)) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind =

@@ -22,7 +22,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -38,7 +37,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs one proxy event loop without sockets, with scripted shards, fake clients and a manual clock.
@@ -523,16 +521,5 @@ public final class ProxyHarness implements ProxyCore.Shell {
       throw new IllegalArgumentException(resp, e);
     }
     return batch;
-  }
-
-  /** Treats these calls' scripts as known to stay on one shard, so that they can be pipelined. */
-  public void markLocal(String... calls) {
-    for (String call : calls) {
-      CommandBatch batch = new CommandBatch();
-      batch.addCommand(Stream.of(call.split(" ")).map(RespArrayBuilder::bytes).toList());
-      while (core.crossShardScripts().isNew(batch, 0)) {
-        core.crossShardScripts().counter(batch, 0).run();
-      }
-    }
   }
 }

@@ -12,21 +12,22 @@ import org.junit.jupiter.api.Test;
  * two shards, and {@code foo} on the second.
  */
 class ScriptBroadcastTest {
+  private static final String BY_DIGEST = "EVALSHA 63143b6f8007b98c53ca2149822777b3566f9241 1 bar";
+
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();
 
   @BeforeEach
   void twoShards() {
     proxy.topology(topology(2, 1, 1));
-    proxy.markLocal("EVAL s", "EVALSHA d");
   }
 
   @Test
   void aScriptIsBroadcastToEachShardOnlyOnce() {
-    client.send("EVAL s 1 foo", "EVAL s 1 foo", "EVALSHA d 1 bar");
+    client.send("EVAL return 1 foo", "EVAL return 1 foo", BY_DIGEST);
     proxy.accept();
-    assertThat(proxy.link(1).received()).isEqualTo("EVAL s 1 foo, EVAL s 1 foo");
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s, EVALSHA d 1 bar");
+    assertThat(proxy.link(1).received()).isEqualTo("EVAL return 1 foo, EVAL return 1 foo");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return, " + BY_DIGEST);
     proxy.link(1).reply(":1", ":1");
     proxy.link(0).reply("+OK", ":2");
     assertThat(client.replies()).isEqualTo(":1|:1|:2");
@@ -40,52 +41,52 @@ class ScriptBroadcastTest {
   void aScriptIsBroadcastBeforeTheClientsNextCommand() {
     client.send("HELLO 3");
     client.replies();
-    client.send("EVAL s 1 foo", "EVALSHA d 1 bar");
+    client.send("EVAL return 1 foo", BY_DIGEST);
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s, EVALSHA d 1 bar");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return, " + BY_DIGEST);
   }
 
   @Test
   void scriptsAreResentAfterAFailover() {
-    client.send("EVAL s 1 foo");
+    client.send("EVAL return 1 foo");
     proxy.accept();
     proxy.link(0).received();
     proxy.link(0).lose();
     proxy.topology(topology(2, 2, 2));
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return");
     proxy.link(0).reply("-READONLY You can't write against a read only replica.");
     proxy.advance(100);
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return");
     proxy.link(0).reply("+OK");
   }
 
   @Test
   void scriptsInTransactionsAreBroadcast() {
-    client.send("MULTI", "EVAL s 1 foo", "EXEC");
+    client.send("MULTI", "EVAL return 1 foo", "EXEC");
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return");
   }
 
   /** The transaction may be discarded, or run by a coordinator on another shard. */
   @Test
   void aQueuedScriptIsAlsoSentToTheShardOfItsKey() {
-    client.send("MULTI", "EVAL s 1 foo", "DISCARD");
+    client.send("MULTI", "EVAL return 1 foo", "DISCARD");
     proxy.accept();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE SCRIPT s");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE SCRIPT return");
   }
 
   @Test
   void flushedScriptsAreBroadcastAgain() {
-    client.send("EVAL s 1 foo", "SCRIPT FLUSH", "EVAL s 1 foo");
+    client.send("EVAL return 1 foo", "SCRIPT FLUSH", "EVAL return 1 foo");
     proxy.accept();
     assertThat(proxy.link(0).received())
-        .isEqualTo("VEDETTE SCRIPT s, SCRIPT FLUSH, VEDETTE SCRIPT s");
+        .isEqualTo("VEDETTE SCRIPT return, SCRIPT FLUSH, VEDETTE SCRIPT return");
     proxy.link(0).reply("+OK", "+OK", "+OK");
     // A client of another proxy may have flushed the script cache.
     proxy.advance(ScriptBroadcast.REMEMBERED_MS);
-    client.send("EVAL s 1 foo");
-    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    client.send("EVAL return 1 foo");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT return");
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.offheap.PagedBytes;
-import java.util.List;
 
 /**
  * The {@link Requester} for requests that the proxy itself generates. Each request must have a
@@ -14,11 +13,6 @@ public record InternalRequester(int protocol, UnconfirmedWrites written) impleme
   @Override
   public byte[] preface() {
     return null;
-  }
-
-  @Override
-  public void onUndeclaredKeys(List<byte[]> keys) {
-    throw new IllegalStateException("internal requests do not call scripts");
   }
 
   @Override

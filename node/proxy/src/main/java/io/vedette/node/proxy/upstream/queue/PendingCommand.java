@@ -133,6 +133,9 @@ public final class PendingCommand {
   /** Whether the command calls a script, which counts as a write but may only read. */
   public boolean callsScript;
 
+  /** Whether the command must keep its position among its client's commands on other keys. */
+  public boolean isBarrier;
+
   /** Whether this is a client's WAIT or WAITAOF, and not another kind of wait. */
   public boolean waitsForReplicas;
 
@@ -312,6 +315,7 @@ public final class PendingCommand {
       pending.number = 0;
       pending.writesBefore = 0;
       pending.callsScript = false;
+      pending.isBarrier = false;
       pending.waitsForReplicas = false;
       pending.isRepeatable = false;
       pending.clearedIn = 0;

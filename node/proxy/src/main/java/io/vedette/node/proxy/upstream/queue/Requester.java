@@ -2,7 +2,6 @@ package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.WaitingStatus;
-import java.util.List;
 import java.util.Map;
 
 /** The sender of commands on an upstream connection: a client session or the proxy itself. */
@@ -15,9 +14,6 @@ public interface Requester {
 
   /** Returns the request to send directly before the next command; null for none. */
   byte[] preface();
-
-  /** Records that a transaction was aborted because its scripts need these undeclared keys. */
-  void onUndeclaredKeys(List<byte[]> keys);
 
   /** Whether the request may block on keys although its client has disconnected. */
   default boolean hasAbandoned(PendingCommand pending) {

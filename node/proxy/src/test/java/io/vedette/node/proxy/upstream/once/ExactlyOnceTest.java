@@ -272,7 +272,7 @@ class ExactlyOnceTest {
 
   @Test
   void aWriteWaitsForItsClientsScriptThatMayLeaveNoRecord() {
-    proxy.markLocal("EVALSHA x", "EVALSHA y");
+
     client.send("EVALSHA x 1 b", "EVALSHA y 1 b");
     assertThat(link().received()).startsWith("VEDETTE NUMBER 1 2 11:-r,");
     link().reply("+OK", ":1");

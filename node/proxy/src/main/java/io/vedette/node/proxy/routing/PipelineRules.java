@@ -1,0 +1,70 @@
+package io.vedette.node.proxy.routing;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SlotRouting;
+import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+
+/**
+ * Decides which commands may start behind an unanswered script, and which may join a client's open
+ * group of cross-shard commands. All others wait for the earlier replies.
+ */
+final class PipelineRules {
+  /** A longer run of single-shard commands is cheaper outside a transaction. */
+  private static final int MAX_PLAIN_RUN = 16;
+
+  private final ProxyCore core;
+  private final CommandTable table;
+  private final RouteTable routes;
+  private final ProxyConfig config;
+
+  PipelineRules(ProxyCore core, CommandTable table, RouteTable routes, ProxyConfig config) {
+    this.core = core;
+    this.table = table;
+    this.routes = routes;
+    this.config = config;
+  }
+
+  boolean mayFollowScript(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    // A queued command has no effect yet, and EXEC checks its own shard.
+    if (core.routing().shards() <= 1 || session.transaction.isOpen()) {
+      return true;
+    }
+    return switch (routes.of(spec)) {
+      case LOCAL, ALWAYS_LOCAL -> true;
+      case TRANSACTION -> spec.name().equals("multi");
+      case ONE_SHARD, MANY_KEYS, PUBLISH, BLOCKING ->
+          session.order.maySendTo(CommandShard.of(core.routing(), batch, command, spec));
+      default -> false;
+    };
+  }
+
+  boolean mayJoinGroup(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (session.transaction.isOpen()) {
+      Route route = routes.of(spec);
+      return spec.name().equals("exec")
+          || route != Route.ALWAYS_LOCAL && route != Route.TRANSACTION && route != Route.WAIT;
+    }
+    // A single-shard command joins only if that keeps the group open for another transaction.
+    int last = Math.min(batch.size() - 1, command + MAX_PLAIN_RUN);
+    for (int i = command; i <= last; i++) {
+      CommandSpec next =
+          i == command ? spec : table.find(batch.bytes(), batch.offset(i, 0), batch.length(i, 0));
+      if (next == null || !next.accepts(batch.argumentCount(i))) {
+        return false;
+      }
+      Route route = routes.of(next);
+      if (route != Route.ONE_SHARD && route != Route.MANY_KEYS && route != Route.PUBLISH) {
+        return next.name().equals("multi");
+      }
+      if (next.runsScript()
+          || CommandShard.of(core.routing(), batch, i, next) == SlotRouting.CROSS) {
+        return route == Route.ONE_SHARD || config.isAtomic();
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,59 @@
+package io.vedette.node.proxy.routing;
+
+import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.script.ScriptScope;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import java.util.Arrays;
+
+/** Finds the scope of a script call, and fetches the source of an unknown digest from a shard. */
+final class ScriptLookup {
+  private ScriptLookup() {}
+
+  static ScriptScope scopeOf(
+      ProxyCore core,
+      ProxySession session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      int shard) {
+    if (core.routing().shards() == 1) {
+      // No command waits for a script on its own shard, so a proof would gain nothing.
+      return ScriptScope.UNPROVEN;
+    }
+    ScriptScope scope = core.scripts().scopeOf(spec, batch, command, core.nowMs());
+    if (scope == ScriptScope.UNPROVEN
+        && core.scripts().tryBeginFetch(spec, batch, command, core.nowMs())) {
+      fetch(
+          core,
+          session,
+          CommandErrors.text(batch, command, 1, Integer.MAX_VALUE),
+          Math.max(0, shard));
+    }
+    return scope;
+  }
+
+  private static void fetch(ProxyCore core, ProxySession session, String digest, int shard) {
+    PendingCommand show =
+        core.pool()
+            .take(new InternalRequester(session.protocol(), new UnconfirmedWrites()), Kind.READ);
+    show.db = session.db();
+    show.gather =
+        (_, reply, from, to) -> {
+          if (reply[from] == '$') {
+            core.scripts()
+                .learn(Arrays.copyOfRange(reply, ReplyBytes.afterLine(reply, from), to - 2));
+          }
+        };
+    byte[] request = CommandText.of("SCRIPT", "SHOW", digest);
+    session.sharedUpstream(core.shard(shard)).add(show, request, 0, request.length);
+  }
+}

@@ -1,0 +1,141 @@
+package io.vedette.node.proxy.script;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.keyspace.layout.HashedBytes;
+import io.vedette.store.keyspace.scripts.Sha1;
+import java.util.Arrays;
+
+/**
+ * Caches the {@link ScriptScope} of scripts by their source or digest. A function is never proven,
+ * because a client of another proxy can replace its code at any time. A lookup allocates nothing.
+ * Confined to one event loop.
+ */
+public final class KnownScripts {
+  /** The size of the hash table, a power of two. The table is cleared when it is half full. */
+  private static final int SLOTS = 4096;
+
+  private static final int MAX_NAME_BYTES = 2 << 20;
+  private static final int DIGEST_BYTES = 40;
+  private static final long FETCH_INTERVAL_MS = 1000;
+
+  /**
+   * How long a script goes directly to a coordinator after it has needed another shard. Only speed
+   * depends on this: a shard that refuses a script also refuses the commands behind it.
+   */
+  private static final long CROSS_SHARD_MS = 1000;
+
+  /** The argument index of the command wrapped in {@code VEDETTE FOR}. */
+  private static final int WRAPPED_COMMAND_INDEX = 4;
+
+  private enum Naming {
+    SOURCE,
+    DIGEST,
+    FUNCTION;
+
+    static Naming of(CommandSpec call) {
+      return call.name().startsWith("evalsha")
+          ? DIGEST
+          : call.name().startsWith("eval") ? SOURCE : FUNCTION;
+    }
+  }
+
+  private static final class Entry {
+    final Naming naming;
+    final byte[] name;
+    boolean isAnalyzed;
+    boolean isProven;
+    long nextFetchMs = Long.MIN_VALUE;
+    long crossShardUntilMs = Long.MIN_VALUE;
+
+    Entry(Naming naming, byte[] name) {
+      this.naming = naming;
+      this.name = name;
+    }
+  }
+
+  private final Entry[] entries = new Entry[SLOTS];
+  private int count;
+  private int nameBytes;
+
+  /** Returns the scope of an EVAL, EVALSHA or FCALL. */
+  public ScriptScope scopeOf(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
+    Entry entry = entry(spec, batch, command, 1);
+    if (entry.naming == Naming.SOURCE && !entry.isAnalyzed) {
+      entry.isAnalyzed = true;
+      entry.isProven = learn(entry.name);
+    }
+    if (entry.isProven) {
+      return ScriptScope.DECLARED_KEYS;
+    }
+    return nowMs < entry.crossShardUntilMs ? ScriptScope.CROSS_SHARD : ScriptScope.UNPROVEN;
+  }
+
+  /** Returns whether the caller must now fetch the source of this call for {@link #learn}. */
+  public boolean tryBeginFetch(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
+    if (Naming.of(spec) != Naming.DIGEST || batch.length(command, 1) != DIGEST_BYTES) {
+      return false;
+    }
+    Entry entry = entry(spec, batch, command, 1);
+    if (entry.isAnalyzed || nowMs < entry.nextFetchMs) {
+      return false;
+    }
+    entry.nextFetchMs = nowMs + FETCH_INTERVAL_MS;
+    return true;
+  }
+
+  /** Analyzes a script for the calls by its digest; returns whether it is proven. */
+  public boolean learn(byte[] source) {
+    byte[] digest = RespArrayBuilder.bytes(Sha1.hex(source, 0, source.length));
+    Entry entry = entry(Naming.DIGEST, digest, 0, digest.length);
+    if (!entry.isAnalyzed) {
+      entry.isAnalyzed = true;
+      entry.isProven = ScriptProof.holds(source);
+    }
+    return entry.isProven;
+  }
+
+  /** Records that scripts among these commands have used undeclared keys of other shards. */
+  public void markCrossShard(CommandBatch batch, long nowMs) {
+    for (int command = 0; command < batch.size(); command++) {
+      int at = specAt(batch, command, 0).isInternal() ? WRAPPED_COMMAND_INDEX : 0;
+      CommandSpec spec = specAt(batch, command, at);
+      if (spec.runsScript()) {
+        entry(spec, batch, command, at + 1).crossShardUntilMs = nowMs + CROSS_SHARD_MS;
+      }
+    }
+  }
+
+  private static CommandSpec specAt(CommandBatch batch, int command, int at) {
+    return CommandTable.standard()
+        .find(batch.bytes(), batch.offset(command, at), batch.length(command, at));
+  }
+
+  private Entry entry(CommandSpec spec, CommandBatch batch, int command, int at) {
+    // A truncated source is still too long to be proven.
+    int length = Math.min(batch.length(command, at), ScriptProof.MAX_SOURCE_BYTES + 1);
+    return entry(Naming.of(spec), batch.bytes(), batch.offset(command, at), length);
+  }
+
+  private Entry entry(Naming naming, byte[] bytes, int offset, int length) {
+    if (count == SLOTS / 2 || nameBytes > MAX_NAME_BYTES) {
+      Arrays.fill(entries, null);
+      count = 0;
+      nameBytes = 0;
+    }
+    int slot = HashedBytes.hash(bytes, offset, length) & SLOTS - 1;
+    for (; entries[slot] != null; slot = slot + 1 & SLOTS - 1) {
+      Entry entry = entries[slot];
+      if (entry.naming == naming
+          && Arrays.equals(entry.name, 0, entry.name.length, bytes, offset, offset + length)) {
+        return entry;
+      }
+    }
+    count++;
+    nameBytes += length;
+    entries[slot] = new Entry(naming, Arrays.copyOfRange(bytes, offset, offset + length));
+    return entries[slot];
+  }
+}
