@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
@@ -128,9 +129,14 @@ class ConnectionOrderSimTest {
   }
 
   @Test
-  void anUndeclaredKeyDoesNotAbortAWatchingTransaction() {
-    ShardsRig sim = new ShardsRig(new Random(1), 3, 1);
-    FakeClient client = sim.proxies.getFirst().client();
-    assertThat(sim.call(client, "WATCH b", "MULTI", UNDECLARED + "b a", "EXEC")).endsWith("*1|:1");
+  void plainCommandsSucceedBetweenRefusedTransactions() {
+    ShardsRig rig = new ShardsRig(new Random(1), 3, 1);
+    ShardRig shard = rig.shards.get(2);
+    shard.state.writeRefusal = Refusal.parse("NOREPLICAS Not enough good replicas to write.");
+
+    FakeClient client = rig.proxies.getFirst().client();
+    String write = "MSETNX {b}new 1 c 1 a 1";
+    assertThat(rig.call(client, write, "GET a", "INCR b", write).replaceAll(" [^|]*", ""))
+        .isEqualTo("-NOREPLICAS|$-1|:1|-NOREPLICAS");
   }
 }
