@@ -139,4 +139,30 @@ class ConnectionOrderSimTest {
     assertThat(rig.call(client, write, "GET a", "INCR b", write).replaceAll(" [^|]*", ""))
         .isEqualTo("-NOREPLICAS|$-1|:1|-NOREPLICAS");
   }
+
+  @Test
+  void aPipelineOfCrossShardScriptsSharesItsRoundTripsAfterAPause() {
+    ShardsRig sim = new ShardsRig(new Random(1), 3, 1);
+    FakeClient client = sim.proxies.getFirst().client();
+    sim.call(client, UNDECLARED + "b a");
+    sim.proxies.getFirst().advance(2_000);
+    long before = sim.peerRequests;
+
+    assertThat(call(sim, client, Collections.nCopies(20, UNDECLARED + "b a"))).endsWith(":21");
+    assertThat(sim.peerRequests - before).isLessThan(10);
+  }
+
+  @Test
+  void scriptsOfManyClientsThatPublishOnOneChannelShareACommit() {
+    ShardsRig sim = new ShardsRig(new Random(1), 3, 1);
+    String script = "EVAL redis.call('incr',KEYS[1])redis.call('publish','c','x') 1 {b}";
+    sim.call(sim.proxies.getFirst().client(), script);
+    long before = sim.peerRequests;
+    for (int i = 0; i < 20; i++) {
+      sim.proxies.getFirst().client().send(script + i);
+    }
+    sim.runUntil(() -> sim.shards.getFirst().keyspace.size() == 21);
+
+    assertThat(sim.peerRequests - before).as("requests for 20 scripts").isLessThan(20);
+  }
 }

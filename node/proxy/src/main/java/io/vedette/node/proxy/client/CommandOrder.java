@@ -7,9 +7,9 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
  * keeps the order of its commands. Between shards, two rules apply:
  *
  * <ul>
- *   <li>A command waits for an unproven script, which may use its keys.
- *   <li>A message waits for writes, which its subscribers may read. An unproven script may publish,
- *       so it waits too.
+ *   <li>An unproven script may use any key. It waits for earlier commands, and later ones wait for
+ *       it.
+ *   <li>A message waits for writes, which its subscribers may read.
  * </ul>
  */
 public final class CommandOrder {
@@ -35,6 +35,10 @@ public final class CommandOrder {
 
   public boolean maySendTo(int shard) {
     return scriptShard == NONE || scriptShard == shard;
+  }
+
+  public boolean mayStartUnprovenScript(int shard, SlotRouting routing) {
+    return replies.isEmpty() || scriptShard == shard || routing.shards() == 1;
   }
 
   public boolean mayPublishOn(int shard) {

@@ -340,9 +340,10 @@ public final class ProxyTransaction {
   }
 
   private boolean maySend() {
-    boolean mayPublish = !channelShards.isEmpty() || hasUnprovenScript();
-    return session.order.maySendTo(onlyShard())
-        && (!mayPublish || session.order.mayPublishOn(onlyShard()));
+    return hasUnprovenScript()
+        ? session.order.mayStartUnprovenScript(onlyShard(), core.routing())
+        : session.order.maySendTo(onlyShard())
+            && (channelShards.isEmpty() || session.order.mayPublishOn(onlyShard()));
   }
 
   private boolean acquirePublishPermits() {
@@ -404,11 +405,11 @@ public final class ProxyTransaction {
     pending.blockReplies = count + 1;
     int target = onlyShard();
     upstream.add(pending, block.bytes(), 0, block.size());
-    if (!channelShards.isEmpty()) {
-      session.order.onMessage(target);
-    }
     if (writes) {
       session.order.onWrite(target);
+    }
+    if (!channelShards.isEmpty()) {
+      session.order.onMessage(target);
     }
     if (hasUnprovenScript()) {
       session.order.onUnprovenScript(target);

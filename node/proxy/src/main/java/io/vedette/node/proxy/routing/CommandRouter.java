@@ -275,7 +275,8 @@ public final class CommandRouter implements CommandDispatch {
     if (session.crossShard.hasOpenGroup() || scope == ScriptScope.CROSS_SHARD) {
       return across(session, batch, command, spec);
     }
-    if (scope == ScriptScope.UNPROVEN && !session.order.mayPublishOn(shard)) {
+    if (scope == ScriptScope.UNPROVEN
+        && !session.order.mayStartUnprovenScript(shard, core.routing())) {
       return false;
     }
     sendWithAclRules(session, batch, command, spec, shard);
@@ -298,6 +299,9 @@ public final class CommandRouter implements CommandDispatch {
     if (!session.crossShard.hasOpenGroup()) {
       send(session, batch, command, spec, shard);
       return true;
+    }
+    if (!PipelineRules.behavesAlikeInGroup(session, spec)) {
+      return false;
     }
     byte[] request = core.request(batch, command).toByteArray();
     CrossShardCommands plain =

@@ -4,6 +4,8 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
@@ -42,6 +44,19 @@ final class PipelineRules {
     };
   }
 
+  /**
+   * Whether a plain command has the same effect in a group. A group serves blocked clients only at
+   * its end, and is not retried after a failover if it publishes.
+   */
+  static boolean behavesAlikeInGroup(ProxySession session, CommandSpec spec) {
+    boolean mayUnblock =
+        spec.isWrite()
+            && (spec.has(CommandCategory.LIST)
+                || spec.has(CommandCategory.SORTEDSET)
+                || spec.has(CommandCategory.STREAM));
+    return !mayUnblock && !spec.has(CommandFlag.PUBLISHES) && session.preface() == null;
+  }
+
   boolean mayJoinGroup(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (session.transaction.isOpen()) {
       Route route = routes.of(spec);
@@ -57,7 +72,7 @@ final class PipelineRules {
         return false;
       }
       Route route = routes.of(next);
-      if (route != Route.ONE_SHARD && route != Route.MANY_KEYS && route != Route.PUBLISH) {
+      if (route != Route.ONE_SHARD && route != Route.MANY_KEYS) {
         return next.name().equals("multi");
       }
       if (next.runsScript()

@@ -138,7 +138,9 @@ final class TransactionRouter {
                     || spec.keysIn(batch, command, 0).length > 0);
     int shard =
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
-    if (route == Route.SORT && SortPatterns.mayCrossShards(core.routing(), batch, command)) {
+    if (route == Route.SORT
+        && (SortPatterns.mayCrossShards(core.routing(), batch, command)
+            || session.info().isWatching() && SortPatterns.readsExternalKeys(batch, command))) {
       shard = SlotRouting.CROSS;
     }
     boolean needsShardAclCheck =

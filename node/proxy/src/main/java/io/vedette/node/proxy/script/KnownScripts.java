@@ -70,6 +70,8 @@ public final class KnownScripts {
     if (entry.isProven) {
       return ScriptScope.DECLARED_KEYS;
     }
+    // The time counts from the next call, so that a pipeline after a pause is not refused.
+    entry.crossShardUntilMs = Math.min(entry.crossShardUntilMs, nowMs + CROSS_SHARD_MS);
     return nowMs < entry.crossShardUntilMs ? ScriptScope.CROSS_SHARD : ScriptScope.UNPROVEN;
   }
 
@@ -98,12 +100,12 @@ public final class KnownScripts {
   }
 
   /** Records that scripts among these commands have used undeclared keys of other shards. */
-  public void markCrossShard(CommandBatch batch, long nowMs) {
+  public void markCrossShard(CommandBatch batch) {
     for (int command = 0; command < batch.size(); command++) {
       int at = specAt(batch, command, 0).isInternal() ? WRAPPED_COMMAND_INDEX : 0;
       CommandSpec spec = specAt(batch, command, at);
       if (spec.runsScript()) {
-        entry(spec, batch, command, at + 1).crossShardUntilMs = nowMs + CROSS_SHARD_MS;
+        entry(spec, batch, command, at + 1).crossShardUntilMs = Long.MAX_VALUE;
       }
     }
   }

@@ -282,7 +282,7 @@ final class ForwardedTransaction {
       at += length + 2;
     }
     if (commands.callsScripts() && undeclaredKeys == UndeclaredKeys.ON_OTHER_SHARDS) {
-      core.scripts().markCrossShard(parsed, core.nowMs());
+      core.scripts().markCrossShard(parsed);
     }
     core.answer(place, result, at, to);
     // No shard tracks undeclared keys, so the client must not cache what it has read.

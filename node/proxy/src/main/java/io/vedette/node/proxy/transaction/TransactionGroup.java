@@ -28,6 +28,7 @@ import java.util.Map;
 final class TransactionGroup implements CrossShardState.Group {
   private static final int MAX_MEMBERS = 256;
   private static final int MAX_BYTES = 64 * 1024;
+  private static final long MIN_OUTAGE_MS = 500;
 
   /**
    * The errors of a transaction that had no effect, and that may concern only some of its commands.
@@ -66,7 +67,9 @@ final class TransactionGroup implements CrossShardState.Group {
   @Override
   public boolean tryAddPlain(CrossShardCommands command, int shard) {
     // A write would make the locks of a read-only group exclusive and durable.
-    return (writes() || !command.writes()) && tryAppend(command, shard);
+    return (writes() || !command.writes())
+        && core.routing().topology().site().role().ownsStreams()
+        && tryAppend(command, shard);
   }
 
   private boolean tryAppend(CrossShardCommands commands, int shard) {
@@ -124,12 +127,15 @@ final class TransactionGroup implements CrossShardState.Group {
       return;
     }
     PendingCommand place = member.place;
+    long startMs = core.nowMs();
     if (index + 1 < members.size()) {
       place =
           part(
               index,
               (_, reply, from, to) -> {
-                if (ShardError.of(reply, from, to).isUnavailable()) {
+                // An error that comes at once may concern only this member, and costs no time.
+                if (ShardError.of(reply, from, to).isUnavailable()
+                    && core.nowMs() - startMs >= MIN_OUTAGE_MS) {
                   outages.put(member.need, Arrays.copyOfRange(reply, from, to));
                 }
                 core.answer(member.place, reply, from, to);

@@ -130,6 +130,13 @@ final class MisroutedCommands {
         .collect(Collectors.toSet());
   }
 
+  /** Each refusal of a script would make the connection resend all commands behind it. */
+  private static void skipShardIfBarrier(PendingCommand pending) {
+    if (pending.isBarrier && pending.missingKeys == null && !isWatchRelated(pending)) {
+      pending.missingKeys = List.of();
+    }
+  }
+
   private static boolean isWatchRelated(PendingCommand pending) {
     return pending.kind == Kind.WATCH
         || pending.kind == Kind.WATCHED_EXEC
@@ -168,11 +175,15 @@ final class MisroutedCommands {
       } else if (pending.missingKeys != null || becomesTransaction(pending, scattered)) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
+        boolean wasRefused = pending.missingKeys != null;
         pending.behind =
             () -> {
               // Restart the timeouts: time spent behind the client's own earlier command does not
               // count.
               later.forEach(each -> each.sinceMs = core.nowMs());
+              if (wasRefused) {
+                later.forEach(MisroutedCommands::skipShardIfBarrier);
+              }
               send(later);
             };
         lacking.add(pending);

@@ -65,10 +65,11 @@ class ScriptProofTest {
     String call = "EVALSHA " + digest + " 1 bar";
     proxy.client().send("GET foo", call, "DEL foo", call, "INCR foo");
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("SCRIPT SHOW " + digest + ", " + call);
+    assertThat(proxy.link(0).received()).isEqualTo("SCRIPT SHOW " + digest);
     assertThat(proxy.link(1).received()).isEqualTo("GET foo");
 
     proxy.link(1).reply("$-1");
+    assertThat(proxy.link(0).received()).isEqualTo(call);
     proxy.link(0).reply("$8|return 1", ":1");
     assertThat(proxy.link(0).received()).isEqualTo(call);
     assertThat(proxy.link(1).received()).isEqualTo("DEL foo, INCR foo");

@@ -92,6 +92,14 @@ final class TransactionBatch {
   }
 
   /**
+   * Whether the members are scripts that declare one shard. They share a commit because they may
+   * publish on one channel, and do better alone if they wait for anything else.
+   */
+  boolean isOnlyForMessages() {
+    return isShared() && members.getFirst().shards().size() < 2;
+  }
+
+  /**
    * Groups the members by their most used key. The members of a group would wait for each other
    * even if they ran alone.
    */
@@ -106,7 +114,7 @@ final class TransactionBatch {
     Map<String, List<Member>> groups = new LinkedHashMap<>();
     for (Member member : members) {
       groups
-          .computeIfAbsent(Collections.max(member.keys(), byUses), _ -> new ArrayList<>())
+          .computeIfAbsent(member.keys().stream().max(byUses).orElse(""), _ -> new ArrayList<>())
           .add(member);
     }
     return groups.values();

@@ -97,7 +97,8 @@ final class TransactionBatcher {
       return false;
     }
     Group group = groupOf(member);
-    if (group.shards.size() < 2) {
+
+    if (group.shards.size() < 2 && !steps.runsScript()) {
       return false;
     }
     Queue queue = queues.computeIfAbsent(group, _ -> new Queue());

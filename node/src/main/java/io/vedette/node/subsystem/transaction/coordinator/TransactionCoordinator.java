@@ -35,6 +35,7 @@ import io.vedette.node.subsystem.transaction.message.TransactionAbort;
 import io.vedette.node.subsystem.transaction.message.TransactionErrors;
 import io.vedette.node.subsystem.transaction.peer.PeerLinks;
 import io.vedette.node.subsystem.transaction.workspace.MemoryReservation;
+import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.runtime.state.ProtocolState;
 import java.util.Comparator;
 
@@ -287,6 +288,10 @@ final class TransactionCoordinator {
       prepare();
       return;
     }
+    if (batch.isOnlyForMessages() && !execution.awaitsPublish()) {
+      split();
+      return;
+    }
     branches.flush();
     if (status == TransactionFiber.Status.YIELDED) {
       String id = attempt.id();
@@ -348,6 +353,12 @@ final class TransactionCoordinator {
           ++timeouts < MAX_WHOLE_SHARD_ATTEMPTS
               ? new Failure.Restart()
               : new Failure.Rejected(TransactionErrors.shardLockTimeout(late.shard)));
+    }
+    // A busy shard must not keep all keys of the other shards locked.
+    if (branches.any(Branch::isWholeShard)
+        && context.peers.isBusy(late.shard)
+        && waitedMs >= context.stepTimeoutMs()) {
+      throw new TransactionAbort(TransactionErrors.shardLockTimeout(late.shard));
     }
     if (late.isBlocked && waitedMs >= BATCH_TIMEOUT_MS && batch.byHottestKey().size() > 1) {
       abort();
@@ -442,7 +453,9 @@ final class TransactionCoordinator {
       endAttempt();
       transitionTo(State.NEW);
       on(new Start());
-    } else if (batch.isShared() && !batch.concernsAllMembers(failure, branches)) {
+    } else if (batch.isShared()
+        && (execution.undeclaredKeys() != UndeclaredKeys.NONE
+            || !batch.concernsAllMembers(failure, branches))) {
       split();
     } else {
       abort();

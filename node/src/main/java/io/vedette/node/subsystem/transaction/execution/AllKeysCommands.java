@@ -4,7 +4,6 @@ import io.vedette.node.subsystem.transaction.isolation.KeyPatterns;
 import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
 import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.node.subsystem.transaction.workspace.ScanPage;
-import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Shard;
@@ -21,7 +20,7 @@ import java.util.random.RandomGenerator;
  * a command reads is locked as a whole until the transaction ends.
  */
 final class AllKeysCommands {
-  /** The number of pages that a script gets with exactly its own COUNT. */
+  /** The number of pages that a script gets with the default COUNT. */
   private static final int EXACT_PAGES = 8;
 
   private static final int DEFAULT_COUNT = 10;
@@ -105,10 +104,9 @@ final class AllKeysCommands {
     }
     List<byte[]> words = new ArrayList<>(command.call().words());
     words.set(1, RespArrayBuilder.bytes(Long.toUnsignedString(inShard)));
-    // COUNT is a hint. A script that keeps scanning gets larger pages, and so needs fewer round
-    // trips.
+    // Larger pages save round trips. A script that sets COUNT may rely on it to bound its work.
     long count = Math.min(MAX_GROWN_COUNT, (++scannedPages - EXACT_PAGES) * COUNT_GROWTH_PER_PAGE);
-    if (words.size() % 2 == 0 && count > countOf(command.call())) {
+    if (words.size() % 2 == 0 && count > DEFAULT_COUNT && !hasCount(command.call())) {
       words.add(RespArrayBuilder.bytes("COUNT"));
       words.add(RespArrayBuilder.bytes(Long.toString(count)));
     }
@@ -130,15 +128,12 @@ final class AllKeysCommands {
     return PendingReply.of(out.toByteArray());
   }
 
-  /** Returns the COUNT of a SCAN. The shard reports an invalid one. */
-  private static long countOf(Call scan) {
-    long count = DEFAULT_COUNT;
-    for (int i = 2; i + 1 < scan.words().size(); i += 2) {
-      byte[] value = scan.words().get(i + 1);
-      if (scan.text(i).equalsIgnoreCase("COUNT") && Decimal.isLong(value, 0, value.length)) {
-        count = Decimal.parse(value, 0, value.length);
+  private static boolean hasCount(Call scan) {
+    for (int i = 2; i < scan.words().size(); i += 2) {
+      if (scan.text(i).equalsIgnoreCase("COUNT")) {
+        return true;
       }
     }
-    return count;
+    return false;
   }
 }

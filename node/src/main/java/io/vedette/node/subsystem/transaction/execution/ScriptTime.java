@@ -45,6 +45,16 @@ final class ScriptTime {
     }
   }
 
+  /** Notes a command that may move a newer value into a key that was locked in time. */
+  void onSubmitted(TransactionCommand command) {
+    if (pausesAtRead != NOT_READ
+        && command.spec().isWrite()
+        && command.keys().size() > 1
+        && !CommandSplitter.isSplittable(command)) {
+      isStale |= usesLaterLock(command);
+    }
+  }
+
   /** Notes a reply that the script uses. */
   void onReply(TransactionCommand command, byte[] reply) {
     // Without a pause, no other client has run since TIME.

@@ -69,6 +69,7 @@ public final class TransactionExecution implements ScriptHost {
   private long scriptStartedAtMs;
   private TransactionAbort abort;
   private boolean lacksOwnMemory;
+  private boolean awaitsPublish;
   private UndeclaredKeys undeclaredKeys = UndeclaredKeys.NONE;
 
   /**
@@ -167,6 +168,10 @@ public final class TransactionExecution implements ScriptHost {
           branches.all().forEach(Branch::lockWholeShard);
         }
         dispatcher.awaitAll();
+        if (!branches.any(branch -> branch.isWatched)) {
+          // A TTL must count from the time that the script sees.
+          branches.setTimeMs(context.copy.clock().wallMs());
+        }
         runSteps();
       }
     } finally {
@@ -279,18 +284,22 @@ public final class TransactionExecution implements ScriptHost {
       countCommand();
       noteKeys(command);
       PendingReply reply = dispatcher.submit(command);
+      time.onSubmitted(command);
       if (reply.isComplete()) {
         return deliver(command, use, reply.bytes());
       }
       boolean mayDefer =
-          command.spec().isWrite() && (use == ReplyUse.UNUSED || commandCount < checkedFrom);
+          (command.spec().isWrite() || command.spec().has(CommandFlag.PUBLISHES))
+              && (use == ReplyUse.UNUSED || commandCount < checkedFrom);
       if (use != ReplyUse.USED && mayDefer) {
         if (use == ReplyUse.ONLY_ERROR) {
           unchecked.add(new Unchecked(commandCount, reply));
         }
         return null;
       }
+      awaitsPublish = command.spec().has(CommandFlag.PUBLISHES);
       await(command, predictor);
+      awaitsPublish = false;
       return deliver(command, use, reply.bytes());
     } catch (TransactionAbort e) {
       abort = e;
@@ -356,6 +365,11 @@ public final class TransactionExecution implements ScriptHost {
     }
   }
 
+  /** Whether the script is paused for the reply of a PUBLISH. */
+  public boolean awaitsPublish() {
+    return awaitsPublish;
+  }
+
   public long checkedFrom() {
     return checkedFrom;
   }
@@ -379,7 +393,8 @@ public final class TransactionExecution implements ScriptHost {
    */
   public TransactionCommand longRunningScript() {
     boolean isLong = fiber.workClockAtPauseMs() - scriptStartedAtMs >= MIN_KILLED_WORK_MS;
-    return isLong && !branches.any(branch -> branch.isBlocked) ? runningScript : null;
+    boolean awaitsLock = fiber.isWaiting() && branches.any(branch -> branch.isBlocked);
+    return isLong && !awaitsLock ? runningScript : null;
   }
 
   /** Whether a command needs memory on the coordinator's shard, which is full. */

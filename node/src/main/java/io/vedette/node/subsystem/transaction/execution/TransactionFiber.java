@@ -83,6 +83,10 @@ public final class TransactionFiber {
     return pauseCount;
   }
 
+  boolean isWaiting() {
+    return status == Status.WAITING;
+  }
+
   boolean isPaused() {
     return status == Status.WAITING || status == Status.YIELDED;
   }

@@ -85,6 +85,7 @@ public final class TransactionSteps {
     actor = parts.getFirst().actor;
     for (TransactionSteps part : parts) {
       part.steps.forEach(this::add);
+      killedScripts.addAll(part.killedScripts);
       part.killedScripts = killedScripts;
     }
   }

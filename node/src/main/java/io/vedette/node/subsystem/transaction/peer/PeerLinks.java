@@ -357,9 +357,8 @@ public final class PeerLinks {
           && currentMs - silentSinceMs > replyTimeoutMs()
           && ++overdueTicks > MAX_OVERDUE_TICKS) {
         fail();
-      } else if (isOpen
-          && (needsHeartbeat || awaitedReplies > 0)
-          && currentMs - helloAtMs >= HEARTBEAT_MS) {
+      } else if ((isOpen && needsHeartbeat || awaitedReplies > 0)
+          && currentMs - helloAtMs >= (isOpen ? HEARTBEAT_MS : REPLY_TIMEOUT_MS)) {
         sendHello();
       } else if (isOpen
           && awaitedReplies == 0

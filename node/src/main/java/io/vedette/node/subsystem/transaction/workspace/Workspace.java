@@ -113,5 +113,6 @@ public final class Workspace {
     versions.values().forEach(ScratchKeyspace::release);
     versions.clear();
     sources.clear();
+    reservedBytes = 0;
   }
 }
