@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes one cluster process. A sentinel sends these to a host that is about to join.
@@ -21,19 +22,24 @@ public record ProcessDescriptor(
 
   private static final int FIELDS = 5;
 
-  /** Registers the handler for joining hosts, which must know the cluster secret. */
+  /**
+   * Registers the handlers for joining hosts, which must know the cluster secret, and for members,
+   * which ask for the processes of one role.
+   */
   public static void registerQuery(
       PeerQueries queries, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
     queries.registerConfidentialHandler(
+        SUBJECT, () -> processes.get().thenApply(all -> encode(all.stream())));
+    queries.answer(
         SUBJECT,
-        () ->
+        role ->
             processes
                 .get()
-                .thenApply(
-                    all ->
-                        all.stream()
-                            .map(ProcessDescriptor::text)
-                            .collect(Collectors.joining("\n"))));
+                .thenApply(all -> encode(all.stream().filter(it -> it.role.equals(role)))));
+  }
+
+  private static String encode(Stream<ProcessDescriptor> processes) {
+    return processes.map(ProcessDescriptor::text).collect(Collectors.joining("\n"));
   }
 
   private String text() {

@@ -437,6 +437,16 @@ class ProxyTypesIT {
   }
 
   @Test
+  void monitorShowsTheCommandsOfScripts() throws IOException {
+    try (RespClient monitor = cluster.connect()) {
+      assertThat(monitor.call("MONITOR")).isEqualTo(OK);
+      proxied.call("EVAL", "return redis.call('get', KEYS[1])", "1", "monitored");
+      assertThat(monitor.read().text()).contains("\"EVAL\"");
+      assertThat(monitor.read().text()).endsWith(" lua] \"get\" \"monitored\"");
+    }
+  }
+
+  @Test
   void slowlogMergesTheEntriesOfAllShards() throws IOException {
     assertThat(proxied.call("SLOWLOG", "RESET")).isEqualTo(new Reply.Text("OK"));
     proxied.call("KEYS", "slow*");
@@ -449,7 +459,7 @@ class ProxyTypesIT {
     same("SLOWLOG", "GET", "-2");
     assertThat(proxied.call("LATENCY", "RESET")).isInstanceOf(Reply.Number.class);
     assertThat(proxied.call("LATENCY", "HISTORY", "command").items()).isEmpty();
-    for (String form : List.of("SAVE", "CLIENT PAUSE 100", "LATENCY DOCTOR", "DEBUG RELOAD")) {
+    for (String form : List.of("SAVE", "LATENCY DOCTOR", "DEBUG RELOAD")) {
       assertThat(proxied.call(words(form)).text()).contains("not possible through the proxy");
     }
     assertThat(proxied.call("PING")).isEqualTo(new Reply.Text("PONG"));

@@ -190,5 +190,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                     .withTakingOver(!port.isListening()));
     wire.recipients(config.sentinels())
         .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));
+    if (!wire.hasYielded()) {
+      port.announceToPeers();
+    }
   }
 }

@@ -142,6 +142,8 @@ public final class ProxyGuardian {
       port.close();
       throw e;
     }
+    // The other proxies learn of this one while its actor system starts.
+    port.announceToPeers();
   }
 
   private static Done end(ProxyPort port, ProxyHttpRoutes web, ControlTransport wire) {

@@ -66,7 +66,18 @@ public final class ProxyPorts {
 
   static ProxyConfig config(
       List<String> bind, int port, int eventLoops, String password, boolean isProtected) {
-    Endpoint control = new Endpoint("127.0.0.1", 1);
+    return config(
+        bind, port, eventLoops, password, isProtected, new Endpoint("127.0.0.1", 1), List.of());
+  }
+
+  static ProxyConfig config(
+      List<String> bind,
+      int port,
+      int eventLoops,
+      String password,
+      boolean isProtected,
+      Endpoint control,
+      List<Endpoint> sentinels) {
     return new ProxyConfig(
         "proxy-1",
         "vedette",
@@ -74,7 +85,7 @@ public final class ProxyPorts {
         "127.0.0.1",
         port,
         control,
-        new SentinelDirectory(List.of()),
+        new SentinelDirectory(sentinels),
         password,
         isProtected,
         () -> "secret",

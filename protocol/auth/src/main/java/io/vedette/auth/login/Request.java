@@ -60,7 +60,7 @@ public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBu
   }
 
   /** Returns the error for invalid subcommand arguments that pass the arity check. */
-  ErrorReply subcommandSyntax() {
+  public ErrorReply subcommandSyntax() {
     String container = spec.container().name().toUpperCase(Locale.ROOT);
     return new ErrorReply(
         "ERR unknown subcommand or wrong number of arguments for '"

@@ -48,8 +48,7 @@ public final class ControlTransport implements AutoCloseable {
   private final PeerConnections peers = new PeerConnections(this::newConnection);
   private final SettingsReplication users = newReplication(ControlFrames.USERS);
   private final SettingsReplication settings = newReplication(ControlFrames.SETTINGS);
-  private final PeerQueries queries =
-      new PeerQueries(loop, (to, frame) -> peers.to(to).send(frame));
+  private final PeerQueries queries = new PeerQueries(loop, this::sendQueryFrame);
 
   private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
@@ -187,6 +186,12 @@ public final class ControlTransport implements AutoCloseable {
   /** Returns the control address of this process. */
   public Endpoint control() {
     return self.control();
+  }
+
+  private void sendQueryFrame(Endpoint to, byte[] frame) {
+    if (takeover.isInPlace()) {
+      peers.to(to).sendWhenOpen(frame);
+    }
   }
 
   private SettingsReplication newReplication(int kind) {

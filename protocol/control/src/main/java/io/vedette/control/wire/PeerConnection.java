@@ -44,7 +44,7 @@ final class PeerConnection {
 
   private static final int GATHER_MS = 1;
 
-  private record Waiting(Role to, ControlMessage message, long sinceMs) {}
+  private record Waiting(Runnable write, long staleAtMs) {}
 
   private final Endpoint peer;
   private final EventLoop loop;
@@ -96,10 +96,25 @@ final class PeerConnection {
       write(to, message);
       return;
     }
+    // Pub/Sub messages are not retried, so they wait longer.
+    int staleMs = message instanceof Published ? PeerState.IDLE_TIMEOUT_MS : STALE_MS;
+    enqueue(new Waiting(() -> write(to, message), nowMs + staleMs));
+  }
+
+  /** Sends a frame that is not repeated. Like a message, it waits for the connection to open. */
+  void sendWhenOpen(byte[] frame) {
+    boolean wasOpen = isOpen();
+    send(frame);
+    if (!wasOpen) {
+      enqueue(new Waiting(() -> write(frame), nowMs() + STALE_MS));
+    }
+  }
+
+  private void enqueue(Waiting next) {
     if (waiting.size() == MAX_WAITING) {
       waiting.removeFirst();
     }
-    waiting.add(new Waiting(to, message, nowMs));
+    waiting.add(next);
     tick();
   }
 
@@ -195,10 +210,8 @@ final class PeerConnection {
   private void writeWaiting() {
     long nowMs = nowMs();
     for (Waiting next = waiting.poll(); next != null && isOpen(); next = waiting.poll()) {
-      // Pub/Sub messages are not retried, so they wait longer.
-      int staleMs = next.message() instanceof Published ? PeerState.IDLE_TIMEOUT_MS : STALE_MS;
-      if (nowMs - next.sinceMs() < staleMs) {
-        write(next.to(), next.message());
+      if (nowMs < next.staleAtMs()) {
+        next.write().run();
       }
     }
   }

@@ -117,7 +117,11 @@ public final class ReconnectingClient implements CommandChannel, AutoCloseable {
 
   /** Returns the fields of a section of INFO. */
   public Map<String, String> info(String section) {
-    return require("INFO", section).infoFields();
+    Map<String, String> fields = require("INFO", section).infoFields();
+    // A proxy waits for slow shards only if the keyspace is requested.
+    return fields.containsKey("missing_shards")
+        ? require("INFO", section, "keyspace").infoFields()
+        : fields;
   }
 
   /** Returns the number of keys in each database that is not empty. */

@@ -24,6 +24,8 @@ public final class ClientRegistry {
   private final DenialLog denialLog = new DenialLog();
   private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
   private final ReplicaReadStats replicaReads = new ReplicaReadStats();
+  private final PeerProxies peers = new PeerProxies();
+  private final ProxyPause pause = new ProxyPause();
   private volatile int maxClients;
 
   public ClientRegistry(int maxClients) {
@@ -76,6 +78,14 @@ public final class ClientRegistry {
   void remove(ProxyClientInfo client) {
     disconnected.decrementAndGet();
     clients.remove(client.id());
+  }
+
+  public PeerProxies peers() {
+    return peers;
+  }
+
+  ProxyPause pause() {
+    return pause;
   }
 
   public ProxyMonitors monitors() {

@@ -8,7 +8,11 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A command that the proxy answers itself, with its arguments, session and reply buffer. */
+/**
+ * A command that the proxy answers itself, with its arguments, session and reply buffer.
+ *
+ * @param session null if the client is connected to another proxy
+ */
 public record LocalCall(
     ProxySession session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer out) {
   /** Returns this call as a request for the handlers that the proxy shares with shard copies. */

@@ -15,7 +15,6 @@ import io.vedette.store.command.TrackingMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 
 /** Implements the CLIENT subcommands in the proxy. */
 public final class ProxyClientCommands implements ClientReplies.Port {
@@ -46,7 +45,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
 
   /** Executes the command. A thrown {@link ErrorReply} becomes its reply. */
   public void run(LocalCall call) {
-    ProxyClientInfo me = call.session().info();
+    ProxyClientInfo me = call.session() == null ? null : call.session().info();
     if (answers.answer(call.request(), me, this, core.nowMs())) {
       return;
     }
@@ -62,6 +61,11 @@ public final class ProxyClientCommands implements ClientReplies.Port {
       case "read-from" -> readFrom(call, me);
       case "no-touch" -> noTouch(call, me);
       case "unblock" -> unblock(call);
+      case "pause" -> registry.pause().begin(call, core.nowMs());
+      case "unpause" -> {
+        registry.pause().end();
+        call.out().ok();
+      }
       case "reply" -> reply(call);
       case "tracking" -> track(call, me);
       case "caching" -> cache(call, me);
@@ -133,11 +137,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
   private void unblock(LocalCall call) {
     boolean error = call.arguments() == 4 && call.is(3, ClientUnblocker.ERROR);
     if (call.arguments() > 4) {
-      call.error(
-          String.format(
-              Locale.ROOT,
-              "ERR unknown subcommand or wrong number of arguments for '%s'. Try CLIENT HELP.",
-              call.text(1)));
+      throw call.request().subcommandSyntax();
     } else if (call.arguments() == 4 && !error && !call.is(3, ClientUnblocker.TIMEOUT)) {
       call.error("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     } else if (!call.isInteger(2)) {
@@ -200,6 +200,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "    Protect current client connection from eviction.",
         "NO-TOUCH (ON|OFF)",
         "    Do not update the LRU/LFU data of keys that this connection accesses.",
+        "PAUSE <timeout> [WRITE|ALL]",
+        "    Suspend all, or just write, clients for <timeout> milliseconds.",
         "READ-FROM [MASTER|REPLICA|NEAREST|DEFAULT]",
         "    Set or return the shard copy that serves the reads of the current connection.",
         "REPLY (ON|OFF|SKIP)",
@@ -216,6 +218,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "TRACKINGINFO",
         "    Report tracking status for the current connection.",
         "UNBLOCK <clientid> [TIMEOUT|ERROR]",
-        "    Unblock the specified blocked client.");
+        "    Unblock the specified blocked client.",
+        "UNPAUSE",
+        "    Stop the current client pause, resuming traffic.");
   }
 }

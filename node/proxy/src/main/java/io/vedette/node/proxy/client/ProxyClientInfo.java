@@ -51,8 +51,8 @@ public final class ProxyClientInfo extends ClientState {
   int patterns;
   int shardChannels;
 
-  /** Whether the client is in MONITOR mode. */
-  volatile boolean monitors;
+  /** Null unless the client is in MONITOR mode. */
+  volatile ScriptMonitor monitor;
 
   public long commands;
 
@@ -95,12 +95,17 @@ public final class ProxyClientInfo extends ClientState {
   }
 
   public boolean isMonitor() {
-    return monitors;
+    return monitor != null;
   }
 
   /** Whether the client is blocked on keys, on any number of shards. */
-  public boolean isBlocked() {
+  public boolean isWaitingForKeys() {
     return wait.isWaiting();
+  }
+
+  /** Whether the client is blocked on keys, or in WAIT or WAITAOF. */
+  public boolean isBlocked() {
+    return session.blockedCommands > 0;
   }
 
   public boolean isWatching() {
@@ -163,7 +168,7 @@ public final class ProxyClientInfo extends ClientState {
   protected String flags() {
     ClientTracking choice = tracking;
     return (isSubscriber() ? "P" : "")
-        + (monitors ? "O" : "")
+        + (isMonitor() ? "O" : "")
         + (isInTransaction() ? "x" : "")
         + (isBlocked() ? "b" : "")
         + (choice == null ? "" : choice.letters())

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.client.MonitorLine;
@@ -11,18 +12,35 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * loop, to the monitoring clients. Thread-safe.
  */
 public final class ProxyMonitors {
+  private static final byte[] OK = {'+', 'O', 'K', '\r', '\n'};
+
   private final List<ProxyClientInfo> watching = new CopyOnWriteArrayList<>();
 
-  public void add(ProxyClientInfo client) {
-    if (!client.monitors) {
-      client.monitors = true;
-      watching.add(client);
+  /** Handles MONITOR. All earlier commands of the client must be answered. */
+  public void add(ProxySession session) {
+    ProxyClientInfo client = session.info();
+    if (client.isMonitor() || client.isGone()) {
+      session.ok();
+      return;
     }
+    PendingCommand place = session.begin(PendingCommand.Kind.READ, 0);
+    client.monitor =
+        new ScriptMonitor(
+            session,
+            () -> {
+              watching.add(client);
+              session.core().answer(place, OK);
+            });
+    client.monitor.followMasters();
+    session.pauseUntilAnswered();
   }
 
+  /** Ends MONITOR mode. Call it on the client's event loop. */
   public void remove(ProxyClientInfo client) {
-    if (client.monitors) {
-      client.monitors = false;
+    ScriptMonitor monitor = client.monitor;
+    if (monitor != null) {
+      client.monitor = null;
+      monitor.close();
       watching.remove(client);
     }
   }

@@ -50,7 +50,7 @@ public final class ProxySession implements SessionReads.Client {
   private boolean closeAfterCommand;
 
   /** The number of commands that shards have reported as blocked. */
-  private int blockedCommands;
+  int blockedCommands;
 
   /** Where the most recent command that may block on keys was sent. */
   private WaitLocation lastWaitLocation;

@@ -437,6 +437,10 @@ public final class ProxyTransaction {
     session.info().queuedDatabase = -1;
   }
 
+  public boolean hasWrites() {
+    return writes;
+  }
+
   public void discard() {
     if (!open) {
       session.error("ERR DISCARD without MULTI");

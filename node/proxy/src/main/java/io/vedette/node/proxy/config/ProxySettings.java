@@ -64,7 +64,7 @@ public final class ProxySettings {
     return atStart.containsKey(name) || isChangeable(name);
   }
 
-  private boolean isChangeable(String name) {
+  public boolean isChangeable(String name) {
     return changeable.directives().find(name) != null;
   }
 

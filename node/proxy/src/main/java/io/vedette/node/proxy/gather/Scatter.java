@@ -25,7 +25,6 @@ import io.vedette.store.keyspace.table.ClusterCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -153,12 +152,16 @@ public final class Scatter {
   }
 
   /**
-   * Sends a command unchanged to every shard.
+   * Sends a command unchanged to every shard that its reply depends on.
    *
    * @param own the proxy's own reply, merged like that of a shard; null for none
    */
   public void all(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, byte[] own) {
+    if (spec.name().equals("pubsub|numsub") || spec.name().equals("pubsub|shardnumsub")) {
+      countSubscribers(session, batch, command);
+      return;
+    }
     int shards = core.routing().shards();
     int parts = own == null ? shards : shards + 1;
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
@@ -183,8 +186,6 @@ public final class Scatter {
           case "pubsub|channels", "pubsub|shardchannels" ->
               new PubSubGathers.Union(core, place, shards);
           case "pubsub|numpat" -> new Gathers.Extreme(core, place, shards, Math::max);
-          case "pubsub|numsub", "pubsub|shardnumsub" ->
-              countsByOwner(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
           case "lastsave" -> new Gathers.Extreme(core, place, shards, Math::min);
           case "memory|stats" -> new MemoryStatsMerge(core, place, shards);
@@ -252,7 +253,7 @@ public final class Scatter {
     }
   }
 
-  private Gather countsByOwner(PendingCommand place, CommandBatch batch, int command, int shards) {
+  private void countSubscribers(ProxySession session, CommandBatch batch, int command) {
     int channels = batch.argumentCount(command) - 2;
     int[] shardResolver = new int[channels];
     byte[][] names = new byte[channels][];
@@ -262,7 +263,23 @@ public final class Scatter {
       shardResolver[i] = core.routing().shardOf(batch.bytes(), offset, length);
       names[i] = Arrays.copyOfRange(batch.bytes(), offset, offset + length);
     }
-    return new PubSubGathers.CountsByOwner(core, place, shards, shardResolver, names);
+    int[] owners = Arrays.stream(shardResolver).distinct().toArray();
+    if (owners.length == 0) {
+      ReplyBuffer empty = core.scratch();
+      empty.array(0);
+      session.reply(empty);
+      return;
+    }
+    PendingCommand place = session.begin(Kind.READ, batch.commandBytes(command));
+    Gather gather =
+        new PubSubGathers.CountsByOwner(core, place, owners.length, shardResolver, names);
+    for (int shard : owners) {
+      add(
+          session,
+          gather.part(shard, Kind.READ, session.db()),
+          shard,
+          core.request(batch, command));
+    }
   }
 
   /**
@@ -421,21 +438,5 @@ public final class Scatter {
 
   private static void copy(ReplyBuffer to, CommandBatch batch, int command, int argument) {
     to.bulk(batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
-  }
-
-  /**
-   * Merges the shards' INFO replies with the proxy's own sections.
-   *
-   * @param request sent to every shard
-   * @param own the proxy's sections, by title
-   */
-  public void info(ProxySession session, byte[] request, Map<String, Map<String, Object>> own) {
-    int shards = core.routing().shards();
-    PendingCommand place = session.begin(Kind.READ, request.length);
-    Gather gather = new ShardsInfo(core, place, shards, own);
-    for (int shard = 0; shard < shards; shard++) {
-      PendingCommand part = gather.part(shard, Kind.READ, 0);
-      core.shard(shard).upstream(2).add(part, request, 0, request.length);
-    }
   }
 }

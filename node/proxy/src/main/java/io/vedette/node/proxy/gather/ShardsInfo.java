@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,20 +37,35 @@ final class ShardsInfo extends Gather {
   private final InfoMerge merge = new InfoMerge();
   private final Map<String, Map<String, Object>> own;
   private final List<Shard> shards;
+  private final boolean needsAllShards;
+  private final Set<String> missingShards = new TreeSet<>();
   private int fewestReplicas = Integer.MAX_VALUE;
 
   /**
    * @param own the proxy's sections by their titles
    */
   ShardsInfo(
-      ProxyCore core, PendingCommand place, int parts, Map<String, Map<String, Object>> own) {
-    super(core, place, parts);
+      ProxyCore core,
+      PendingCommand place,
+      Map<String, Map<String, Object>> own,
+      boolean needsAllShards) {
+    super(core, place, core.routing().shards());
+    this.needsAllShards = needsAllShards;
     this.own = own;
     this.shards = core.routing().topology().shards();
   }
 
   @Override
+  boolean isMerged(byte[] bytes, int from) {
+    return !needsAllShards;
+  }
+
+  @Override
   void merge(int index, byte[] bytes, int from, int to) {
+    if (bytes[from] == '-') {
+      missingShards.add(shards.get(index).name());
+      return;
+    }
     int start = afterLine(bytes, from);
     String text = new String(bytes, start, to - start, StandardCharsets.ISO_8859_1);
     merge.add(shards.get(index).master(), text);
@@ -67,9 +84,12 @@ final class ShardsInfo extends Gather {
     Map<String, Object> streams = all.remove(REPLICATION);
     own.forEach(
         (title, fields) -> all.computeIfAbsent(title, _ -> new LinkedHashMap<>()).putAll(fields));
-    if (all.containsKey(REPLICATION)) {
+    if (streams != null && all.containsKey(REPLICATION)) {
       all.get(REPLICATION).put(REPLICAS, fewestReplicas);
       STREAMS.forEach(name -> all.get(REPLICATION).computeIfAbsent(name, streams::get));
+    }
+    if (!missingShards.isEmpty()) {
+      all.put("Incomplete", Map.of("missing_shards", String.join(" ", missingShards)));
     }
     out.verbatim(InfoMerge.text(all));
   }

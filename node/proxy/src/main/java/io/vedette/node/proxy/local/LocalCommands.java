@@ -5,14 +5,17 @@ import io.vedette.auth.login.Login;
 import io.vedette.auth.login.Request;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
+import io.vedette.node.proxy.client.PausedClients;
 import io.vedette.node.proxy.client.ProxyClientCommands;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ErrorReply;
@@ -22,6 +25,7 @@ import io.vedette.store.channel.PubSubHelp;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.script.ScriptHelp;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -32,7 +36,13 @@ import java.util.concurrent.Executor;
 public final class LocalCommands {
   private static final Set<String> CHANGES = Set.of("acl|setuser", "acl|deluser", "config|set");
 
+  /** The limit of a reply to another proxy, which must fit into one control frame. */
+  private static final int MAX_PEER_REPLY_BYTES = 4_000_000;
+
   private final ProxyCore core;
+  private final ProxyProcessInfo processInfo;
+  private final Executor loop;
+  private final PausedClients paused;
   private final ProxyUsers users;
   private final Login login;
   private final AclReplies acl;
@@ -44,6 +54,9 @@ public final class LocalCommands {
 
   public LocalCommands(ProxyCore core, ProxyProcessInfo processInfo, Executor loop) {
     this.core = core;
+    this.processInfo = processInfo;
+    this.loop = loop;
+    this.paused = new PausedClients(core, processInfo.clients());
     this.users = new ProxyUsers(processInfo.config(), processInfo.clients(), core);
     this.login = users.login();
     this.acl = users.acl();
@@ -66,6 +79,10 @@ public final class LocalCommands {
     return users;
   }
 
+  public PausedClients paused() {
+    return paused;
+  }
+
   public ProxyMonitors monitors() {
     return monitors;
   }
@@ -85,10 +102,10 @@ public final class LocalCommands {
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
     // These may switch the client to other upstream connections, where later commands could
-    // overtake earlier ones.
+    // overtake earlier ones. The lines of MONITOR could overtake its reply.
     boolean needsQuiet =
         switch (spec.name()) {
-          case "hello", "reset", "client|confirm", "client|read-from" -> true;
+          case "hello", "reset", "monitor", "client|confirm", "client|read-from" -> true;
           case "auth" -> core.knowsPolicies();
           default -> false;
         };
@@ -101,10 +118,44 @@ public final class LocalCommands {
       out.clear();
       out.error(e.getMessage());
     }
+    if (out.size() > 0 && ProxyBroadcast.appliesTo(call, processInfo.settings())) {
+      ProxyBroadcast.start(core, processInfo.clients().peers(), loop, call);
+    }
     if (out.size() > 0) {
       session.reply(out);
     }
     return true;
+  }
+
+  /**
+   * Runs a command of another proxy's {@link ProxyBroadcast}. That proxy has checked the client's
+   * permissions.
+   *
+   * @return the RESP2 reply with one char for each byte
+   */
+  public String runForPeer(byte[] request) {
+    CommandBatch batch = BufferedRequest.parse(request, 0, request.length, -1);
+    CommandSpec spec =
+        CommandTable.standard()
+            .find(batch.bytes(), batch.offset(0, 0), batch.length(0, 0))
+            .subcommand(batch.bytes(), batch.offset(0, 1), batch.length(0, 1));
+    LocalCall call = new LocalCall(null, batch, 0, spec, new ReplyBuffer());
+    try {
+      if (!ProxyBroadcast.appliesTo(call, processInfo.settings())) {
+        call.error("ERR this release does not accept the command from another proxy");
+      } else if (call.is(0, "CONFIG")) {
+        config.run(call);
+      } else {
+        clients.run(call);
+      }
+    } catch (ErrorReply e) {
+      call.error(e.getMessage());
+    }
+    if (call.out().size() > MAX_PEER_REPLY_BYTES) {
+      call.out().clear();
+      call.error("ERR too many clients to list; add a filter such as TYPE or USER");
+    }
+    return new String(call.out().toByteArray(), StandardCharsets.ISO_8859_1);
   }
 
   /** Returns the proxy's own reply to merge with those of the shards; null for none. */
@@ -156,10 +207,7 @@ public final class LocalCommands {
         }
       }
       case "module" -> out.array(0);
-      case "monitor" -> {
-        monitors.add(client);
-        out.ok();
-      }
+      case "monitor" -> monitors.add(call.session());
       case "script" ->
           HelpReply.write(call.out(), "script", ScriptHelp.SCRIPT.toArray(String[]::new));
       case "function" ->

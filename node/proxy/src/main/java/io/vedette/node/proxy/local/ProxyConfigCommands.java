@@ -182,7 +182,7 @@ final class ProxyConfigCommands {
         "GET <pattern> [<pattern> ...]",
         "    Return parameters matching the glob-like <pattern> and their values.",
         "SET <directive> <value> [<directive> <value> ...]",
-        "    Set directives on this proxy or on all nodes.",
+        "    Set directives on all proxies or on all nodes.",
         "RESETSTAT",
         "    Reset statistics reported by the INFO command.",
         "REWRITE",

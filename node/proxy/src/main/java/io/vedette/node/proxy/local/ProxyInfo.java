@@ -1,12 +1,14 @@
 package io.vedette.node.proxy.local;
 
 import io.vedette.auth.acl.DenialLog;
+import io.vedette.node.proxy.client.ClientCounts;
+import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.LocalCall;
-import io.vedette.node.proxy.client.ProxyClientInfo;
+import io.vedette.node.proxy.client.PeerProxies;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.gather.InfoMerge;
-import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.node.proxy.gather.InfoScatter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.runtime.memory.MemoryLedger;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Implements INFO in the proxy by combining the proxy's own fields with those of the shard masters.
@@ -32,12 +33,12 @@ final class ProxyInfo {
 
   private final ProxyCore core;
   private final ProxyProcessInfo processInfo;
-  private final Scatter scatter;
+  private final InfoScatter scatter;
 
   ProxyInfo(ProxyCore core, ProxyProcessInfo processInfo) {
     this.core = core;
     this.processInfo = processInfo;
-    this.scatter = new Scatter(core);
+    this.scatter = new InfoScatter(core);
   }
 
   /**
@@ -63,7 +64,8 @@ final class ProxyInfo {
     if (core.routing().shards() == 0 || !all && OWN.containsAll(wanted)) {
       call.out().verbatim(InfoMerge.text(own));
     } else {
-      scatter.info(call.session(), CommandText.ofBytes(request), own);
+      // Tools decide from INFO keyspace whether a database is empty.
+      scatter.ask(call.session(), CommandText.ofBytes(request), own, wanted.contains("keyspace"));
     }
   }
 
@@ -94,15 +96,7 @@ final class ProxyInfo {
         fields.put("io_threads_active", 0);
         fields.put("availability_zone", config.zone());
       }
-      case "clients" -> {
-        fields.put("connected_clients", processInfo.clients().count());
-        fields.put("maxclients", processInfo.clients().maxClients());
-        // The shards see only shared connections, and would count a multi-shard wait repeatedly.
-        fields.put("blocked_clients", countClients(ProxyClientInfo::isBlocked));
-        fields.put("tracking_clients", countClients(ProxyClientInfo::isTracking));
-        fields.put("pubsub_clients", countClients(ProxyClientInfo::isSubscriber));
-        fields.put("watching_clients", countClients(ProxyClientInfo::isWatching));
-      }
+      case "clients" -> addClientCounts(fields);
       case "memory" ->
           ProxyMetrics.BUFFERS.forEach(
               kind ->
@@ -154,8 +148,22 @@ final class ProxyInfo {
     return fields;
   }
 
-  private long countClients(Predicate<ProxyClientInfo> condition) {
-    return processInfo.clients().all().stream().filter(condition).count();
+  /** The shards see only shared connections, so the counts come from the proxies. */
+  private void addClientCounts(Map<String, Object> fields) {
+    ClientRegistry clients = processInfo.clients();
+    List<PeerProxies.Peer> peers = clients.peers().reachable(core.nowMs());
+    ClientCounts total =
+        peers.stream()
+            .map(PeerProxies.Peer::counts)
+            .reduce(ClientCounts.of(clients), ClientCounts::plus);
+    fields.put("connected_clients", total.connected());
+    fields.put("maxclients", clients.maxClients());
+    fields.put("blocked_clients", total.blocked());
+    fields.put("tracking_clients", total.tracking());
+    fields.put("pubsub_clients", total.subscribed());
+    fields.put("watching_clients", total.watching());
+    fields.put("proxy_clients", clients.count());
+    fields.put("reachable_proxies", 1 + peers.size());
   }
 
   private static String capitalized(String section) {

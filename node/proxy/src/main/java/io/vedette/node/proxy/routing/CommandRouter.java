@@ -114,6 +114,10 @@ public final class CommandRouter implements CommandDispatch {
         return true;
       }
     }
+    if (local.paused().isActive()
+        && local.paused().tryPostpone(session, RouteTable.writes(session, spec))) {
+      return false;
+    }
     info.commands++;
     ProxyMonitors monitors = local.monitors();
     if (monitors.isEmpty()) {

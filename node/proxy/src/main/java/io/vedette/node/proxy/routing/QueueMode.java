@@ -51,9 +51,6 @@ enum QueueMode {
           "client|reply",
           "client|tracking");
 
-  /** Commands that the proxy refuses outside a transaction too. */
-  private static final Set<String> UNSUPPORTED = Set.of("client|pause", "client|unpause");
-
   static QueueMode of(CommandSpec spec, Route route) {
     String name = spec.name();
     return switch (route) {
@@ -88,7 +85,7 @@ enum QueueMode {
   }
 
   private static QueueMode ofLocal(String name) {
-    if (NOT_DEFERRABLE.contains(name) || UNSUPPORTED.contains(name)) {
+    if (NOT_DEFERRABLE.contains(name)) {
       return REFUSED;
     } else if (name.equals("select")) {
       return SELECT;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.routing;
 
+import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
@@ -94,6 +95,12 @@ final class RouteTable {
             || spec.has(CommandFlag.PUBLISHES)
             || spec.runsScript() && !spec.has(CommandFlag.READONLY);
     return writes ? Kind.WRITE : Kind.READ;
+  }
+
+  /** Whether a command is a write, or the EXEC of a transaction that contains one. */
+  static boolean writes(ProxySession session, CommandSpec spec) {
+    return kindOf(spec) == Kind.WRITE
+        || spec.name().equals("exec") && session.transaction.hasWrites();
   }
 
   private static Route routeOf(CommandSpec spec) {

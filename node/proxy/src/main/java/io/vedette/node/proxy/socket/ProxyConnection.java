@@ -228,7 +228,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected boolean isBlockedByClient() {
-    return session.info().isBlocked() || !channel.isWritable();
+    return session.info().isWaitingForKeys() || !channel.isWritable();
   }
 
   /** Keeps only the incomplete command, if any, after all complete commands have run. */

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,6 +65,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private final ProxyCore core;
   private final CommandRouter router;
   private final ProxyUsers users;
+  private final LocalCommands local;
   private final UpstreamHandshake handshake;
   private final ClientRegistry registry;
   private final ProxyProcessInfo processInfo;
@@ -111,7 +113,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     this.registry = processInfo.clients();
     this.core = new ProxyCore(bufferLimit(config), this);
     core.subscribers().setClosesOnLoss(config.closesSubscribersOnLoss());
-    LocalCommands local = new LocalCommands(core, processInfo, loop);
+    this.local = new LocalCommands(core, processInfo, loop);
     this.users = local.users();
     this.router = new CommandRouter(core, CommandTable.standard(), local);
     probeIn(UpstreamHeartbeat.AFTER_MS);
@@ -411,6 +413,16 @@ final class ProxyLoop implements ProxyCore.Shell {
       idleCheckedMs = core.nowMs();
       closeIdle(timeoutMs);
     }
+  }
+
+  /** Runs a command that another proxy has broadcast. Thread-safe. */
+  CompletableFuture<String> runForPeer(byte[] request) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          updateClock();
+          return local.runForPeer(request);
+        },
+        loop);
   }
 
   private void closeIdle(long timeoutMs) {

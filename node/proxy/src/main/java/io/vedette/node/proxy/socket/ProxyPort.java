@@ -33,10 +33,12 @@ import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,12 @@ public final class ProxyPort implements AutoCloseable {
   /** A grace period for connections initiated before the new process began to listen. */
   private static final long LATE_MS = 300;
 
+  /**
+   * Client IDs start at a random number, so that proxies do not share IDs. They stay below 2^53,
+   * which JavaScript represents exactly.
+   */
+  private static final long MAX_FIRST_CLIENT_ID = 1L << 52;
+
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
 
   private final Transport transport;
@@ -76,6 +84,7 @@ public final class ProxyPort implements AutoCloseable {
   private final EventLoopGroup group;
   private final Map<EventLoop, ProxyLoop> loops = new ConcurrentHashMap<>();
   private final List<Channel> channels = new ArrayList<>();
+  private volatile Optional<PeerProxiesAdapter> peers = Optional.empty();
   private volatile int number;
   private volatile String takeoverListener = "";
   private volatile boolean isListening;
@@ -111,6 +120,7 @@ public final class ProxyPort implements AutoCloseable {
   /** Initializes all loops before the first client can connect. */
   private void createLoops(Map<String, String> settings, String runId, boolean toVedette) {
     ClientRegistry clients = new ClientRegistry(config.maxClients());
+    clients.idsFrom(new SecureRandom().nextLong(MAX_FIRST_CLIENT_ID));
     processInfo =
         new ProxyProcessInfo(
             config,
@@ -149,7 +159,6 @@ public final class ProxyPort implements AutoCloseable {
    * connections from now on.
    */
   public void listenForTakeover() throws IOException {
-    processInfo.clients().idsFrom(processInfo.startedAtMicros());
     ServerBootstrap bootstrap = listener();
     SharedPort.share(transport, bootstrap);
     listen(bootstrap);
@@ -317,6 +326,15 @@ public final class ProxyPort implements AutoCloseable {
   /** Connects the proxy to the database-wide ACL users and settings. */
   public void join(ControlTransport database) {
     loops.values().forEach(loop -> loop.join(database));
+    peers =
+        Optional.of(
+            new PeerProxiesAdapter(
+                processInfo, database.queries(), loops.values().iterator().next()));
+  }
+
+  /** Exchanges heartbeats with the other proxies. Thread-safe. */
+  public void announceToPeers() {
+    peers.ifPresent(it -> it.tick(!topology.isNone()));
   }
 
   /** Closes the port, then each connection once its commands are answered. Blocks until done. */

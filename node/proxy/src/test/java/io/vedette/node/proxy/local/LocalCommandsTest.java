@@ -160,6 +160,7 @@ class LocalCommandsTest {
     proxy.topology(topology(1, 1, 1));
     ProxyHarness.FakeClient monitor = proxy.client();
     monitor.send("MONITOR");
+    proxy.accept();
     client.send("SELECT 3", "SET k \"v\"", "AUTH word", "CONFIG GET save");
     assertThat(monitor.replies())
         .isEqualTo(

@@ -50,7 +50,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
   public final ProxyCore core;
   public final CommandRouter router;
-  private final LocalCommands local;
+  final LocalCommands local;
   public final ClientRegistry registry = new ClientRegistry(100);
   public final List<FakeLink> links = new ArrayList<>();
 
