@@ -128,9 +128,12 @@ class ConnectionOrderSimTest {
   }
 
   @Test
-  void anUndeclaredKeyDoesNotAbortAWatchingTransaction() {
-    ShardsRig sim = new ShardsRig(new Random(1), 3, 1);
-    FakeClient client = sim.proxies.getFirst().client();
-    assertThat(sim.call(client, "WATCH b", "MULTI", UNDECLARED + "b a", "EXEC")).endsWith("*1|:1");
+  void plainCommandsSucceedBetweenRefusedTransactions() {
+    ShardsRig rig = new ShardsRig(new Random(1), 3, 1);
+    ShardRig shard = rig.shards.get(2);
+    FakeClient client = rig.proxies.getFirst().client();
+    String write = "MSETNX {b}new 1 c 1 a 1";
+    assertThat(rig.call(client, write, "GET a", "INCR b", write).replaceAll(" [^|]*", ""))
+        .isEqualTo("-NOREPLICAS|$-1|:1|-NOREPLICAS");
   }
 }

@@ -129,8 +129,7 @@ class ProxyPubSubTest {
     proxy.messages(0).reply(CONFIRM);
     proxy.messages(1).reply(CONFIRM);
     proxy.accept();
-    assertThat(proxy.link(home).received()).contains("PUBLISH a x");
-    assertThat(proxy.link(0).received()).contains("MULTI, PUBLISH a y, EXEC");
+    assertThat(proxy.link(home).received()).contains("PUBLISH a x", "MULTI, PUBLISH a y, EXEC");
   }
 
   @Test
@@ -372,7 +371,8 @@ class ProxyPubSubTest {
 
   @Test
   void publishesAtTheShardOfTheChannel() {
-    client.send("PUBLISH a x", "PUBLISH b x");
+    client.send("PUBLISH a x");
+    proxy.client().send("PUBLISH b x");
     proxy.accept();
     String first = proxy.link(0).received();
     String second = proxy.link(1).received();
