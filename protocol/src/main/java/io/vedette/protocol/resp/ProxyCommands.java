@@ -17,6 +17,12 @@ package io.vedette.protocol.resp;
  * proxy then resends the rejected commands in order, so pipelined commands never execute out of
  * order. A copy that stops being master may also close the connection.
  *
+ * <p><b>Keepalive.</b> The proxy sends an empty line, which has no reply, on a connection that has
+ * sent nothing for a second. From feature level 2, a master expires a connection after 5 s of
+ * silence. It closes one that has subscriptions. On any other, it ends the blocked commands with
+ * {@code -STALEPROXY}. If there are tracking clients, it invalidates their caches, stops tracking
+ * and requires a new handshake.
+ *
  * <p><b>Replication waits.</b> {@code VEDETTE WAIT <id> <replicas> <timeout ms>} waits for replicas
  * to acknowledge the shard's current replication offset, which covers the earlier writes of all
  * connections. The immediate, in-order reply is {@code +OK} or an error. When enough replicas have

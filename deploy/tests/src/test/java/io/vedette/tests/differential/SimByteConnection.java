@@ -86,4 +86,8 @@ final class SimByteConnection implements SimSocket.Handler {
   public void onEnd(SimSocket.End end) {
     isClosed = true;
   }
+
+  void close() {
+    socket.close();
+  }
 }

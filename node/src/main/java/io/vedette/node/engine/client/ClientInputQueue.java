@@ -24,6 +24,7 @@ public final class ClientInputQueue {
   private boolean isPeer;
   private boolean closed;
   private boolean gone;
+  private boolean awaitsMemory;
 
   /**
    * Creates a queue. Each batch is passed to the recycler after its commands have been executed.
@@ -93,6 +94,15 @@ public final class ClientInputQueue {
   /** Returns the number of input bytes that await execution. */
   public long pendingBytes() {
     return session.inputBytes();
+  }
+
+  public void setAwaitsMemory(boolean awaits) {
+    awaitsMemory = awaits;
+  }
+
+  /** Whether input may be unread for a reason other than the client's own unread replies. */
+  public boolean isDelayedByShard() {
+    return awaitsMemory || pendingBytes() > 0 && session.socket().isWritable();
   }
 
   /** Whether the client is blocked, so that its later commands wait too. */

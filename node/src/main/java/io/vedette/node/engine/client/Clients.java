@@ -48,6 +48,7 @@ public final class Clients {
   private final Authenticator authenticator;
   private final CopyStats stats;
   private Consumer<Session> leaving = session -> {};
+  private Consumer<Session> expiring = _ -> {};
   private long evicted;
 
   /** The session of this copy's master; null if there is no link. */
@@ -62,6 +63,15 @@ public final class Clients {
   /** Adds a cleanup action for clients that disconnect or are reset. */
   public void onLeave(Consumer<Session> action) {
     leaving = leaving.andThen(action);
+  }
+
+  /** Adds a cleanup action for silent proxy connections. It must tell the proxy what has ended. */
+  public void onProxyExpired(Consumer<Session> action) {
+    expiring = expiring.andThen(action);
+  }
+
+  public void expireProxy(Session connection) {
+    expiring.accept(connection);
   }
 
   /** Runs the cleanup actions for a client that stays connected. */

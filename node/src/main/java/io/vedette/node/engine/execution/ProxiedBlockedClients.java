@@ -17,6 +17,7 @@ import io.vedette.store.reply.NumberedCommands.Deferred;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Tracks the blocking commands of proxy clients. Each gets its own session, so the shared upstream
@@ -39,6 +40,7 @@ public final class ProxiedBlockedClients {
     this.clients = clients;
     this.held = held;
     clients.onLeave(this::left);
+    clients.onProxyExpired(this::returnToProxy);
   }
 
   /** Creates the session for a proxied command that blocks under this ID. */
@@ -135,6 +137,14 @@ public final class ProxiedBlockedClients {
       if (ids.isEmpty()) {
         byConnection.remove(connection);
       }
+    }
+  }
+
+  /** Ends a connection's blocked commands with the error that makes the proxy resend them. */
+  private void returnToProxy(Session connection) {
+    for (Session session :
+        new TreeMap<>(byConnection.getOrDefault(connection, Map.of())).values()) {
+      session.unblocker().fail(ProxyCommands.STALE_PROXY + " The proxy was silent for too long.");
     }
   }
 

@@ -204,6 +204,11 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       if (!hasProblem) {
         // A client that slowly sends a large command is not idle.
         client.session().markActive(System.currentTimeMillis());
+        if (!batch.hasPartial()) {
+          // Keepalives would otherwise accumulate in the batch.
+          port.batches().returnToPool(batch);
+          receiving = null;
+        }
       } else if (isInputRejected()) {
         shard.tell(input);
       }
@@ -249,6 +254,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     Transaction transaction = client.session().transaction();
     inputMemory.update(
         receiving, client.pendingBytes(), transaction == null ? 0 : transaction.memoryBytes());
+    client.setAwaitsMemory(inputMemory.isPaused());
     if (inputMemory.isPaused()) {
       client.session().markActive(System.currentTimeMillis());
       channel.config().setAutoRead(false);

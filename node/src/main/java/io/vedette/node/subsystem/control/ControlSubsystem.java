@@ -30,6 +30,7 @@ import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
@@ -63,6 +64,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ConditionReporter conditions;
   private final RestartRecords restarts;
   private final ProxySubscribers subscribers;
+  private final SilentProxies silentProxies;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
   private final ShardClock clock;
@@ -82,6 +84,7 @@ public final class ControlSubsystem implements Subsystem {
   private TopologyUpdate deferred;
 
   private boolean writesHeld;
+  private boolean proxiesSendKeepalives;
 
   /** The time until which every health report includes the copy's memory and load statistics. */
   private long reportWeightUntilMs;
@@ -114,6 +117,7 @@ public final class ControlSubsystem implements Subsystem {
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
     this.clock = copy.clock();
+    this.silentProxies = new SilentProxies(copy.clients(), clock.monotonicMs());
     this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
     this.responder = membership.outbox().of(membership.shard());
@@ -166,7 +170,8 @@ public final class ControlSubsystem implements Subsystem {
    * once, before the copy starts.
    */
   public void connect(ProxiedBlockedClients waits) {
-    ProxyHandlers.register(copy.commands(), control, replication, waits, subscribers, clock);
+    ProxyHandlers.register(
+        copy.commands(), control, replication, waits, subscribers, silentProxies, clock);
     ProxyWaits.register(copy, replication);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(
@@ -199,6 +204,13 @@ public final class ControlSubsystem implements Subsystem {
   public void tick() {
     publish(control.report(0, clock.leaseMs()), Optional.empty());
     releaseWrites();
+    // A proxy sends nothing on a socket that it drains after a handover.
+    if (proxiesSendKeepalives
+        && control.role() == CopyRole.MASTER
+        && !control.isHandingOver()
+        && !isDataInconsistent()) {
+      silentProxies.tick(clock.monotonicMs());
+    }
   }
 
   /** A master's report changes when its lease expires. */
@@ -311,6 +323,8 @@ public final class ControlSubsystem implements Subsystem {
             control.onTopology(update.topology(), clock.leaseMs())
                 || wasRelay != replication.isRelay();
         restarts.onTopology(update.topology());
+        proxiesSendKeepalives |=
+            update.topology().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_7);
         SiteRole site = control.site().role();
         replication.settings().acknowledgesAll = !site.ownsStreams();
         replication.settings().relayMayAdvance = site.isFollowing();

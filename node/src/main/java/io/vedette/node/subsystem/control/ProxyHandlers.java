@@ -21,23 +21,29 @@ public final class ProxyHandlers {
   private final CopyRoleController control;
   private final Replication replication;
   private final ProxySubscribers subscribers;
+  private final SilentProxies silentProxies;
 
   private ProxyHandlers(
-      CopyRoleController control, Replication replication, ProxySubscribers subscribers) {
+      CopyRoleController control,
+      Replication replication,
+      ProxySubscribers subscribers,
+      SilentProxies silentProxies) {
+    this.silentProxies = silentProxies;
     this.subscribers = subscribers;
     this.control = control;
     this.replication = replication;
   }
 
   /** Adds the commands to a copy that sentinels control. */
-  public static void register(
+  static void register(
       Commands commands,
       CopyRoleController control,
       Replication replication,
       ProxiedBlockedClients waits,
       ProxySubscribers subscribers,
+      SilentProxies silentProxies,
       ShardClock clock) {
-    ProxyHandlers handlers = new ProxyHandlers(control, replication, subscribers);
+    ProxyHandlers handlers = new ProxyHandlers(control, replication, subscribers, silentProxies);
     commands.register("vedette|proxy", handlers::handleHandshake);
     commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|await", new AwaitCommand(waits, clock)::await);
@@ -68,6 +74,7 @@ public final class ProxyHandlers {
     ProxySocket accepted = new ProxySocket(x.text(2));
     accepted.numberedCommands(x.session().numberedCommands());
     x.session().proxy(accepted);
+    silentProxies.onHandshake(x.session());
     x.reply().ok();
   }
 

@@ -122,6 +122,16 @@ public final class CacheInvalidation implements ChangeListener {
     }
   }
 
+  /** Stops tracking for all clients of a proxy connection, and invalidates their caches. */
+  void onProxyExpired(Session proxy) {
+    Map<Long, Tracker> clients = proxied.getOrDefault(proxy, Map.of());
+    if (!clients.isEmpty()) {
+      List.copyOf(clients.values()).forEach(this::sendFlushInvalidation);
+      stopTracking(proxy);
+      proxy.proxy().onTrackingEnded();
+    }
+  }
+
   /** Stops tracking for a proxy's client. */
   void stopTracking(Session proxy, long client) {
     Map<Long, Tracker> clients = proxied.get(proxy);

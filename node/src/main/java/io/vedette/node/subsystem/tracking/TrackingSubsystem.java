@@ -29,6 +29,7 @@ public final class TrackingSubsystem implements Subsystem {
         .registerLazily(
             CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
     copy.clients().onLeave(tracking::stopTracking);
+    copy.clients().onProxyExpired(tracking::onProxyExpired);
     copy.settings().subscribe(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
     if (place.isMember()) {
       ProxiedTracking.register(copy.commands(), tracking);

@@ -167,6 +167,11 @@ public final class ProxySocket {
     broken = true;
   }
 
+  /** Requires a new handshake, after which the proxy registers its tracked prefixes again. */
+  public void onTrackingEnded() {
+    broken = true;
+  }
+
   /** Called when the copy stops being master. All later commands are refused. */
   public void onDemoted() {
     broken = true;

@@ -30,6 +30,7 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
       client.owner().onInput(bytes);
       return;
     }
+    client.session().markActive(copy.wallMs());
     reader
         .read(bytes)
         .ifPresent(

@@ -5,6 +5,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandSpec;
@@ -39,6 +40,7 @@ public final class MultiShardWaits {
       Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
       PendingCommand place = session.begin(Kind.BLOCKING, 0);
       place.waitId = core.nextWaitId();
+      place.popSource = PopSource.of(spec, batch, command);
       waiting.accept(place);
     } catch (CommandError e) {
       session.error(e.getMessage());

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.PendingSubscription.Request;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -10,8 +11,10 @@ import io.vedette.store.channel.SubscriberIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +34,7 @@ public final class LoopSubscribers {
 
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
-  private final List<PendingSubscription> unconfirmed = new ArrayList<>();
+  private final Set<PendingSubscription> unconfirmed = new LinkedHashSet<>();
 
   /** Pending subscriptions by name. These names must stay subscribed on the shards. */
   private final SubscriberIndex<PendingSubscription> expected = new SubscriberIndex<>();
@@ -44,21 +47,38 @@ public final class LoopSubscribers {
     this.core = core;
   }
 
-  /** Subscribes a client; its next commands wait until all shards have confirmed. */
+  /** Whether the client waits for shards to confirm a subscription. */
+  public boolean isSubscribing(ProxySession session) {
+    return session.subscribing != null;
+  }
+
+  /**
+   * Whether a subscription can share the wait of the client's unconfirmed ones. They must have
+   * arrived together, so that a stream of commands cannot postpone the first reply.
+   */
+  public boolean mayJoin(ProxySession session, ChannelKind kind) {
+    return session.subscribing instanceof PendingSubscription pending
+        && pending.kind == kind
+        && pending.sinceMs == core.nowMs();
+  }
+
+  /** Subscribes a client, and replies when all shards have confirmed. */
   public void subscribe(ProxySession session, ChannelKind kind, List<ChannelName> names) {
-    PendingCommand place = session.begin(PendingCommand.Kind.READ, 0);
-    PendingSubscription who =
-        new PendingSubscription(this, session, place, kind, names, core.nowMs());
+    if (session.subscribing == null) {
+      session.subscribing = new PendingSubscription(this, session, kind, core.nowMs());
+      unconfirmed.add(session.subscribing);
+    }
+    PendingSubscription who = session.subscribing;
+    who.requests.add(new Request(session.begin(PendingCommand.Kind.READ, 0), names));
     for (ChannelName name : names) {
-      upstreams().forEach(upstream -> want(upstream, name, who));
+      if (who.names.add(name)) {
+        expected.add(kind, name, who);
+        upstreams().forEach(upstream -> want(upstream, name, who));
+      }
     }
     if (who.isConfirmed()) {
-      complete(who);
+      onConfirmed(who);
     } else {
-      session.subscribing = who;
-      unconfirmed.add(who);
-      names.forEach(name -> expected.add(kind, name, who));
-      session.pauseUntilAnswered();
       core.scheduleTick();
     }
   }
@@ -93,21 +113,31 @@ public final class LoopSubscribers {
 
   private void complete(PendingSubscription who) {
     ProxySession session = who.session;
+    // Register all names first, because a reply can close the session.
+    List<byte[]> replies = new ArrayList<>();
+    who.requests.forEach(request -> replies.add(register(session, who.kind, request.names())));
+    session.info().setSubscriptionCounts(session.subscriptions);
+    for (int i = 0; i < replies.size(); i++) {
+      PendingCommand place = who.requests.get(i).place();
+      // Confirmations reach the client in any reply mode.
+      place.muted = false;
+      session.onReply(place, replies.get(i), 0, replies.get(i).length);
+    }
+    who.early().forEach(message -> session.push(message, 0, message.length));
+  }
+
+  /** Starts to deliver messages to the client, and returns its confirmations. */
+  private byte[] register(ProxySession session, ChannelKind kind, List<ChannelName> names) {
     ReplyBuffer out = core.scratch();
     out.protocol(session.protocol());
-    for (ChannelName name : who.names) {
-      if (session.subscriptions.add(who.kind, name)) {
-        index.add(who.kind, name, session);
-        reportSubscriberCounts(who.kind, name);
+    for (ChannelName name : names) {
+      if (session.subscriptions.add(kind, name)) {
+        index.add(kind, name, session);
+        reportSubscriberCounts(kind, name);
       }
-      PubSubFrames.subscribed(out, who.kind, name, session.subscriptions.reportedCount(who.kind));
+      PubSubFrames.subscribed(out, kind, name, session.subscriptions.reportedCount(kind));
     }
-    session.info().setSubscriptionCounts(session.subscriptions);
-    // Confirmations reach the client in any reply mode.
-    who.place.muted = false;
-    session.onReply(who.place, out.bytes(), 0, out.size());
-    out.clear();
-    who.early().forEach(message -> session.push(message, 0, message.length));
+    return out.toByteArray();
   }
 
   /** Unsubscribes from the names, or from all of this kind if none, and writes the replies. */
@@ -243,7 +273,8 @@ public final class LoopSubscribers {
                     + timeoutMs
                     + " ms: the command was not executed.\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
-        who.session.onReply(who.place, error, 0, error.length);
+        who.requests.forEach(
+            request -> who.session.onReply(request.place(), error, 0, error.length));
       }
     }
     return !unconfirmed.isEmpty();

@@ -6,18 +6,23 @@ import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * A client's subscription that some shards have not confirmed yet. It buffers the messages that
- * arrive before the last confirmation. Confined to its event loop.
+ * A client's pipelined subscriptions of one kind that some shards have not confirmed yet. It
+ * buffers the messages that arrive before the last confirmation. Confined to its event loop.
  */
 final class PendingSubscription implements SubscriptionWaiter {
+  /** One command, with its entry in the reply order. */
+  record Request(PendingCommand place, List<ChannelName> names) {}
+
   private final LoopSubscribers subscribers;
   final ProxySession session;
-  final PendingCommand place;
+  final List<Request> requests = new ArrayList<>(1);
   final ChannelKind kind;
-  final List<ChannelName> names;
+  final Set<ChannelName> names = new LinkedHashSet<>();
   final long sinceMs;
 
   /** The number of outstanding confirmations, one per name and shard. */
@@ -27,17 +32,10 @@ final class PendingSubscription implements SubscriptionWaiter {
   private long earlyBytes;
 
   PendingSubscription(
-      LoopSubscribers subscribers,
-      ProxySession session,
-      PendingCommand place,
-      ChannelKind kind,
-      List<ChannelName> names,
-      long sinceMs) {
+      LoopSubscribers subscribers, ProxySession session, ChannelKind kind, long sinceMs) {
     this.subscribers = subscribers;
     this.session = session;
-    this.place = place;
     this.kind = kind;
-    this.names = names;
     this.sinceMs = sinceMs;
   }
 

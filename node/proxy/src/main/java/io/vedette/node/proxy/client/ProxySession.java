@@ -91,7 +91,7 @@ public final class ProxySession implements SessionReads.Client {
 
   private void transitionTo(SessionState next) {
     if (state.deliversReplies() && !next.deliversReplies()) {
-      replies.close();
+      output.close();
     }
     state = state.transitionTo(next);
   }
@@ -415,7 +415,7 @@ public final class ProxySession implements SessionReads.Client {
   public void onInputEnded() {
     inputEnded = true;
     PendingCommand last = replies.last();
-    if (blockedCommands > 0) {
+    if (blockedCommands > 0 || last != null && last.hasBlocked && !last.answered) {
       closeBlockedClient();
     } else if (last != null && last.mayWaitForKeys()) {
       lastWaitLocation.endWait(last.waitId);

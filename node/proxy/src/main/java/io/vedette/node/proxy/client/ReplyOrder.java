@@ -3,6 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Returns one client's replies in the order of its commands. A reply that arrives early is buffered
@@ -145,10 +146,15 @@ final class ReplyOrder {
     pool.give(done);
   }
 
-  /** Discards all buffered and future replies. */
-  void close() {
+  /**
+   * Discards all buffered and future replies. The listener gets each command with a buffered one.
+   */
+  void close(Consumer<PendingCommand> onDiscarded) {
     closed = true;
     for (PendingCommand pending = head; pending != null; pending = pending.next) {
+      if (pending.reply != null) {
+        onDiscarded.accept(pending);
+      }
       pending.reply = null;
     }
     heldBytes = 0;

@@ -101,6 +101,9 @@ final class SessionOutput {
 
   void answer(PendingCommand pending, byte[] bytes, int from, int to) {
     recordLatency(pending);
+    if (!session.state().deliversReplies()) {
+      UndeliveredPops.onDiscarded(session, pending, bytes, from, to);
+    }
     try {
       replies.answer(pending, bytes, from, to);
     } catch (RuntimeException | Error e) {
@@ -118,6 +121,12 @@ final class SessionOutput {
       session.closeNow();
       throw e;
     }
+  }
+
+  /** Discards all buffered and future replies. */
+  void close() {
+    replies.close(
+        held -> UndeliveredPops.onDiscarded(session, held, held.reply, 0, held.reply.length));
   }
 
   private void recordLatency(PendingCommand pending) {

@@ -15,6 +15,7 @@ import io.vedette.node.proxy.local.ProxyUsers;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
@@ -152,6 +153,9 @@ public final class CommandRouter implements CommandDispatch {
   private boolean dispatch(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     Route route = routes.of(spec);
+    if (route != Route.SUBSCRIBE && core.subscribers().isSubscribing(session)) {
+      return false;
+    }
     Refusal refusal = PubSubRoutes.refusal(session, spec);
     if (refusal != null) {
       session.transaction.refuse(refusal.reply());
@@ -402,6 +406,7 @@ public final class CommandRouter implements CommandDispatch {
     Kind kind = spec.isWrite() ? Kind.BLOCKING : Kind.BLOCKING_READ;
     PendingCommand pending = session.begin(kind, request.size());
     pending.waitId = id;
+    pending.popSource = PopSource.of(spec, batch, command);
     pending.blockReplies = 1;
     upstream.add(pending, request.bytes(), 0, request.size());
     session.mayWaitAt(upstream);

@@ -39,20 +39,21 @@ final class PubSubRoutes {
    * @return false if the command has to wait until everything before it is answered
    */
   boolean run(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    if (session.hasUnanswered()) {
-      return false;
-    }
     ChannelKind kind =
         switch (spec.name()) {
           case "psubscribe", "punsubscribe" -> ChannelKind.PATTERN;
           case "ssubscribe", "sunsubscribe" -> ChannelKind.SHARD_CHANNEL;
           default -> ChannelKind.CHANNEL;
         };
+    boolean isUnsubscribe = spec.name().endsWith("unsubscribe");
+    if (session.hasUnanswered() && (isUnsubscribe || !core.subscribers().mayJoin(session, kind))) {
+      return false;
+    }
     List<ChannelName> names = new ArrayList<>();
     for (int i = 1; i < batch.argumentCount(command); i++) {
       names.add(ChannelName.of(batch.bytes(), batch.offset(command, i), batch.length(command, i)));
     }
-    if (spec.name().endsWith("unsubscribe")) {
+    if (isUnsubscribe) {
       ReplyBuffer out = core.scratch();
       out.protocol(session.protocol());
       core.subscribers().unsubscribe(session, kind, names, out);

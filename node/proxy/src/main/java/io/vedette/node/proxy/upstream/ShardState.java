@@ -302,7 +302,10 @@ public final class ShardState extends KnownMaster {
     for (UpstreamConnection upstream : shared) {
       isSilent |= upstream.isSilentFor(MasterProbe.INTERVAL_MS);
       pauseMs = Math.min(pauseMs, upstream.probe());
+      upstream.sendKeepaliveIfDue();
     }
+    watchUpstreams.forEach(UpstreamConnection::sendKeepaliveIfDue);
+    subscriptions.sendKeepaliveIfDue();
     if (masterProbe != null) {
       masterProbe.tick(isSilent);
     }

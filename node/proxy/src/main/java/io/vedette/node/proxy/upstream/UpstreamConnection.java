@@ -14,7 +14,6 @@ import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 
 /**
@@ -227,7 +226,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   @Override
   public void endWait(long id) {
-    addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.UNBLOCK, id));
+    addInternal(Kind.UNBLOCK, UpstreamWaits.interruption(id, false));
   }
 
   /** Answers a client's queued blocking commands with nil, unless a master may have run them. */
@@ -416,7 +415,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     if (isPlanned) {
       awaitsFinalReply = true;
       socket().write(UpstreamHeartbeat.PING, 0, UpstreamHeartbeat.PING.length);
-      socket().flush();
+      flushSocket();
     }
   }
 

@@ -38,7 +38,9 @@ final class UpstreamLiveness {
   /** Sends an {@link UpstreamHeartbeat} if one is due, and returns the heartbeat interval. */
   long probe(UpstreamState state) {
     long pauseMs = UpstreamHeartbeat.pauseMs(pipeline.unusedMs());
-    if (state.hasValidHandshake() && silentMs() >= pauseMs) {
+    // The heartbeat starts the handshake after which tracked prefixes are registered again.
+    boolean resumesTracking = state == UpstreamState.REFUSED && pipeline.hasTrackedKeys();
+    if ((state.hasValidHandshake() || resumesTracking) && silentMs() >= pauseMs) {
       pingIfIdle();
     }
     return pauseMs;

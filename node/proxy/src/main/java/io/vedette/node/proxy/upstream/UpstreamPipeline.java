@@ -196,7 +196,7 @@ final class UpstreamPipeline {
     window.onSent(end - sentCount, sentCount, core.nowNs());
     sentCount = end;
     hasUrgentRequest &= end < queue.size();
-    upstream.socket().flush();
+    upstream.flushSocket();
     bufferQuota.clear();
   }
 
@@ -208,7 +208,7 @@ final class UpstreamPipeline {
       queue.addFirst(resume);
       sentCount = 1;
       upstream.socket().write(request, 0, request.length);
-      upstream.socket().flush();
+      upstream.flushSocket();
     }
   }
 
@@ -451,6 +451,10 @@ final class UpstreamPipeline {
     } else {
       bufferQuota.clear();
     }
+  }
+
+  boolean hasTrackedKeys() {
+    return hasTrackedKeys;
   }
 
   void markTracking() {

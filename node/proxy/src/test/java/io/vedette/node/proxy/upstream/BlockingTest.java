@@ -87,7 +87,7 @@ class BlockingTest {
     wait("BLPOP foo 0");
     client.session.onClosed();
     proxy.iterate();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
     proxy.link(1).reply("+OK");
     proxy.link(1).reply(">3|$4|wait|:1|*-1");
     assertThat(client.replies()).isEmpty();
@@ -100,9 +100,9 @@ class BlockingTest {
     client.session.onInputEnded();
     client.session.closeAfterReplies();
     proxy.iterate();
-    assertThat(proxy.link(1).received()).endsWith("BLPOP foo 0, VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).endsWith("BLPOP foo 0, VEDETTE UNBLOCK 1 TIMEOUT");
     proxy.link(1).reply("$1|1", "+OK", "+WAITING", "+OK");
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
     assertThat(client.replies()).isEqualTo("$1|1");
     assertThat(client.closed).isTrue();
   }
@@ -115,7 +115,7 @@ class BlockingTest {
     client.session.onInputEnded();
     client.leave();
     proxy.iterate();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
     proxy.link(1).reply("+OK", "+WAITING", "+OK");
     assertThat(client.replies()).isEmpty();
   }
@@ -125,7 +125,7 @@ class BlockingTest {
     wait("BLPOP foo 0");
     client.session.onInputEnded();
     proxy.iterate();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
     assertThat(client.replies()).isEmpty();
     assertThat(client.closed).isTrue();
   }
@@ -137,7 +137,7 @@ class BlockingTest {
     proxy.link(1).received();
     client.session.onClosed();
     proxy.link(1).reply("+OK", "+WAITING");
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
   }
 
   @Test
@@ -152,7 +152,7 @@ class BlockingTest {
     assertThat(late.replies()).startsWith("-MASTERDOWN");
     assertThat(proxy.link(1).received()).isEqualTo("GET foo");
     proxy.link(1).reply("$1|1");
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
   }
 
   @Test
@@ -160,11 +160,11 @@ class BlockingTest {
     wait("BLPOP foo 0");
     client.leave();
     proxy.iterate();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
     proxy.link(1).reply("-STALEPROXY An earlier command of this connection was refused.");
     proxy.advance(50);
     proxy.accept();
-    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
   }
 
   @Test

@@ -13,6 +13,9 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
   /** How long the old master has to answer the commands in flight after a failover. */
   public static final long DRAIN_TIMEOUT_MS = 200;
 
+  private static final long KEEPALIVE_MS = 1000;
+  private static final byte[] EMPTY_LINE = {'\n'};
+
   /** Why a socket is no longer used. */
   protected enum Disconnect {
     /** No handshake had been accepted on it. */
@@ -29,6 +32,7 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
 
   private UpstreamState state = UpstreamState.DISCONNECTED;
   private long stateSinceMs;
+  private long lastSentMs;
 
   /** The socket, which is null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
   private UpstreamSocket socket;
@@ -87,6 +91,7 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
   protected final void handshakeIfDue() {
     if (target() != null && backoff.isDue(core.nowMs())) {
       handshakeTarget = target();
+      lastSentMs = core.nowMs();
       if (state == UpstreamState.DISCONNECTED) {
         socket = core.connect(this);
       } else {
@@ -99,6 +104,23 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
   /** Returns how long a handshake may remain unanswered or refused before the socket is closed. */
   protected long handshakeTimeoutMs() {
     return CONNECT_TIMEOUT_MS;
+  }
+
+  /** Sends the bytes that were written to the socket, which postpones the next keepalive. */
+  public final void flushSocket() {
+    lastSentMs = core.nowMs();
+    socket.flush();
+  }
+
+  /**
+   * Shows the master that this event loop runs. An empty line has no reply, so it can be sent while
+   * commands are refused or unanswered.
+   */
+  public final void sendKeepaliveIfDue() {
+    if (state.isEstablished() && core.nowMs() - lastSentMs >= KEEPALIVE_MS) {
+      socket.write(EMPTY_LINE, 0, EMPTY_LINE.length);
+      flushSocket();
+    }
   }
 
   /** Closes a socket whose handshake is overdue. */

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.node.proxy.upstream.codec.BufferedRequest;
+import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.command.CommandFlag;
@@ -70,6 +71,12 @@ public final class PendingCommand {
 
   /** The ID by which the shard knows this command's wait. */
   public long waitId;
+
+  /** For a client's blocking pop, where its elements come from; otherwise null. */
+  public PopSource popSource;
+
+  /** Whether the command has blocked. It stays set while the command is resent. */
+  public boolean hasBlocked;
 
   /** The chunk that holds the request's bytes. */
   public ResendBuffer.Chunk chunk;
@@ -320,6 +327,8 @@ public final class PendingCommand {
       pending.isRepeatable = false;
       pending.clearedIn = 0;
       pending.carried = null;
+      pending.popSource = null;
+      pending.hasBlocked = false;
       pending.missingKeys = null;
       pending.lockedKeys = null;
       pending.behind = null;

@@ -246,7 +246,7 @@ public final class SubscriptionConnection
       sendSubscriberCounts();
       if (!outgoing.isEmpty()) {
         socket().write(outgoing.bytes(), 0, outgoing.size());
-        socket().flush();
+        flushSocket();
         outgoing.clear();
         unsent = 0;
       }

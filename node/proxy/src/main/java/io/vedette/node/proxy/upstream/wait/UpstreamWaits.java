@@ -67,7 +67,7 @@ public final class UpstreamWaits {
   }
 
   /** Encodes a request to unblock a command, whose reply then arrives as a push frame. */
-  private static byte[] interruption(long id, boolean byError) {
+  public static byte[] interruption(long id, boolean byError) {
     return CommandText.of(
         ProxyCommands.VEDETTE,
         ProxyCommands.UNBLOCK,
@@ -104,6 +104,7 @@ public final class UpstreamWaits {
       return false;
     }
     begun.put(wait.waitId, wait);
+    wait.hasBlocked = true;
     if (wait.mayWaitForKeys() || wait.waitsForReplicas) {
       Map<Integer, String> pinned = WaitingStatus.pinnedArguments(reply, from, to);
       byte[] request =
@@ -149,13 +150,18 @@ public final class UpstreamWaits {
   }
 
   private void cancel(PendingCommand wait) {
+    if (wait.outermost().popSource != null) {
+      // The result is still needed: an element that is already in transit must be put back.
+      interrupt(wait.waitId, false);
+      return;
+    }
     if (begun.remove(wait.waitId) == null) {
       return;
     }
     movable.remove(wait.waitId);
     dropNumber(wait);
     wait.client.onUnblocked(wait);
-    upstream.endWait(wait.waitId);
+    upstream.addInternal(Kind.UNBLOCK, request(ProxyCommands.UNBLOCK, wait.waitId));
     core.answer(wait, NONE);
   }
 

@@ -41,6 +41,19 @@ class ProxyPubSubTest {
   }
 
   @Test
+  void pipelinedSubscriptionsShareOneRoundTrip() {
+    client.send("SUBSCRIBE a", "SUBSCRIBE b", "SUBSCRIBE a", "PING");
+    proxy.accept();
+    assertThat(proxy.messages(0).received()).isEqualTo("subscribe a, subscribe b");
+    proxy.messages(0).reply(CONFIRM, MESSAGE, ">3|$9|subscribe|$1|b|:2");
+    proxy.messages(1).reply(CONFIRM, ">3|$9|subscribe|$1|b|:2");
+    assertThat(client.replies())
+        .isEqualTo(
+            "*3|$9|subscribe|$1|a|:1|*3|$9|subscribe|$1|b|:2|*3|$9|subscribe|$1|a|:2"
+                + "|*3|$7|message|$1|a|$1|x|*2|$4|pong|$0|");
+  }
+
+  @Test
   void deliversMessagesInEachSubscribersProtocolVersion() {
     subscribe(client, "a");
     ProxyHarness.FakeClient other = proxy.client();
