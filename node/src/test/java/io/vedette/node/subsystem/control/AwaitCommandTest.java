@@ -24,6 +24,7 @@ class AwaitCommandTest {
         rig.replication,
         rig.blocking.proxied(),
         rig.pubSubSubsystem.proxies(),
+        new SilentProxies(rig.copy.clients(), 0),
         rig.copy.clock());
     proxy.client.session().proxy(new ProxySocket("p"));
     other.client.session().proxy(new ProxySocket("o"));
