@@ -68,7 +68,7 @@ final class FsyncScheduler {
 
   /** Whether {@link #onAppended} needs the time. */
   boolean needsTime() {
-    return appended == taken || unsyncedSinceNs == NEVER || syncing && arrivedDuringSyncNs == NEVER;
+    return appended <= taken || unsyncedSinceNs == NEVER || syncing && arrivedDuringSyncNs == NEVER;
   }
 
   /**
@@ -80,7 +80,8 @@ final class FsyncScheduler {
     if (offset <= appended) {
       return;
     }
-    if (appended == taken) {
+    // A block can be taken before its last bytes are reported here.
+    if (appended <= taken) {
       unwrittenSinceNs = nowNs;
     }
     if (unsyncedSinceNs == NEVER) {

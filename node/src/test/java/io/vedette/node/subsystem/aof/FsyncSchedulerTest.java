@@ -81,4 +81,12 @@ class FsyncSchedulerTest {
   private boolean holds(FsyncPolicy policy, long nowNs) {
     return pacing.holdsWrites(policy, true, nowNs);
   }
+
+  @Test
+  void bytesBehindABlockThatWasTakenBeforeItWasReportedHaveADeadline() {
+    FsyncScheduler early = new FsyncScheduler();
+    early.onWriteStarted(10, false, 0);
+    early.onAppended(20, 5);
+    assertThat(early.nextTimeNs(FsyncPolicy.NO, true)).isEqualTo(5 + FsyncScheduler.COALESCE_NS);
+  }
 }
