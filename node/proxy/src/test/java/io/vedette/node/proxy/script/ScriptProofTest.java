@@ -68,10 +68,9 @@ class ScriptProofTest {
     assertThat(proxy.link(0).received()).isEqualTo("SCRIPT SHOW " + digest);
     assertThat(proxy.link(1).received()).isEqualTo("GET foo");
 
+    proxy.link(0).reply("$8|return 1");
     proxy.link(1).reply("$-1");
-    assertThat(proxy.link(0).received()).isEqualTo(call);
-    proxy.link(0).reply("$8|return 1", ":1");
-    assertThat(proxy.link(0).received()).isEqualTo(call);
+    assertThat(proxy.link(0).received()).isEqualTo(call + ", " + call);
     assertThat(proxy.link(1).received()).isEqualTo("DEL foo, INCR foo");
   }
 }
