@@ -35,6 +35,7 @@ class ProxyDiscoveryTest {
       long id = Long.parseLong(worker.ask("CLIENT ID").substring(1));
       assertThat(id).isBetween(1L, 1L << 53);
       assertThat(operator.ask("CLIENT ID")).isNotEqualTo(":" + id);
+      firstWire.users().publish("anna", "off");
 
       await()
           .until(
@@ -44,6 +45,7 @@ class ProxyDiscoveryTest {
               });
 
       assertThat(worker.reply()).isNull();
+      assertThat(secondWire.users().texts()).as("sent before CLIENT KILL").containsKey("anna");
     }
   }
 

@@ -36,6 +36,7 @@ public final class ControlTransport implements AutoCloseable {
   private static final int SHUTDOWN_QUIET_PERIOD_MS = 0;
   private static final int SHUTDOWN_TIMEOUT_MS = 500;
   private static final int KEEPALIVE_MS = 10_000;
+  private static final String MERGE_USERS = "merge-users";
 
   private final ProcessIdentity self;
   private final PeerAuthentication peerAuth;
@@ -107,6 +108,12 @@ public final class ControlTransport implements AutoCloseable {
         ReachabilityCheck.SUBJECT,
         _ ->
             CompletableFuture.completedFuture(ReachabilityCheck.encodeReply(port.recentCallers())));
+    queries.answer(
+        MERGE_USERS,
+        encoded -> {
+          users.merge(encoded);
+          return CompletableFuture.completedFuture("");
+        });
   }
 
   /**
@@ -277,6 +284,12 @@ public final class ControlTransport implements AutoCloseable {
   /** Returns the users that all processes of the database share. */
   public SettingsReplication users() {
     return users;
+  }
+
+  /** Sends the users directly to a peer. Completes when the peer has notified its listeners. */
+  public CompletableFuture<String> sendUsers(Endpoint peer) {
+    return CompletableFuture.supplyAsync(users::encode, loop)
+        .thenCompose(encoded -> queries.ask(peer, MERGE_USERS, encoded));
   }
 
   /** Returns the database-wide settings, by directive name. */

@@ -210,6 +210,19 @@ public final class SettingsReplication {
     }
   }
 
+  /** Returns all entries, for {@link #merge} in another process. */
+  String encode() {
+    return String.join("\n", entries.lines());
+  }
+
+  /** Merges entries that may be incomplete, so they do not count for {@link #hasCompared}. */
+  void merge(String encoded) {
+    if (entries.mergeLines(List.of(encoded.split("\n")))) {
+      onChange();
+      sendToOutOfSyncPeers(peers());
+    }
+  }
+
   private void onChange() {
     inSync.clear();
     store.save(entries.lines());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.message.Role;
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.control.wire.SentinelClient;
 import io.vedette.node.proxy.client.ClientCounts;
@@ -14,17 +15,20 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Connects {@link PeerProxies} to the sentinels and the other proxies. Thread-safe. */
 final class PeerProxiesAdapter {
   private static final String HEARTBEAT = "proxy-heartbeat";
   private static final String COMMAND = "proxy-command";
+  private static final Pattern KILL = Pattern.compile("(?i)CLIENT\r\n\\$4\r\nKILL\r\n");
 
   /** The sentinels' list is rarely needed, because a new proxy introduces itself to its peers. */
   private static final long LIST_INTERVAL_MS = 5_000;
 
   private final ProxyProcessInfo process;
   private final PeerProxies peers;
+  private final ControlTransport wire;
   private final PeerQueries queries;
   private final SentinelClient sentinels;
   private volatile long nextListMs = Long.MIN_VALUE;
@@ -35,14 +39,14 @@ final class PeerProxiesAdapter {
   /**
    * @param loop runs the commands of other proxies
    */
-  PeerProxiesAdapter(ProxyProcessInfo process, PeerQueries queries, ProxyLoop loop) {
+  PeerProxiesAdapter(ProxyProcessInfo process, ControlTransport wire, ProxyLoop loop) {
     this.process = process;
     this.peers = process.clients().peers();
-    this.queries = queries;
+    this.wire = wire;
+    this.queries = wire.queries();
     this.sentinels = new SentinelClient(queries, process.config().sentinels());
     this.heartbeat = encodeHeartbeat();
-    peers.setTransport(
-        (peer, request) -> queries.ask(peer, COMMAND, new String(request, ISO_8859_1)));
+    peers.setTransport(this::sendCommand);
     queries.answer(COMMAND, request -> loop.runForPeer(request.getBytes(ISO_8859_1)));
     queries.answer(
         HEARTBEAT,
@@ -65,6 +69,15 @@ final class PeerProxiesAdapter {
       nextListMs = isListed ? nowMs + LIST_INTERVAL_MS : nowMs;
       sentinels.ask(ProcessDescriptor.SUBJECT, Role.PROXY.actorName()).thenAccept(this::onListed);
     }
+  }
+
+  private CompletableFuture<String> sendCommand(Endpoint peer, byte[] request) {
+    String command = new String(request, ISO_8859_1);
+    // ACL changes travel through the sentinels. If CLIENT KILL overtook them, the client of a
+    // disabled user could log in again.
+    return KILL.matcher(command).find()
+        ? wire.sendUsers(peer).thenCompose(_ -> queries.ask(peer, COMMAND, command))
+        : queries.ask(peer, COMMAND, command);
   }
 
   private void onListed(String text) {

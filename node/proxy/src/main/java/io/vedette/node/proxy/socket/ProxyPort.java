@@ -326,10 +326,8 @@ public final class ProxyPort implements AutoCloseable {
   /** Connects the proxy to the database-wide ACL users and settings. */
   public void join(ControlTransport database) {
     loops.values().forEach(loop -> loop.join(database));
-    peers =
-        Optional.of(
-            new PeerProxiesAdapter(
-                processInfo, database.queries(), loops.values().iterator().next()));
+    ProxyLoop anyLoop = loops.values().iterator().next();
+    peers = Optional.of(new PeerProxiesAdapter(processInfo, database, anyLoop));
   }
 
   /** Exchanges heartbeats with the other proxies. Thread-safe. */
