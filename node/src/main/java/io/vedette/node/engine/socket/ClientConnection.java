@@ -220,6 +220,10 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
       batch.movePartialTo(receiving);
     }
     lastReadNs = coalescing.onRequests(lastReadNs);
+    if (client.pendingBytes() > 0 && client.session().proxy() != null) {
+      // A proxy is not silent while backpressure delays its commands.
+      client.session().markActive(System.currentTimeMillis());
+    }
     client.offer(batch);
     shard.tell(input);
     if (client.pendingBytes() > MAX_PENDING_BYTES) {

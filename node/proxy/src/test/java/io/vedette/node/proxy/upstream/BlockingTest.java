@@ -121,6 +121,17 @@ class BlockingTest {
   }
 
   @Test
+  void anExpiredPopIsNotResentForADisconnectedClient() {
+    wait("BLPOP foo 0");
+    client.session.onClosed();
+    proxy.iterate();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 TIMEOUT");
+    proxy.link(1).reply(">3|$4|wait|:1|-STALEPROXY The proxy was silent for too long.", "+OK");
+    assertThat(proxy.link(1).received()).isEmpty();
+    assertThat(client.session.hasUnanswered()).isFalse();
+  }
+
+  @Test
   void aBlockedClientThatHalfClosesIsDisconnected() {
     wait("BLPOP foo 0");
     client.session.onInputEnded();

@@ -215,6 +215,7 @@ public final class UpstreamWaits {
     }
     if (request != null
         && wait.mayWaitForKeys()
+        && !isAbandonedPop(wait)
         && request.shouldContinue(
             bytes, countFrom, to, upstream.isExactlyOnce() || hasHandoverReport)) {
       resend(wait, request);
@@ -226,6 +227,11 @@ public final class UpstreamWaits {
     } else if (wait != null) {
       core.answer(wait, NONE);
     }
+  }
+
+  /** Whether a resent command could only pop elements that would have to be put back. */
+  private static boolean isAbandonedPop(PendingCommand wait) {
+    return wait.outermost().popSource != null && wait.client.hasAbandoned(wait);
   }
 
   /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
