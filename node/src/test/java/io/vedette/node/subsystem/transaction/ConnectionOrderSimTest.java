@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
@@ -164,5 +165,18 @@ class ConnectionOrderSimTest {
     sim.runUntil(() -> sim.shards.getFirst().keyspace.size() == 21);
 
     assertThat(sim.peerRequests - before).as("requests for 20 scripts").isLessThan(20);
+  }
+
+  /**
+   * A request that publishes is not retried after a failover, which must not affect other commands.
+   */
+  @Test
+  void aTransactionThatPublishesSharesItsRequestOnlyWithOthersThatDo() {
+    ProxyHarness proxy = new ProxyHarness();
+    proxy.topology(ProxyHarness.topology(3, 1, 1));
+    proxy.client().send("MULTI", "INCR b", "PUBLISH c x", "EXEC", "MSETNX b 1 a 1");
+    proxy.accept();
+
+    assertThat(proxy.link(0).received()).contains("PUBLISH").doesNotContain("MSETNX");
   }
 }

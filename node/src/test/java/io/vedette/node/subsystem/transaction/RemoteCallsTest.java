@@ -307,6 +307,19 @@ class RemoteCallsTest {
   }
 
   @Test
+  void aCountUpToTheTimeIncludesEveryEarlierEntry() {
+    registerTime();
+    rig.deaf.add(2);
+    client.send(eval("local now=call('time')[1] call('incr','c') return call('zcount','a',0,now)"));
+    rig.settle();
+    rig.shards.forEach(shard -> shard.nowMs += 1_000);
+    fill(2, "redis.call('zadd','a',redis.call('time')[1],'request')");
+    rig.deaf.clear();
+
+    assertThat(replyOf(client)).isEqualTo(":1");
+  }
+
+  @Test
   void timeIsNotBehindAValueThatTheScriptReads() {
     registerTime();
     rig.deaf.add(2);

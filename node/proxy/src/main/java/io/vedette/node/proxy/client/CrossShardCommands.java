@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import java.util.List;
 
 /**
@@ -22,6 +23,12 @@ public record CrossShardCommands(
     List<byte[]> found,
     WatchConnections watched,
     int groupableCount) {
+
+  /** Whether this is a transaction with a PUBLISH. */
+  public boolean publishes() {
+    return isTransaction
+        && BufferedRequest.publishes(BufferedRequest.parse(requests, 0, requests.length, -1));
+  }
 
   /** One command that names all its keys. */
   public CrossShardCommands(byte[] request, boolean writes) {

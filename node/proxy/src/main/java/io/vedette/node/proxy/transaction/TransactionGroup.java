@@ -50,6 +50,9 @@ final class TransactionGroup implements CrossShardState.Group {
   private final List<Member> members = new ArrayList<>(1);
   private int bytes;
 
+  /** A request that publishes is not retried after a failover, so it takes no other members. */
+  private boolean publishes;
+
   /** The errors of unavailable shards, so that members that run alone wait for each only once. */
   private final Map<Need, byte[]> outages = new HashMap<>();
 
@@ -77,6 +80,12 @@ final class TransactionGroup implements CrossShardState.Group {
     if (commands.groupableCount() == 0
         || members.size() == MAX_MEMBERS
         || length > MAX_BYTES - bytes) {
+      return false;
+    }
+    if (members.size() == 1) {
+      publishes = members.getFirst().commands.publishes();
+    }
+    if (!members.isEmpty() && commands.publishes() != publishes) {
       return false;
     }
     bytes += length;

@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.transaction.execution;
 
 import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandSpec;
 
 /**
  * Detects that a script may have read a timestamp that is later than its own {@code TIME}. That
@@ -58,9 +60,16 @@ final class ScriptTime {
   /** Notes a reply that the script uses. */
   void onReply(TransactionCommand command, byte[] reply) {
     // Without a pause, no other client has run since TIME.
-    if (fiber.pauseCount() > pausesAtRead && reply.length >= MIN_TIMESTAMP_REPLY_BYTES) {
+    if (fiber.pauseCount() > pausesAtRead && mayRevealTimestamp(command.spec(), reply)) {
       isStale |= usesLaterLock(command);
     }
+  }
+
+  /** Even a count or a rank reveals how scores and entry IDs compare with the script's time. */
+  private static boolean mayRevealTimestamp(CommandSpec spec, byte[] reply) {
+    return reply.length >= MIN_TIMESTAMP_REPLY_BYTES
+        || spec.has(CommandCategory.SORTEDSET)
+        || spec.has(CommandCategory.STREAM);
   }
 
   private boolean usesLaterLock(TransactionCommand command) {

@@ -1,5 +1,8 @@
 package io.vedette.node.proxy.upstream.codec;
 
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
@@ -58,5 +61,17 @@ public final class BufferedRequest {
       end++;
     }
     return end + 2;
+  }
+
+  /** Whether one of these commands publishes a message. */
+  public static boolean publishes(CommandBatch batch) {
+    for (int i = 0; i < batch.size(); i++) {
+      byte[] name = batch.copy(i, 0, Integer.MAX_VALUE);
+      CommandSpec spec = CommandTable.standard().find(name, 0, name.length);
+      if (spec != null && spec.has(CommandFlag.PUBLISHES)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

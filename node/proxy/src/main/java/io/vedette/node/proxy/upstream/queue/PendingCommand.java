@@ -4,9 +4,6 @@ import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.offheap.PagedBytes;
-import io.vedette.protocol.command.CommandFlag;
-import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.Arrays;
 import java.util.List;
@@ -230,15 +227,7 @@ public final class PendingCommand {
 
   /** Whether the request contains a PUBLISH or SPUBLISH. Parses it, so it is for rare paths. */
   public boolean publishes() {
-    CommandBatch batch = carried == null ? commands() : carried;
-    for (int i = 0; i < batch.size(); i++) {
-      byte[] name = batch.copy(i, 0, Integer.MAX_VALUE);
-      CommandSpec spec = CommandTable.standard().find(name, 0, name.length);
-      if (spec != null && spec.has(CommandFlag.PUBLISHES)) {
-        return true;
-      }
-    }
-    return false;
+    return BufferedRequest.publishes(carried == null ? commands() : carried);
   }
 
   /** Whether this is a request from the proxy itself, whose reply no client awaits. */
