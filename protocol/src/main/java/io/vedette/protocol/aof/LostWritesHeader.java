@@ -40,11 +40,18 @@ public record LostWritesHeader(
   /** The subdirectory of a shard copy's directory that holds the lost-writes files. */
   public static final String DIRECTORY = "lost-writes";
 
+  /** The {@link #master} of writes that the promotion of a standby has lost. */
+  public static final String OTHER_SITE = "other-site";
+
   /** An upper bound on the size of a header. */
   public static final int MAX_BYTES = 4096;
 
   private static final String FORMAT = "#vedette-lost-writes ";
   private static final String VERSION = "1";
+
+  public boolean isLostToOtherSite() {
+    return master.equals(OTHER_SITE);
+  }
 
   public byte[] toBytes() {
     return String.format(

@@ -9,6 +9,9 @@ import io.vedette.cluster.ClusterException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A {@link CommandChannel} that pipelines commands over one connection to a proxy or server.
@@ -16,6 +19,8 @@ import java.util.List;
  */
 public final class DatabaseClient implements CommandChannel, Closeable {
   private static final int TIMEOUT_MS = 30_000;
+  private static final Pattern SHARD_LINE =
+      Pattern.compile("(?m)^([^:\\s]+):slots=.*,master=(\\S+)");
 
   private final Address at;
   private final RespClient client;
@@ -34,6 +39,14 @@ public final class DatabaseClient implements CommandChannel, Closeable {
     } catch (IOException e) {
       throw failed(at, e);
     }
+  }
+
+  /** Returns the masters behind a proxy by their shards; none for a server. */
+  public Map<String, Address> masters() {
+    return SHARD_LINE
+        .matcher(ask(0, List.of(List.of("INFO", "proxy"))).getFirst().text())
+        .results()
+        .collect(Collectors.toMap(line -> line.group(1), line -> Address.parse(line.group(2))));
   }
 
   @Override

@@ -169,9 +169,16 @@ final class LostWritesCommand implements Callable<Integer> {
       if (at != null) {
         try {
           Address server = Address.parse(at);
+          DatabaseClient database = DatabaseClient.connect(server, cluster.access());
+          Map<String, Address> masters = database.masters();
           return new Present(
-              DatabaseClient.connect(server, cluster.access()),
-              new NewerWrites(_ -> Optional.of(server), cluster.access()));
+              database,
+              new NewerWrites(
+                  file ->
+                      masters.isEmpty()
+                          ? Optional.of(server)
+                          : Optional.ofNullable(masters.get(file.shard())),
+                  cluster.access()));
         } catch (IllegalArgumentException e) {
           throw new ClusterException(e.getMessage(), e);
         }

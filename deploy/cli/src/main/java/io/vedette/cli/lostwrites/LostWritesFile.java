@@ -75,6 +75,13 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
             && head.sharedBytes() == other.head.sharedBytes()
             && head.missingBytes() <= other.head.missingBytes();
     long more = head.reachedBytes() - other.head.reachedBytes();
+    if (same
+        && more == 0
+        && head.isLostToOtherSite() != other.head.isLostToOtherSite()
+        && head.missingBytes() == other.head.missingBytes()) {
+      // Only the master's file names the cause.
+      return head.isLostToOtherSite();
+    }
     return same && (more > 0 || more == 0 && order.indexOf(this) < order.indexOf(other));
   }
 

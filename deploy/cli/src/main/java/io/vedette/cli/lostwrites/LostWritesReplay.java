@@ -54,7 +54,7 @@ public final class LostWritesReplay {
     Set<String> contested = new HashSet<>();
     Set<String> names = new TreeSet<>();
     Set<String> changed = new HashSet<>();
-    boolean mayBeResent = hasExactlyOnceWrites();
+    boolean isExactlyOnce = hasExactlyOnceWrites();
     survey.show(
         (file, write, today, _) -> {
           keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
@@ -65,6 +65,8 @@ public final class LostWritesReplay {
             changed.addAll(write.places());
             wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
           }
+          // A proxy resends writes only within its own cluster.
+          boolean mayBeResent = isExactlyOnce && !file.head().isLostToOtherSite();
           if (today.isContested() || mayBeResent && today.isReplayable()) {
             contested.addAll(write.places());
             names.addAll(write.keys());

@@ -32,6 +32,7 @@ class LostWritesReplayTest {
   private final ByteArrayOutputStream lost = new ByteArrayOutputStream();
 
   private String exactlyOnce = "no";
+  private String master = "host:1";
 
   private void lose(String... command) {
     lost.writeBytes(CommandText.of(command));
@@ -69,7 +70,7 @@ class LostWritesReplayTest {
   private LostWritesReplay.Result replay(boolean overwrites) throws IOException {
     Path path = directory.resolve("one.aof");
     if (!Files.exists(path)) {
-      LostWritesHeader head = new LostWritesHeader(Instant.EPOCH, "host:1", "id", 0, 9, 0, 0);
+      LostWritesHeader head = new LostWritesHeader(Instant.EPOCH, master, "id", 0, 9, 0, 0);
       Files.write(path, head.toBytes());
       Files.write(path, lost.toByteArray(), StandardOpenOption.APPEND);
     }
@@ -139,5 +140,16 @@ class LostWritesReplayTest {
 
     assertThat(replay(false)).isEqualTo(new LostWritesReplay.Result(0, 0, 1, 0));
     assertThat(data).isEqualTo(Map.of("visits", "5"));
+  }
+
+  @Test
+  void afterAPromotionOnlyChangedKeysNeedConfirmation() throws IOException {
+    exactlyOnce = "yes";
+    master = LostWritesHeader.OTHER_SITE;
+    data.put("balance", "new");
+    lose("SET", "order", "1");
+    lose("SET", "balance", "old");
+    assertThat(replay(false)).isEqualTo(new LostWritesReplay.Result(1, 0, 1, 0));
+    assertThat(data).isEqualTo(Map.of("order", "1", "balance", "new"));
   }
 }

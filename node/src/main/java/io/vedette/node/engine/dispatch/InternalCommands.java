@@ -117,8 +117,12 @@ public final class InternalCommands {
 
   /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
   public boolean mayRead() {
-    return !stream.isReplica()
-        && !scriptScheduler.isPaused()
+    return !stream.isReplica() && mayServe();
+  }
+
+  /** Like {@link #mayRead}, but also true for the master of a standby. */
+  public boolean mayServe() {
+    return !scriptScheduler.isPaused()
         && !state.isLoading()
         && !state.holdsCommands()
         && !pause.holdsAll()

@@ -119,7 +119,11 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
             Instant.ofEpochMilli(copy.clock().wallMs()),
             replication
                 .master()
-                .map(master -> master.isArchive() ? "other-site" : master.endpoint().toString())
+                .map(
+                    master ->
+                        master.isArchive()
+                            ? LostWritesHeader.OTHER_SITE
+                            : master.endpoint().toString())
                 .orElse(""),
             replication.history().idAfter(from),
             from,

@@ -182,6 +182,7 @@ final class ScriptCommands {
     if (x.argumentCount() > 3 || x.argumentCount() == 3 && !x.is(2, "SYNC") && !x.is(2, "ASYNC")) {
       throw new CommandError("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
     }
+    port.checkMayFlush(x.session());
     cache.clear();
     world = null;
     port.onScriptsFlushed();

@@ -46,6 +46,9 @@ public interface ScriptPort {
 
   void onScriptsFlushed();
 
+  /** Throws on a standby, which needs the primary's scripts after a promotion. */
+  void checkMayFlush(Session client);
+
   /** Counts a command rejected before execution; {@code spec} is null for an unknown one. */
   void rejected(CommandSpec spec, Refusal refusal);
 

@@ -10,7 +10,9 @@ import io.vedette.node.subsystem.transaction.isolation.KeyAccessGuard;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -111,6 +113,15 @@ public final class ScriptTransaction implements ScriptPort {
   @Override
   public void onScriptCached(CachedScript script) {
     tell(ScriptReplication.of(script));
+  }
+
+  @Override
+  public void checkMayFlush(Session client) {
+    Refusal refusal =
+        stream.isReplica() && client.kind() != ClientKind.MASTER ? copy.writeRefusal(client) : null;
+    if (refusal != null && refusal.is(ErrorCode.READONLY_SITE)) {
+      throw new CommandError(refusal);
+    }
   }
 
   @Override

@@ -56,7 +56,7 @@ final class PeerInput {
 
   void handle(Execution x) {
     x.requireUnlimitedUser();
-    if (context.stream.isReplica()) {
+    if (!context.isMaster()) {
       throw new CommandError("ERR this copy of " + context.shard() + " is not its master");
     }
     if (x.is(TYPE, PeerLinks.HELLO)) {

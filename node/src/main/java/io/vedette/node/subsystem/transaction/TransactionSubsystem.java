@@ -40,6 +40,7 @@ import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
@@ -215,7 +216,7 @@ public final class TransactionSubsystem implements Subsystem {
     }
     context.post(
         () -> {
-          if (context.stream.isReplica()) {
+          if (!context.isMaster()) {
             return;
           }
           switch (message) {
@@ -239,10 +240,15 @@ public final class TransactionSubsystem implements Subsystem {
     if (!topology.version().isNewerThan(context.topology().version())) {
       return;
     }
+    // The locks of a standby's transactions do not exclude each other.
+    boolean leavesStandby =
+        context.topology().site().role() == SiteRole.STANDBY
+            && topology.site().role() != SiteRole.STANDBY;
     context.onTopology(topology);
-    if (!isAppointed.getAsBoolean()) {
+    if (leavesStandby || !isAppointed.getAsBoolean()) {
       reset();
-    } else {
+    }
+    if (isAppointed.getAsBoolean()) {
       context.post(this::recover);
     }
   }
@@ -286,7 +292,7 @@ public final class TransactionSubsystem implements Subsystem {
   private boolean isQuiescent() {
     return context.queue.isEmpty()
         && reservations.isEmpty()
-        && (context.stream.isReplica()
+        && (!context.isMaster()
             || context.locks.isEmpty()
                 && coordinator.isIdle()
                 && context.durability.isEmpty()
@@ -297,9 +303,11 @@ public final class TransactionSubsystem implements Subsystem {
     isTickPosted = false;
     context.queue.tick();
     reservations.tick();
-    if (!context.stream.isReplica()) {
+    if (context.isMaster()) {
       context.locks.tick();
-      context.durability.repeatRequests();
+      if (!context.isStandbyMaster()) {
+        context.durability.repeatRequests();
+      }
       coordinator.tick();
       participant.tick();
       recover();

@@ -196,6 +196,7 @@ final class SiteSimulation {
     Reply size = new Reply.Number(lists.values().stream().filter(list -> !list.isEmpty()).count());
     await("the standby to count " + size, () -> call(standby, "DBSIZE").equals(size));
     await("all copies of the standby to agree", () -> haveAllCopies(standby, lists));
+    StandbyReads.check(command -> call(standby, command), lists);
     awaitRefusal(standby);
   }
 

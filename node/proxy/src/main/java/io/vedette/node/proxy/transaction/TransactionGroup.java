@@ -14,6 +14,7 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.SiteRole;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -70,9 +71,13 @@ final class TransactionGroup implements CrossShardState.Group {
   @Override
   public boolean tryAddPlain(CrossShardCommands command, int shard) {
     // A write would make the locks of a read-only group exclusive and durable.
-    return (writes() || !command.writes())
-        && core.routing().topology().site().role().ownsStreams()
-        && tryAppend(command, shard);
+    return (writes() || !command.writes()) && !isChangingSiteRole() && tryAppend(command, shard);
+  }
+
+  /** In those roles, a cluster serves plain reads but no transactions. */
+  private boolean isChangingSiteRole() {
+    SiteRole role = core.routing().topology().site().role();
+    return !role.ownsStreams() && role != SiteRole.STANDBY;
   }
 
   private boolean tryAppend(CrossShardCommands commands, int shard) {

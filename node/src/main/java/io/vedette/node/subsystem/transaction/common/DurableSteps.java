@@ -91,8 +91,9 @@ public final class DurableSteps {
 
   /** Runs the action once a policy allows a reply to a read, and never after the deadline. */
   public void awaitReadable(ConfirmPolicy policy, long deadlineMs, Runnable action) {
-    if (policy == ConfirmPolicy.NO) {
+    if (policy == ConfirmPolicy.NO || copy.state().isReplica()) {
       // Without confirmations, a read may show writes that the kernel does not have yet.
+      // A standby has only writes that the primary has confirmed.
       action.run();
     } else {
       afterPolicy(policy, false, deadlineMs, action).run();

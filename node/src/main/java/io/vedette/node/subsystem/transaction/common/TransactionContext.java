@@ -60,6 +60,7 @@ public final class TransactionContext {
   public final ConnectedReplicas replicas;
 
   private final String shard;
+  private final Replication replication;
   private final Runnable wake;
   private final HeldMessages messages;
   private final Consumer<Runnable> afterIo;
@@ -108,6 +109,7 @@ public final class TransactionContext {
     this.peers = peers;
     this.wake = wake;
     this.stream = replication;
+    this.replication = replication;
     this.replicas = replication.replicas();
     this.locks = copy.keyspace().locks();
     this.queue = isolation.queue();
@@ -219,6 +221,23 @@ public final class TransactionContext {
 
   // ---- admission
 
+  /**
+   * Whether this copy is the master of a standby. It takes part only in transactions that read, and
+   * does not isolate them from the archive's writes.
+   */
+  public boolean isStandbyMaster() {
+    return replication.isRelay() && topology.site().role() == SiteRole.STANDBY;
+  }
+
+  /** Whether this copy takes part in transactions. */
+  public boolean isMaster() {
+    return !stream.isReplica() || isStandbyMaster();
+  }
+
+  public boolean mayRead() {
+    return isMaster() && commands.mayServe();
+  }
+
   /** Sets whether new work is refused because a handover waits. */
   public void draining(boolean isDraining) {
     this.isDraining = isDraining;
@@ -232,13 +251,13 @@ public final class TransactionContext {
    */
   public Refusal refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
     SiteRole site = topology.site().role();
-    if (!site.ownsStreams()) {
+    if (!site.ownsStreams() && (isWrite || site != SiteRole.STANDBY)) {
       return site.writeRefusal();
     }
     if (isDraining) {
       return TransactionErrors.retry(shard + " is handing over");
     }
-    if (!(isWrite ? commands.mayWrite() : commands.mayRead())) {
+    if (!(isWrite ? commands.mayWrite() : mayRead())) {
       return TransactionErrors.retry(shard + " is paused or has no master");
     }
     if (!isWrite) {
@@ -262,6 +281,14 @@ public final class TransactionContext {
     int index = topology.shard(shard).map(topology.shards()::indexOf).orElse(0);
     queue.advanceClock((queue.clock() / Topology.MAX_SHARDS + 1) * Topology.MAX_SHARDS + index);
     return queue.clock();
+  }
+
+  /**
+   * Whether a lock can be taken now. A standby ignores the primary's locks, which only the archive
+   * releases.
+   */
+  public boolean isFree(String id, long timestamp, LockScope scope) {
+    return isStandbyMaster() || queue.isFree(id, timestamp, scope);
   }
 
   /** Takes or extends a transaction's lock, which the queue must have granted. */

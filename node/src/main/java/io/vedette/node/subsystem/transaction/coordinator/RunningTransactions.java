@@ -190,7 +190,7 @@ public final class RunningTransactions {
       deliver(message.id(), new Received(participant, message));
     } else if (transaction != null) {
       context.send(participant, new Running(message.id()));
-    } else {
+    } else if (!context.isStandbyMaster()) {
       delivery.onInquire(participant, message.id());
     }
   }

@@ -31,7 +31,7 @@ public final class OwnBranch extends Branch {
     if (scope == null) {
       return;
     }
-    if (context.queue.isFree(attempt.id(), attempt.timestamp(), scope)) {
+    if (context.isFree(attempt.id(), attempt.timestamp(), scope)) {
       acquire(scope);
       return;
     }

@@ -132,6 +132,8 @@ public final class TransactionParticipant {
           when transaction != null && request.sequence() == transaction.nextSequence ->
           accept(transaction, request);
       case Request _ -> refuse(coordinator, id, lostLock());
+      case Commit _, Abort _ when transaction == null && context.isStandbyMaster() ->
+          refuse(coordinator, id, lostLock());
       case Commit commit when commit.isWrite() -> {
         // If there is no lock, the commit was already applied, and it is only acknowledged again.
         forget(id);
@@ -189,7 +191,7 @@ public final class TransactionParticipant {
     String id = request.id();
     LockRequest lock = request.lock();
     context.queue.advanceClock(lock.timestamp());
-    if (context.queue.isFree(id, lock.timestamp(), lock.scope())) {
+    if (context.isFree(id, lock.timestamp(), lock.scope())) {
       return false;
     }
     transaction.waiting =
@@ -243,9 +245,7 @@ public final class TransactionParticipant {
     LockRequest lock = request.lock();
     // A handover waits for the transactions that have their locks, so only new locks are refused.
     Refusal refusal =
-        lock == null && context.commands.mayRead()
-            ? null
-            : context.refusal(false, true, request.policy());
+        lock == null && context.mayRead() ? null : context.refusal(false, true, request.policy());
     if (refusal != null) {
       throw new TransactionAbort(refusal);
     }
@@ -329,7 +329,7 @@ public final class TransactionParticipant {
 
   private void finishRead(String coordinator, Commit commit) {
     String id = commit.id();
-    if (!context.commands.mayRead() || !context.ownsAll(context.locks.get(id).scope().keys())) {
+    if (!context.mayRead() || !context.ownsAll(context.locks.get(id).scope().keys())) {
       refuse(coordinator, id, lostLock());
       return;
     }
@@ -415,6 +415,7 @@ public final class TransactionParticipant {
   private List<Lock> locksOfOthers() {
     return context.locks.all().stream()
         .filter(lock -> !lock.coordinator().equals(context.shard()))
+        .filter(lock -> !(lock.isPrepared() && context.isStandbyMaster()))
         .toList();
   }
 
