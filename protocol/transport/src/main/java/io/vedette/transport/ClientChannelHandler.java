@@ -307,6 +307,14 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return channel instanceof UnixChannel unix ? unix.fd().intValue() : -1;
   }
 
+  /**
+   * Whether the client has closed the connection, even if that has not been read. Costs a system
+   * call.
+   */
+  public final boolean hasClientClosed() {
+    return hasInputEnded || !channel.isActive() || TcpState.isClosedByPeer(channel);
+  }
+
   public final boolean isEncrypted() {
     return channel.pipeline().get(SslHandler.class) != null;
   }

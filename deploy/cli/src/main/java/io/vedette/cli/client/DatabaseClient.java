@@ -44,7 +44,7 @@ public final class DatabaseClient implements CommandChannel, Closeable {
   /** Returns the masters behind a proxy by their shards; none for a server. */
   public Map<String, Address> masters() {
     return SHARD_LINE
-        .matcher(ask(0, List.of(List.of("INFO", "proxy"))).getFirst().text())
+        .matcher(ask(0, List.of(List.of("INFO", "replication"))).getFirst().text())
         .results()
         .collect(Collectors.toMap(line -> line.group(1), line -> Address.parse(line.group(2))));
   }

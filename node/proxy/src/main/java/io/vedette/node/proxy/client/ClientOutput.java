@@ -30,6 +30,11 @@ public interface ClientOutput {
     return true;
   }
 
+  /** Whether the client has closed the connection, even if the session has not been told yet. */
+  default boolean hasClientClosed() {
+    return false;
+  }
+
   /** Resumes or pauses reading from the socket. */
   void setReading(boolean on);
 

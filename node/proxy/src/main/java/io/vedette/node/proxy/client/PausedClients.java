@@ -55,6 +55,10 @@ public final class PausedClients {
       if (pause.holds(client.isWrite, core.nowMs()) && client.session.state().startsCommands()) {
         add(client);
       } else {
+        // As in Redis, a client that leaves during the pause runs nothing.
+        if (client.session.socket.hasClientClosed()) {
+          client.session.closeAfterReplies();
+        }
         core.answer(client.placeholder, RESUMED);
       }
     }

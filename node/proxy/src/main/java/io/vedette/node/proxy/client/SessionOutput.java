@@ -103,6 +103,11 @@ final class SessionOutput {
     recordLatency(pending);
     if (!session.state().deliversReplies()) {
       UndeliveredPops.onDiscarded(session, pending, bytes, from, to);
+    } else if (pending.hasBlocked && pending.popSource != null && output.hasClientClosed()) {
+      // After a stall, the event loop can handle the master's reply before the client's close.
+      UndeliveredPops.onDiscarded(session, pending, bytes, from, to);
+      pending.muted = true;
+      session.closeAfterReplies();
     }
     try {
       replies.answer(pending, bytes, from, to);

@@ -428,6 +428,9 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
   /** A client of the proxy. */
   public final class FakeClient implements ClientOutput {
+    /** Whether the socket holds an end of input that the proxy has not read. */
+    public boolean hasUnreadClose;
+
     public final ProxySession session;
     public boolean writable = true;
 
@@ -478,6 +481,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public void append(byte[] bytes, int from, int to) {
       output.append(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public boolean hasClientClosed() {
+      return hasUnreadClose;
     }
 
     @Override

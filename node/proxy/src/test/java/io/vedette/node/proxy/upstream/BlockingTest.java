@@ -249,4 +249,33 @@ class BlockingTest {
     proxy.link(1).reply("+OK", "+WAITING");
     assertThat(client.replies()).isEmpty();
   }
+
+  @Test
+  void anElementGoesBackIfTheWorkersCloseIsStillUnread() {
+    ProxyHarness.FakeClient worker = proxy.client();
+    worker.send("BLPOP foo 0");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply("+OK", "+WAITING");
+    worker.hasUnreadClose = true;
+    proxy.link(1).reply(">3|$4|wait|:1|*2|$3|foo|$3|job");
+
+    assertThat(proxy.link(1).received()).isEqualTo("LPUSH foo job");
+    assertThat(worker.replies()).isEmpty();
+  }
+
+  @Test
+  void aWorkerThatLeavesDuringAPausePopsNothing() {
+    proxy.client().send("GET foo");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply("$-1");
+    proxy.client().send("CLIENT PAUSE 20 WRITE");
+    ProxyHarness.FakeClient worker = proxy.client();
+    worker.send("BLPOP foo 0");
+    worker.hasUnreadClose = true;
+    proxy.advance(40);
+
+    assertThat(proxy.link(1).received()).doesNotContain("BLPOP");
+  }
 }
