@@ -118,7 +118,11 @@ final class ArchiveFiles {
 
   /** Returns the paths of the entries whose names begin with a time, oldest first. */
   List<String> timed(String path) throws IOException {
-    return directory(path).list().stream()
+    return timedAfter(path, "");
+  }
+
+  private List<String> timedAfter(String path, String start) throws IOException {
+    return directory(path).sizesAfter(start).keySet().stream()
         .map(name -> path + name)
         .filter(entry -> timeOf(entry) >= 0)
         .toList();
@@ -219,6 +223,11 @@ final class ArchiveFiles {
 
   List<String> logs() throws IOException {
     return timed(CUTS);
+  }
+
+  /** Returns the logs that begin at a time or later. */
+  List<String> logsFrom(long timeMs) throws IOException {
+    return timedAfter(CUTS, format(timeMs));
   }
 
   /** Returns a log's cuts; empty if it is damaged. A log that was just pruned has no cuts. */

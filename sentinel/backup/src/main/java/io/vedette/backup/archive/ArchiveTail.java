@@ -42,16 +42,27 @@ public final class ArchiveTail {
 
   private final BackupStorage destination;
   private final ArchiveFiles files;
+  private final OpenLogs newestLogs;
+  private final OpenLogs plannedLogs;
+  private final SegmentCursors segments;
   private final Set<BaseSnapshot> damagedBases = ConcurrentHashMap.newKeySet();
 
   public ArchiveTail(BackupStorage destination) {
     this.destination = destination;
     this.files = new ArchiveFiles(destination);
+    this.newestLogs = new OpenLogs(files);
+    this.plannedLogs = new OpenLogs(files);
+    this.segments = new SegmentCursors(files.segments);
   }
 
   /** Returns the newest cut in the history of a primary, whether or not it is restorable. */
   public Optional<ArchivedCut> newestCut(SiteRecord primary) throws IOException {
-    List<String> logs = files.logs().reversed();
+    Optional<ArchivedCut> recent = newestCut(newestLogs.at(Long.MAX_VALUE), primary);
+    return recent.isPresent() ? recent : newestCut(files.logs().reversed(), primary);
+  }
+
+  private Optional<ArchivedCut> newestCut(List<String> logs, SiteRecord primary)
+      throws IOException {
     for (int i = 0; i < logs.size(); i += ArchiveFiles.MAX_OPEN_LOGS) {
       List<ArchivedCut> cuts = readCuts(logs, i, primary);
       if (!cuts.isEmpty()) {
@@ -71,6 +82,11 @@ public final class ArchiveTail {
   public Optional<Plan> plan(
       Map<String, List<StreamPosition>> paths, long fromMs, long untilMs, SiteRecord primary)
       throws IOException {
+    Optional<Plan> recent =
+        new Search(paths, primary).newest(plannedLogs.at(untilMs), fromMs, untilMs);
+    if (recent.isPresent()) {
+      return recent;
+    }
     List<String> logs = files.logs();
     int begun = (int) logs.stream().filter(log -> ArchiveFiles.timeOf(log) <= untilMs).count();
     Search search = new Search(paths, primary);
@@ -207,6 +223,10 @@ public final class ArchiveTail {
         throws IOException {
       StreamPosition start = new StreamPosition(shard.history(), from);
       if (!streams.containsKey(start)) {
+        Optional<ShardReplay.Part> next = segments.find(shard.history(), from, to);
+        if (next.isPresent()) {
+          return next.map(List::of);
+        }
         List<StreamRun> runs = new ArrayList<>();
         for (Map.Entry<String, Long> related : timelines().family(shard.history()).entrySet()) {
           if (related.getValue() > from) {
@@ -248,7 +268,7 @@ public final class ArchiveTail {
   /** Copies the stream of a step, with about one full segment in memory. */
   public void copy(List<ShardReplay.Part> stream, OutputStream to) throws IOException {
     for (ShardReplay.Part part : stream) {
-      files.segments.copy(part, SegmentFiles.MAX_SEGMENT_BYTES, to);
+      segments.copy(part, to);
     }
   }
 

@@ -99,8 +99,13 @@ final class SegmentFiles {
    * Returns the segments in a directory by first offset. A segment precedes those that it contains.
    */
   List<StreamSegment> list(String directory, String history) throws IOException {
+    return listAfter(directory, history, "");
+  }
+
+  /** Returns the segments of a {@link #list} whose names sort after a text. */
+  List<StreamSegment> listAfter(String directory, String history, String start) throws IOException {
     List<StreamSegment> segments = new ArrayList<>();
-    for (String name : destination.directory(directory).list()) {
+    for (String name : destination.directory(directory).sizesAfter(start).keySet()) {
       Matcher parts = NAME.matcher(name);
       if (parts.matches()) {
         segments.add(
@@ -130,11 +135,15 @@ final class SegmentFiles {
 
   /** Returns the ranges that the segments in a directory cover. */
   List<StreamRun> runs(String directory, String history) throws IOException {
+    return runsOf(directory, list(directory, history));
+  }
+
+  static List<StreamRun> runsOf(String directory, List<StreamSegment> segments) {
     List<StreamRun> runs = new ArrayList<>();
-    for (StreamSegment segment : outermost(list(directory, history))) {
+    for (StreamSegment segment : outermost(segments)) {
       boolean continues = !runs.isEmpty() && segment.from() <= runs.getLast().to();
       long from = continues ? runs.removeLast().from() : segment.from();
-      runs.add(new StreamRun(directory, history, from, segment.to()));
+      runs.add(new StreamRun(directory, segment.history(), from, segment.to()));
     }
     return runs;
   }
@@ -145,11 +154,22 @@ final class SegmentFiles {
    * @param maxBufferedBytes limits the segments that are read at once
    */
   void copy(ShardReplay.Part part, long maxBufferedBytes, OutputStream to) throws IOException {
+    copy(part, List.of(), maxBufferedBytes, to);
+  }
+
+  /**
+   * Copies a part, and returns its last segment. It lists the directory only if the known segments
+   * do not suffice.
+   */
+  Optional<StreamSegment> copy(
+      ShardReplay.Part part, List<StreamSegment> known, long maxBufferedBytes, OutputStream to)
+      throws IOException {
     StreamRun run = part.run();
     AtomicLong offset = new AtomicLong(part.from());
-    for (List<StreamSegment> tried = null; offset.get() < part.to(); ) {
+    List<StreamSegment> tried = null;
+    while (offset.get() < part.to()) {
       List<StreamSegment> needed =
-          outermost(list(run.directory(), run.history())).stream()
+          outermost(tried == null ? known : list(run.directory(), run.history())).stream()
               .filter(segment -> segment.to() > offset.get() && segment.from() < part.to())
               .toList();
       if (needed.equals(tried)) {
@@ -166,6 +186,7 @@ final class SegmentFiles {
         // The archiver has merged the segment into a larger one since the listing.
       }
     }
+    return Optional.ofNullable(tried).map(List::getLast);
   }
 
   /**

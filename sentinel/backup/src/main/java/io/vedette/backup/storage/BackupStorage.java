@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,6 +64,11 @@ public interface BackupStorage {
    * size 0 and names that end in {@code /}. A missing directory is empty.
    */
   SortedMap<String, Long> sizes() throws IOException;
+
+  /** Returns the entries of {@link #sizes} whose names sort after a text, which may be empty. */
+  default SortedMap<String, Long> sizesAfter(String start) throws IOException {
+    return new TreeMap<>(sizes()).tailMap(start, false);
+  }
 
   /** Returns the sorted names of {@link #sizes}. */
   default List<String> list() throws IOException {

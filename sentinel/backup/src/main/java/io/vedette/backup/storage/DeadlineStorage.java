@@ -58,6 +58,11 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
   }
 
   @Override
+  public SortedMap<String, Long> sizesAfter(String start) throws IOException {
+    return await(() -> storage.sizesAfter(start));
+  }
+
+  @Override
   public void write(String name, byte[] content) throws IOException {
     await(
         () -> {

@@ -18,6 +18,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -111,16 +112,24 @@ public final class DirectoryStorage implements BackupStorage {
 
   @Override
   public SortedMap<String, Long> sizes() throws IOException {
+    return sizesAfter("");
+  }
+
+  @Override
+  public SortedMap<String, Long> sizesAfter(String start) throws IOException {
     requireMounted();
-    SortedMap<String, Long> sizes = new TreeMap<>();
+    NavigableMap<String, Long> sizes = new TreeMap<>();
     try (Stream<Path> entries = Files.list(path)) {
-      entries.forEach(entry -> addSize(entry, sizes));
+      // Any entry may be a directory, whose name ends in a slash.
+      entries
+          .filter(entry -> (entry.getFileName() + "/").compareTo(start) > 0)
+          .forEach(entry -> addSize(entry, sizes));
     } catch (NoSuchFileException _) {
       // A missing directory is empty.
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    return sizes;
+    return sizes.tailMap(start, false);
   }
 
   private static void addSize(Path entry, Map<String, Long> sizes) {

@@ -90,6 +90,8 @@ final class S3Account {
                 s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
+    // EKS sets AWS_REGION to the pod's region, which remains right for the token service.
+    variable("VEDETTE_S3_REGION").map(Region::of).ifPresent(builder::region);
     return builder.build();
   }
 

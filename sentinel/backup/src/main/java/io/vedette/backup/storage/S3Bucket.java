@@ -36,7 +36,7 @@ final class S3Bucket {
 
   final String name;
   final S3Account account;
-  private final int timeoutMs;
+  private final S3Transport.Timeouts timeouts;
   private final int maxAttempts;
   private final Consumer<String> log;
   private S3Client client;
@@ -44,21 +44,22 @@ final class S3Bucket {
   /** An endpoint that has never answered is probably mistyped, so it gets no long retries. */
   private volatile boolean hasAnswered;
 
-  /**
-   * Performs no I/O.
-   *
-   * @param timeoutMs how long an attempt may make no progress
-   */
-  S3Bucket(String name, S3Account account, int timeoutMs, int maxAttempts, Consumer<String> log) {
+  /** Performs no I/O. */
+  S3Bucket(
+      String name,
+      S3Account account,
+      S3Transport.Timeouts timeouts,
+      int maxAttempts,
+      Consumer<String> log) {
     this.name = name;
     this.account = account;
-    this.timeoutMs = timeoutMs;
+    this.timeouts = timeouts;
     this.maxAttempts = maxAttempts;
     this.log = log;
   }
 
   S3Bucket withLongRetries(Consumer<String> retryLog) {
-    return new S3Bucket(name, account, timeoutMs, LONG_ATTEMPTS, retryLog);
+    return new S3Bucket(name, account, timeouts, LONG_ATTEMPTS, retryLog);
   }
 
   String location(String key) {
@@ -67,7 +68,7 @@ final class S3Bucket {
 
   private synchronized S3Client client() throws IOException {
     if (client == null) {
-      client = account.client(new S3Transport(timeoutMs, account.trustedAuthorities()));
+      client = account.client(new S3Transport(timeouts, account.trustedAuthorities()));
     }
     return client;
   }
@@ -90,7 +91,9 @@ final class S3Bucket {
     S3Client s3 = client();
     for (int attempt = 1; ; attempt++) {
       try {
-        T result = request.send(s3);
+        T result =
+            ScopedValue.where(S3Transport.IS_FIRST_ATTEMPT, attempt == 1)
+                .call(() -> request.send(s3));
         hasAnswered = true;
         return result;
       } catch (IOException | UncheckedIOException | SdkException | IllegalStateException e) {
@@ -155,10 +158,12 @@ final class S3Bucket {
         switch (code) {
           case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken" ->
               " (check the S3 credentials)";
-          case "PermanentRedirect", "AuthorizationHeaderMalformed" -> " (check AWS_REGION)";
+          case "PermanentRedirect", "AuthorizationHeaderMalformed" -> " (check VEDETTE_S3_REGION)";
           case "NoSuchBucket" -> " (create the bucket first)";
           default ->
-              reply.statusCode() / 100 == 3 ? " (check AWS_REGION and AWS_ENDPOINT_URL)" : "";
+              reply.statusCode() / 100 == 3
+                  ? " (check VEDETTE_S3_REGION and AWS_ENDPOINT_URL)"
+                  : "";
         };
     String detail =
         code.isEmpty() ? "" : " " + code + ": " + reply.awsErrorDetails().errorMessage();

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ import software.amazon.awssdk.services.s3.model.Part;
 public final class S3Storage implements BackupStorage {
   public static final String SCHEME = "s3://";
 
-  private static final int TIMEOUT_MS = 15_000;
+  private static final S3Transport.Timeouts TIMEOUTS = new S3Transport.Timeouts(2_000, 15_000);
   private static final Pattern LOCATION =
       Pattern.compile(SCHEME + "([a-z0-9][a-z0-9.-]{1,62})((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
 
@@ -44,10 +45,11 @@ public final class S3Storage implements BackupStorage {
    * @throws IllegalArgumentException if the location is malformed
    */
   public static S3Storage at(String location, Map<String, String> environment) {
-    return at(location, environment, TIMEOUT_MS);
+    return at(location, environment, TIMEOUTS);
   }
 
-  static S3Storage at(String location, Map<String, String> environment, int timeoutMs) {
+  static S3Storage at(
+      String location, Map<String, String> environment, S3Transport.Timeouts timeouts) {
     Matcher parts = LOCATION.matcher(location);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
@@ -56,11 +58,7 @@ public final class S3Storage implements BackupStorage {
     }
     S3Bucket bucket =
         new S3Bucket(
-            parts.group(1),
-            new S3Account(environment),
-            timeoutMs,
-            S3Bucket.SHORT_ATTEMPTS,
-            _ -> {});
+            parts.group(1), new S3Account(environment), timeouts, S3Bucket.SHORT_ATTEMPTS, _ -> {});
     return new S3Storage(bucket, (parts.group(2) + "/").substring(1));
   }
 
@@ -86,7 +84,12 @@ public final class S3Storage implements BackupStorage {
 
   @Override
   public SortedMap<String, Long> sizes() throws IOException {
-    SortedMap<String, Long> sizes = new TreeMap<>();
+    return sizesAfter("");
+  }
+
+  @Override
+  public SortedMap<String, Long> sizesAfter(String start) throws IOException {
+    NavigableMap<String, Long> sizes = new TreeMap<>();
     String token = null;
     do {
       ListObjectsV2Request request =
@@ -94,6 +97,7 @@ public final class S3Storage implements BackupStorage {
               .bucket(bucket.name)
               .prefix(prefix)
               .delimiter("/")
+              .startAfter(start.isEmpty() ? null : prefix + start)
               .continuationToken(token)
               .build();
       ListObjectsV2Response page = bucket.send(prefix, s3 -> s3.listObjectsV2(request));
@@ -106,7 +110,7 @@ public final class S3Storage implements BackupStorage {
         throw new IOException(this + ": the server repeats a page of the listing");
       }
     } while (token != null);
-    return sizes;
+    return sizes.tailMap(start, false);
   }
 
   private void addSize(String key, Long bytes, Map<String, Long> sizes) {

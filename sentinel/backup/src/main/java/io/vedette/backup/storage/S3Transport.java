@@ -16,6 +16,8 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /**
@@ -26,28 +28,50 @@ final class S3Transport implements SdkHttpClient {
   /** If bound, receives the number of bytes of the request's body that have been sent. */
   static final ScopedValue<LongConsumer> PROGRESS = ScopedValue.newInstance();
 
-  private final SdkHttpClient http;
-  private final int timeoutMs;
+  /** Whether the request has not failed yet, and will be retried if it does. */
+  static final ScopedValue<Boolean> IS_FIRST_ATTEMPT = ScopedValue.newInstance();
+
+  /** A larger body may still be draining from the socket's buffer, where no progress shows. */
+  private static final long MAX_SMALL_BODY_BYTES = 1 << 20;
 
   /**
-   * Fails an exchange that makes no progress for this long.
+   * How long an exchange may make no progress.
+   *
+   * @param earlyMs for the first attempt of a small request to a fast server
+   */
+  record Timeouts(int earlyMs, int maxMs) {
+    /** A server that is always slow must not get every request twice. */
+    long firstAttemptMs(long latencyMs) {
+      return Math.clamp(2 * latencyMs, earlyMs, maxMs);
+    }
+  }
+
+  private final SdkHttpClient http;
+  private final Timeouts timeouts;
+
+  /** The highest latency of a small request. It decays with each reply. */
+  private final AtomicLong latencyMs = new AtomicLong();
+
+  /**
+   * Fails an exchange that makes no progress within its timeout.
    *
    * @param trust null for the JVM's default trust store
    */
-  S3Transport(int timeoutMs, TrustManager[] trust) {
-    Duration timeout = Duration.ofMillis(timeoutMs);
+  S3Transport(Timeouts timeouts, TrustManager[] trust) {
+    Duration timeout = Duration.ofMillis(timeouts.maxMs);
     this.http =
         UrlConnectionHttpClient.builder()
             .connectionTimeout(timeout)
             .socketTimeout(timeout)
             .tlsTrustManagersProvider(trust == null ? null : () -> trust)
             .build();
-    this.timeoutMs = timeoutMs;
+    this.timeouts = timeouts;
   }
 
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     AtomicLong sentBytes = new AtomicLong();
+    AtomicLong progressMs = new AtomicLong(nowMs());
     LongConsumer progress = PROGRESS.orElse(_ -> {});
     HttpExecuteRequest.Builder counted =
         HttpExecuteRequest.builder().request(request.httpRequest());
@@ -61,6 +85,7 @@ final class S3Transport implements SdkHttpClient {
                           @Override
                           public int read(byte[] bytes, int offset, int length) throws IOException {
                             int count = in.read(bytes, offset, length);
+                            progressMs.set(nowMs());
                             progress.accept(sentBytes.addAndGet(Math.max(count, 0)));
                             return count;
                           }
@@ -70,7 +95,9 @@ final class S3Transport implements SdkHttpClient {
     return new ExecutableHttpRequest() {
       @Override
       public HttpExecuteResponse call() throws IOException {
-        return run(exchange, sentBytes);
+        return isSmall(request.httpRequest())
+            ? runSmall(exchange, progressMs)
+            : run(exchange, progressMs, timeouts.maxMs);
       }
 
       @Override
@@ -80,15 +107,37 @@ final class S3Transport implements SdkHttpClient {
     };
   }
 
-  private HttpExecuteResponse run(FutureTask<HttpExecuteResponse> exchange, AtomicLong sentBytes)
+  /** A POST creates or completes a multipart upload, which may take long. */
+  private static boolean isSmall(SdkHttpRequest request) {
+    long bytes = request.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
+    return request.method() != SdkHttpMethod.POST && bytes <= MAX_SMALL_BODY_BYTES;
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private HttpExecuteResponse runSmall(
+      FutureTask<HttpExecuteResponse> exchange, AtomicLong progressMs) throws IOException {
+    long startMs = nowMs();
+    long timeoutMs =
+        IS_FIRST_ATTEMPT.orElse(false) ? timeouts.firstAttemptMs(latencyMs.get()) : timeouts.maxMs;
+    HttpExecuteResponse response = run(exchange, progressMs, timeoutMs);
+    latencyMs.accumulateAndGet(nowMs() - startMs, (old, last) -> Math.max(old * 15 / 16, last));
+    return response;
+  }
+
+  private static HttpExecuteResponse run(
+      FutureTask<HttpExecuteResponse> exchange, AtomicLong progressMs, long timeoutMs)
       throws IOException {
     Thread.startVirtualThread(exchange);
     try {
-      for (long before = 0; ; before = sentBytes.get()) {
+      while (true) {
+        long beforeMs = progressMs.get();
         try {
-          return exchange.get(timeoutMs, TimeUnit.MILLISECONDS);
+          return exchange.get(beforeMs + timeoutMs - nowMs(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-          if (sentBytes.get() == before) {
+          if (progressMs.get() == beforeMs) {
             throw new SocketTimeoutException("no progress for " + timeoutMs + " ms");
           }
         }

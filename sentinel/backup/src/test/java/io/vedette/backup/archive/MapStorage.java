@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 public final class MapStorage implements BackupStorage {
   /** Sees each request before it runs, and may fail it. */
   public interface Observer {
-    /** The operation is one of put, get, list, delete and discard. Only put has a size. */
+    /**
+     * The operation is one of put, get, list, delete and discard. Only put has a size. The path of
+     * a listing ends with its start.
+     */
     void before(String operation, String path, int bytes) throws IOException;
   }
 
@@ -73,8 +76,13 @@ public final class MapStorage implements BackupStorage {
 
   @Override
   public SortedMap<String, Long> sizes() throws IOException {
-    observer.before("list", prefix, 0);
-    SortedMap<String, Long> sizes = new TreeMap<>();
+    return sizesAfter("");
+  }
+
+  @Override
+  public SortedMap<String, Long> sizesAfter(String start) throws IOException {
+    observer.before("list", prefix + start, 0);
+    NavigableMap<String, Long> sizes = new TreeMap<>();
     files
         .subMap(prefix, prefix + Character.MAX_VALUE)
         .forEach(
@@ -84,7 +92,7 @@ public final class MapStorage implements BackupStorage {
                   path.substring(prefix.length(), end == 0 ? path.length() : end),
                   end == 0 ? bytes.length : 0L);
             });
-    return sizes;
+    return sizes.tailMap(start, false);
   }
 
   @Override

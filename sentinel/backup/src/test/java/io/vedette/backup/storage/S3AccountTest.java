@@ -218,4 +218,11 @@ class S3AccountTest {
         .hasMessageContaining("must have the form")
         .hasMessageNotContaining("secret");
   }
+
+  @Test
+  void theRegionOfTheBucketOverridesThatOfThePod() throws IOException {
+    useKeys();
+    environment.putAll(Map.of("AWS_REGION", "eu-west-1", "VEDETTE_S3_REGION", "eu-north-1"));
+    assertThat(signature(storage())).contains("/eu-north-1/s3/");
+  }
 }

@@ -16,12 +16,15 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -45,13 +48,17 @@ class S3StorageTest {
   }
 
   private static BackupStorage storageAt(int port, int timeoutMs) {
+    return storageAt(port, new S3Transport.Timeouts(timeoutMs, timeoutMs));
+  }
+
+  private static BackupStorage storageAt(int port, S3Transport.Timeouts timeouts) {
     return S3Storage.at(
         "s3://bucket/db",
         Map.of(
             "AWS_ENDPOINT_URL", "http://127.0.0.1:" + port,
             "AWS_ACCESS_KEY_ID", "key",
             "AWS_SECRET_ACCESS_KEY", "secret"),
-        timeoutMs);
+        timeouts);
   }
 
   private BackupStorage storage(HttpHandler handler) throws IOException {
@@ -342,5 +349,47 @@ class S3StorageTest {
     command.addAll(List.of(arguments));
     command.addAll(List.of("-keystore", store.toString(), "-storepass", STORE_PASSWORD));
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+  }
+
+  @Test
+  void theServerSkipsTheNamesBeforeTheStartOfAListing() throws IOException {
+    List<String> queries = new CopyOnWriteArrayList<>();
+    storage(
+            exchange -> {
+              queries.add(exchange.getRequestURI().getQuery());
+              reply(exchange, 200, "<R></R>");
+            })
+        .sizesAfter("m");
+    assertThat(queries).singleElement().asString().contains("start-after=db/m");
+  }
+
+  @Test
+  void aStalledSmallRequestIsRetriedEarly() throws IOException {
+    storage(
+        exchange -> {
+          if (requests.size() > 1) {
+            reply(exchange, 200, "");
+          }
+        });
+    long startNs = System.nanoTime();
+    storageAt(server.getAddress().getPort(), new S3Transport.Timeouts(500, 60_000))
+        .write("file", new byte[1]);
+    assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(60));
+  }
+
+  @Test
+  void aSlowServerRaisesTheTimeoutOfFirstAttempts() throws IOException {
+    AtomicLong delayMs = new AtomicLong(600);
+    storage(
+        exchange -> {
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMs.get()));
+          reply(exchange, 200, "");
+        });
+    BackupStorage storage =
+        storageAt(server.getAddress().getPort(), new S3Transport.Timeouts(50, 60_000));
+    storage.write("file", new byte[1]);
+    delayMs.set(100);
+    storage.write("file", new byte[2]);
+    assertThat(requests).containsOnlyOnce("PUT 2");
   }
 }
