@@ -229,6 +229,18 @@ final class SentinelGuardian {
                   views ->
                       check.refusal(views, member, monotonicMs()).map(Refusal::reason).orElse(""));
             });
+    wire.queries()
+        .answer(
+            ShutdownGate.RENEWAL_SUBJECT,
+            text -> {
+              Endpoint member = Endpoint.parse(text);
+              return SentinelRoutes.look(
+                  control,
+                  _ -> {
+                    check.renewGrant(member, monotonicMs());
+                    return "";
+                  });
+            });
   }
 
   private ApiIdentity identity() {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides whether a node or sentinel may stop. A healthy member must wait while another member of
- * one of its groups is unhealthy and the remaining ones would be no majority.
+ * one of its groups is stopping, or is unhealthy and the remaining ones would be no majority.
  *
  * <p>If all healthy members of a group got SIGTERM at the same time, the operator is stopping the
  * whole group, and nothing waits. A rollout or rollback terminates one member after another.
@@ -47,6 +47,7 @@ public final class StopCheck {
   private record Requests(long firstMs, long lastMs) {}
 
   private final Map<Endpoint, Requests> requests = new HashMap<>();
+  private final StopGrants grants = new StopGrants();
   private final Endpoint self;
 
   /**
@@ -76,10 +77,19 @@ public final class StopCheck {
     Requests earlier = requests.get(member);
     long firstMs = earlier != null && nowMs - earlier.lastMs <= WINDOW_MS ? earlier.firstMs : nowMs;
     requests.put(member, new Requests(firstMs, nowMs));
-    return own.stream()
-        .filter(group -> needsEveryHealthyMember(group) && !isStopping(group, firstMs))
-        .map(group -> Refusal.tryAgain(describe(group)))
-        .findFirst();
+    List<Group> staying = own.stream().filter(group -> !isStopping(group, firstMs)).toList();
+    List<Member> peers = staying.stream().flatMap(group -> group.members.stream()).toList();
+    return staying.stream()
+        .filter(StopCheck::needsEveryHealthyMember)
+        .map(StopCheck::describe)
+        .findFirst()
+        .or(() -> grants.request(member, peers, nowMs).map(peer -> peer.name + " stops first"))
+        .map(Refusal::tryAgain);
+  }
+
+  /** Records that a member is shutting down, although it may still look healthy. */
+  public void renewGrant(Endpoint member, long nowMs) {
+    grants.renew(member, nowMs);
   }
 
   private static boolean needsEveryHealthyMember(Group group) {

@@ -100,4 +100,44 @@ class StopCheckTest {
     assertThat(mayStop(0, "++", 0)).isTrue();
     assertThat(mayStop(1, "-+", StopCheck.WINDOW_MS + 1)).isFalse();
   }
+
+  @Test
+  void onlyOneOfTwoHealthyMembersMayStop() {
+    assertThat(mayStop(1, "+++", 0)).isTrue();
+    assertThat(mayStop(0, "+++", 1)).isFalse();
+    assertThat(mayStop(0, "+-+", 4_000)).isFalse();
+    assertThat(mayStop(0, "+++", 8_000)).isTrue();
+  }
+
+  @Test
+  void aSplitVoteEndsInFavorOfTheLowestAddress() {
+    assertThat(mayStop(1, "+++", 0)).isTrue();
+    assertThat(mayStop(0, "+++", 1)).isFalse();
+    assertThat(mayStop(1, "+++", 500)).isFalse();
+    assertThat(mayStop(0, "+++", 501)).isTrue();
+    assertThat(mayStop(1, "+++", 1_000)).isFalse();
+    assertThat(mayStop(0, "+++", 1_001)).isTrue();
+  }
+
+  @Test
+  void aWholeHealthyGroupStopsDespiteAGrant() {
+    assertThat(mayStop(0, "+++", 0)).isTrue();
+    assertThat(mayStop(1, "+++", 1)).isFalse();
+    assertThat(mayStop(2, "+++", 2)).isTrue();
+    assertThat(mayStop(1, "+++", 500)).isTrue();
+  }
+
+  @Test
+  void aGrantLastsOnlyWhileItsHolderRenewsIt() {
+    assertThat(mayStop(1, "+++", 0)).isTrue();
+    check.renewGrant(control(1), 90_000);
+    assertThat(mayStop(0, "+++", 90_000 + StopGrants.LEASE_MS)).isFalse();
+    assertThat(mayStop(0, "+++", 90_001 + StopGrants.LEASE_MS)).isTrue();
+  }
+
+  @Test
+  void aGrantDoesNotDelayOtherGroups() {
+    check.renewGrant(control(7), 0);
+    assertThat(mayStop(0, "+++", 1)).isTrue();
+  }
 }

@@ -6,18 +6,20 @@ import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Delays the reaction of a node or sentinel to SIGTERM while its shutdown would leave a shard or
- * the sentinels without a majority. The sentinels decide that.
+ * the sentinels without a majority. The sentinels decide that, and let one member of a group stop
+ * at a time.
  *
  * <p>Kubernetes needs this, because it has only one readiness signal, which the client Service
  * uses, and because a StatefulSet replaces a pod even while other pods are down.
@@ -25,6 +27,12 @@ import org.slf4j.LoggerFactory;
 public final class ShutdownGate {
   /** The query. Its text is the member's control address; the reply is an objection, or empty. */
   public static final String SUBJECT = "may-stop";
+
+  /**
+   * The query with which a stopping member keeps its grant. Its text is the member's control
+   * address. The reply is ignored, so the error of a 0.6 sentinel is harmless.
+   */
+  public static final String RENEWAL_SUBJECT = "stopping";
 
   /** The longest delay in seconds; 0 turns the gate off. */
   public static final Directive<Integer> MAJORITY_TIMEOUT =
@@ -44,16 +52,19 @@ public final class ShutdownGate {
    */
   static final long QUIET_MS = 10_000;
 
+  /** Without a deadline, a node that cannot save keeps running. It must not keep its grant. */
+  private static final int DEFAULT_GRANT_SECONDS = 600;
+
   private static final long RETRY_MS = 500;
   private static final long LOG_INTERVAL_MS = 60_000;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  private final Supplier<List<CompletableFuture<String>>> querySentinels;
+  private final Function<String, List<CompletableFuture<String>>> querySentinels;
   private final LongSupplier clockMs;
   private final LongConsumer sleepMs;
 
   ShutdownGate(
-      Supplier<List<CompletableFuture<String>>> querySentinels,
+      Function<String, List<CompletableFuture<String>>> querySentinels,
       LongSupplier clockMs,
       LongConsumer sleepMs) {
     this.querySentinels = querySentinels;
@@ -69,19 +80,26 @@ public final class ShutdownGate {
       ConfigSet config, Endpoint self, PeerQueries queries, SentinelDirectory sentinels) {
     ShutdownGate gate =
         new ShutdownGate(
-            () ->
+            subject ->
                 sentinels.voters().stream()
                     .map(
                         sentinel ->
                             sentinel.equals(self)
-                                ? queries.queryLocally(SUBJECT, self.toString())
-                                : queries.ask(sentinel, SUBJECT, self.toString()))
+                                ? queries.queryLocally(subject, self.toString())
+                                : queries.ask(sentinel, subject, self.toString()))
                     .toList(),
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             ms -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms)));
     return () -> {
       gate.await(TimeUnit.SECONDS.toMillis(config.get(MAJORITY_TIMEOUT)));
-      startDeadline(config.get(DEADLINE));
+      int deadlineSeconds = config.get(DEADLINE);
+      startDeadline(deadlineSeconds);
+      if (config.get(MAJORITY_TIMEOUT) > 0) {
+        long grantMs =
+            TimeUnit.SECONDS.toMillis(
+                deadlineSeconds > 0 ? deadlineSeconds : DEFAULT_GRANT_SECONDS);
+        Thread.ofPlatform().name("stop-grant").daemon().start(() -> gate.renewGrant(grantMs));
+      }
     };
   }
 
@@ -92,7 +110,7 @@ public final class ShutdownGate {
     long nextLogMs = startMs;
     boolean hasBeenRefused = false;
     for (long nowMs = startMs; nowMs - startMs < timeoutMs; nowMs = clockMs.getAsLong()) {
-      List<CompletableFuture<String>> queries = querySentinels.get();
+      List<CompletableFuture<String>> queries = querySentinels.apply(SUBJECT);
       List<String> replies = awaitReplies(queries);
       boolean haveAllReplied = !replies.isEmpty() && replies.size() == queries.size();
       Optional<String> rejectionReason =
@@ -114,6 +132,19 @@ public final class ShutdownGate {
 
     if (timeoutMs > 0) {
       LOG.warn("Shutting down without the sentinels' consent after {}", MAJORITY_TIMEOUT.name());
+    }
+  }
+
+  /** Keeps the other members waiting until this process exits, but at most for this long. */
+  void renewGrant(long durationMs) {
+    long startMs = clockMs.getAsLong();
+    try {
+      while (clockMs.getAsLong() - startMs < durationMs) {
+        awaitReplies(querySentinels.apply(RENEWAL_SUBJECT));
+        sleepMs.accept(RETRY_MS);
+      }
+    } catch (RejectedExecutionException _) {
+      // The transport has closed, so the sentinels will see that this process is down.
     }
   }
 

@@ -2,6 +2,8 @@ package io.vedette.control.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
@@ -22,7 +24,7 @@ class ShutdownGateTest {
    */
   private long delayMs(long timeoutMs, LongFunction<String> replies) {
     new ShutdownGate(
-            () -> replies.apply(nowMs).chars().mapToObj(ShutdownGateTest::reply).toList(),
+            _ -> replies.apply(nowMs).chars().mapToObj(ShutdownGateTest::reply).toList(),
             () -> nowMs,
             ms -> nowMs += ms)
         .await(timeoutMs);
@@ -58,5 +60,19 @@ class ShutdownGateTest {
   @Test
   void theGateIsOffWithoutATimeout() {
     assertThat(delayMs(0, _ -> "nnn")).isZero();
+  }
+
+  @Test
+  void theGrantIsRenewedForALimitedTimeDespiteErrors() {
+    List<String> subjects = new ArrayList<>();
+    new ShutdownGate(
+            subject -> {
+              subjects.add(subject);
+              return List.of(reply('x'));
+            },
+            () -> nowMs,
+            ms -> nowMs += ms)
+        .renewGrant(2_000);
+    assertThat(subjects).hasSize(4).containsOnly(ShutdownGate.RENEWAL_SUBJECT);
   }
 }
