@@ -34,7 +34,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       # On shutdown, a node waits until its shards can spare it, hands over its masters and saves its data.
       # The sum of shutdown-majority-timeout and shutdown-deadline.
-      terminationGracePeriodSeconds: 604920
+      terminationGracePeriodSeconds: 3720
       containers:
         - name: node
           image: vedette
@@ -58,7 +58,7 @@ spec:
             - --maxmemory
             - 512mb
             - --shutdown-majority-timeout
-            - "604800"
+            - "3600"
             - --shutdown-deadline
             - "120"
             - --proxy-port

@@ -33,7 +33,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       # On shutdown, a sentinel waits until the others are a majority.
       # The sum of shutdown-majority-timeout and shutdown-deadline.
-      terminationGracePeriodSeconds: 604830
+      terminationGracePeriodSeconds: 3630
       containers:
         - name: sentinel
           image: vedette
@@ -55,7 +55,7 @@ spec:
             - --replicas
             - "2"
             - --shutdown-majority-timeout
-            - "604800"
+            - "3600"
             - --shutdown-deadline
             - "30"
             - --http-port

@@ -57,7 +57,7 @@ minReadySeconds: 30
 rollout:
   # How long a terminating node or sentinel keeps running while its shards or the sentinels need it for a majority.
   # It is added to terminationGracePeriodSeconds. 0: stop at once.
-  majorityTimeoutSeconds: 604800
+  majorityTimeoutSeconds: 3600
   # Accept an upgrade while pods are not ready, for example to repair them.
   allowUnreadyPods: false
 
@@ -131,6 +131,8 @@ sentinels:
   config: {}
   # The name of a Secret whose keys become environment variables, such as AWS_ACCESS_KEY_ID for backups to S3.
   envSecret: ""
+  # The region of the S3 bucket. Empty: AWS_REGION, which EKS sets to the region of the cluster.
+  s3Region: ""
   # Sentinels always have persistent volumes: one that forgets its votes can help to elect two leaders.
   persistence:
     size: 1Gi

@@ -154,6 +154,10 @@ spec:
                   name: {{ include "vedette.passwordSecret" .root | quote }}
                   key: {{ $values.auth.existingSecretKey | quote }}
             {{- end }}
+            {{- with $own.s3Region }}
+            - name: VEDETTE_S3_REGION
+              value: {{ quote . }}
+            {{- end }}
           {{- with $own.envSecret }}
           envFrom:
             - secretRef: {name: {{ . | quote }}}
