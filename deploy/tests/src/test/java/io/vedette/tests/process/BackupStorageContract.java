@@ -36,6 +36,9 @@ abstract class BackupStorageContract {
 
     assertThat(storage.list()).containsExactly(odd, "empty", "sub/");
     assertThat(storage.directory("sub/").list()).containsExactly("deep/");
+    assertThat(storage.sizesAfter("e")).containsOnlyKeys("empty", "sub/");
+    assertThat(storage.directory("sub/deep").sizesAfter("f")).containsOnlyKeys("file");
+    assertThat(storage.directory("sub/deep").sizesAfter("file")).isEmpty();
     assertThat(storage.read("empty")).isEmpty();
     assertThat(storage.read(odd)).isEqualTo(content(5));
     assertThat(storage.read("sub/deep/file")).isEqualTo(content(7));
