@@ -2,6 +2,7 @@ package io.vedette.backup.archive;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Finds the logs of cuts that may be open at a time. It lists from the oldest log of its previous
@@ -9,7 +10,9 @@ import java.util.List;
  */
 final class OpenLogs {
   private final ArchiveFiles files;
-  private volatile long listFromMs;
+
+  /** Only a hint, so a wrong clock costs no more than a full listing. */
+  private volatile long listFromMs = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
   OpenLogs(ArchiveFiles files) {
     this.files = files;

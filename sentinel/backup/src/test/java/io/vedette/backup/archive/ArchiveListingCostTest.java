@@ -95,4 +95,13 @@ class ArchiveListingCostTest {
     assertReaches(50);
     assertReaches(20);
   }
+
+  @Test
+  void theFirstRoundSkipsOldLogs() throws IOException {
+    append(100);
+    rounds = System.currentTimeMillis() / ROUND_MS;
+    append(ArchiveFiles.MAX_OPEN_LOGS);
+    assertThat(tail.newestCut(PRIMARY)).isPresent();
+    assertThat(listedFiles).hasValue(ArchiveFiles.MAX_OPEN_LOGS);
+  }
 }
