@@ -199,6 +199,8 @@ tests:
       - {series: 'vedette_site_delay_seconds{job="vedette", database="behind", instance="c"}', values: '0x10'}
       - {series: 'vedette_site_standby{job="vedette", database="replaced", instance="d"}', values: '0x10'}
       - {series: 'vedette_site_lag_seconds{job="vedette", database="replaced", instance="d"}', values: '-1x10'}
+      - {series: 'vedette_site_primary_missing{job="vedette", database="behind", instance="c"}', values: '1x10'}
+      - {series: 'vedette_site_takeover_blocked{job="vedette", database="delayed", instance="b"}', values: '1x10'}
       - {series: 'vedette_site_fenced{job="vedette", database="replaced", instance="d"}', values: '1x10'}
     alert_rule_test:
       - {alertname: VedetteWritesRefused, eval_time: 9m, exp_alerts: []}
@@ -209,6 +211,20 @@ tests:
             exp_annotations:
               summary: 'The standby is more than a minute behind'
               description: 'A promotion could be slow or lose many writes. Run "vedette status" on both sites.'
+      - alertname: VedetteNoPrimary
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: vedette, database: behind}
+            exp_annotations:
+              summary: 'No primary writes the archive of this standby'
+              description: 'Run "vedette status" on both sites. If the primary is lost, run "vedette standby promote".'
+      - alertname: VedetteStandbyCannotTakeOver
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: vedette, database: delayed}
+            exp_annotations:
+              summary: 'The standby cannot take over'
+              description: 'As a primary, it would evict keys or refuse writes. Run "vedette status" on the standby.'
       - alertname: VedetteSiteFenced
         eval_time: 9m
         exp_alerts:

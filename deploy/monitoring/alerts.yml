@@ -165,6 +165,20 @@ groups:
         annotations:
           summary: 'The standby is more than a minute behind'
           description: 'A promotion could be slow or lose many writes. Run "vedette status" on both sites.'
+      - alert: VedetteNoPrimary
+        expr: max by (job, database) (vedette_site_primary_missing) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: 'No primary writes the archive of this standby'
+          description: 'Run "vedette status" on both sites. If the primary is lost, run "vedette standby promote".'
+      - alert: VedetteStandbyCannotTakeOver
+        expr: max by (job, database) (vedette_site_takeover_blocked) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The standby cannot take over'
+          description: 'As a primary, it would evict keys or refuse writes. Run "vedette status" on the standby.'
       - alert: VedetteSiteFenced
         expr: max by (job, database) (vedette_site_fenced) == 1
         labels: {severity: warning}

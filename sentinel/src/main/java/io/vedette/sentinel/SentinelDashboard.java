@@ -136,6 +136,8 @@ final class SentinelDashboard implements DashboardSource {
     if (site.role() == SiteRole.FENCED) {
       problemReasons.add("another site was promoted, so this cluster refuses writes");
     }
+    problemReasons.addAll(site.health().problems());
+    problemReasons.addAll(site.health().warnings());
     json.put("troubles", problemReasons);
 
     json.put("use", known);

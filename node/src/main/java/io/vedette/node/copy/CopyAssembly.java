@@ -305,7 +305,7 @@ public final class CopyAssembly {
                       == 0,
               () -> control.control().role() == CopyRole.MASTER);
       add(new ExactlyOnceSubsystem(copy, internal));
-      add(new SiteSubsystem(copy, control.control(), replication));
+      add(new SiteSubsystem(copy, control.control(), replication, memory::dataPercent));
       CutSubsystem cuts =
           add(
               new CutSubsystem(

@@ -24,7 +24,8 @@ public record SiteStatus(
     long archiveMs,
     long delaySeconds,
     long appliedBytes,
-    String error) {
+    String error,
+    SiteHealth health) {
   /** The status of a primary that has never had another role. */
   public static final SiteStatus NONE = failed("");
 
@@ -40,7 +41,7 @@ public record SiteStatus(
   }
 
   public static SiteStatus failed(String error) {
-    return new SiteStatus(SiteRole.PRIMARY, 0, 0, -1, 0, 0, 0, error);
+    return new SiteStatus(SiteRole.PRIMARY, 0, 0, -1, 0, 0, 0, error, SiteHealth.UNKNOWN);
   }
 
   /** Returns this status with the current role and lag, which change while a round is running. */
@@ -48,13 +49,24 @@ public record SiteStatus(
     long appliedMs = site.role().isArchiving() ? 0 : cutMs;
     long ageMs = appliedMs == 0 ? -1 : Math.max(0, nowMs - appliedMs);
     return new SiteStatus(
-        site.role(), site.term(), appliedMs, ageMs, archiveMs, delaySeconds, appliedBytes, error);
+        site.role(),
+        site.term(),
+        appliedMs,
+        ageMs,
+        archiveMs,
+        delaySeconds,
+        appliedBytes,
+        error,
+        site.role().isFollowing()
+            ? health
+            : SiteHealth.ofPrimary(health.writableTerm(), health.standbys()));
   }
 
   /** Reads {@code name:value} lines. Missing fields, as from an earlier release, mean a primary. */
   public static SiteStatus parse(String info) {
     Map<String, String> fields = new HashMap<>();
     NONE.fields().forEach((name, value) -> fields.put(name, value.toString()));
+    fields.keySet().removeAll(SiteHealth.UNKNOWN.fields().keySet());
     info.lines()
         .map(line -> line.split(":", 2))
         .filter(pair -> pair.length == 2)
@@ -67,7 +79,8 @@ public record SiteStatus(
         Long.parseLong(fields.get("site_archive_ms")),
         Long.parseLong(fields.get("site_delay_seconds")),
         Long.parseLong(fields.get("site_applied_bytes")),
-        fields.get("site_error"));
+        fields.get("site_error"),
+        SiteHealth.parse(fields));
   }
 
   /** Returns the fields for INFO. */
@@ -81,6 +94,7 @@ public record SiteStatus(
     fields.put("site_delay_seconds", delaySeconds);
     fields.put("site_applied_bytes", appliedBytes);
     fields.put("site_error", error);
+    fields.putAll(health.fields());
     return fields;
   }
 
@@ -93,7 +107,21 @@ public record SiteStatus(
     json.put("lagMs", lagMs);
     json.put("delaySeconds", delaySeconds);
     json.put("error", error);
+    json.put("standbys", health.standbys().stream().map(SiteStatus::standbyJson).toList());
     return json;
+  }
+
+  private static Map<String, Object> standbyJson(SiteHealth.Standby standby) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("id", standby.id());
+    json.put("lagMs", standby.lagMs());
+    json.put("reportAgeMs", standby.reportAgeMs());
+    return json;
+  }
+
+  /** Whether a change to this role is complete. A primary's masters must have learned of it. */
+  public boolean hasReached(SiteRole goal) {
+    return role == goal && (goal != SiteRole.PRIMARY || health.writableTerm() >= term);
   }
 
   /** Whether the cluster has ever been involved in a change of roles, or is a standby. */

@@ -21,17 +21,22 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
     PRIMARY,
     /** At {@code timeMs}, the site asked to become the primary of this term. */
     SWITCHOVER,
-    /** The site follows this destination. */
-    STANDBY
+    /** The site follows this destination, or may rejoin through it. */
+    STANDBY,
+    /** The site is the primary of term 0. Release 0.6 ignores this kind and the next. */
+    ORIGIN,
+    /** A primary has read a {@link StandbyReport} of the site. */
+    SEEN
   }
 
-  /** The primary before the first promotion, which only the owner file names. */
+  /** The primary before the first promotion, if no record names it. */
   public static final SiteRecord FIRST_PRIMARY = new SiteRecord(Kind.PRIMARY, 0, Topology.NO_ID, 0);
 
   static final String DIRECTORY = "sites/";
 
   private static final Pattern NAME =
-      Pattern.compile("(primary|switchover|standby)-(\\d{1,18})-(\\p{XDigit}{1,16})-(\\d{1,18})");
+      Pattern.compile(
+          "(primary|switchover|standby|origin|seen)-(\\d{1,18})-(\\p{XDigit}{1,16})-(\\d{1,18})");
   private static final int HEX = 16;
 
   static Optional<SiteRecord> parse(String name) {

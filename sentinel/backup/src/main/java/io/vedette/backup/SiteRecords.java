@@ -4,9 +4,10 @@ import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The {@link SiteRecord}s of a destination at one moment. */
-public record SiteRecords(List<SiteRecord> all) {
+/** The {@link SiteRecord}s and {@link StandbyReport}s of a destination at one moment. */
+public record SiteRecords(List<SiteRecord> all, List<StandbyReport> reports) {
   /**
    * A storage has no compare-and-set, so two sites can claim the same term. All sites then agree on
    * the one with the higher ID.
@@ -17,10 +18,12 @@ public record SiteRecords(List<SiteRecord> all) {
           .thenComparingLong(SiteRecord::timeMs);
 
   public static SiteRecords read(BackupStorage destination) throws IOException {
+    List<String> names = destination.directory(SiteRecord.DIRECTORY).list();
     return new SiteRecords(
-        destination.directory(SiteRecord.DIRECTORY).list().stream()
-            .flatMap(name -> SiteRecord.parse(name).stream())
-            .sorted(ORDER)
+        names.stream().flatMap(name -> SiteRecord.parse(name).stream()).sorted(ORDER).toList(),
+        names.stream()
+            .flatMap(name -> StandbyReport.parse(name).stream())
+            .sorted(Comparator.comparingLong(StandbyReport::timeMs))
             .toList());
   }
 
@@ -31,11 +34,22 @@ public record SiteRecords(List<SiteRecord> all) {
 
   /** Returns the record of the current primary. */
   public SiteRecord primary() {
-    List<SiteRecord> primaries = of(SiteRecord.Kind.PRIMARY);
-    return primaries.isEmpty() ? SiteRecord.FIRST_PRIMARY : primaries.getLast();
+    return Stream.concat(of(SiteRecord.Kind.ORIGIN).stream(), of(SiteRecord.Kind.PRIMARY).stream())
+        .max(ORDER)
+        .orElse(SiteRecord.FIRST_PRIMARY);
   }
 
-  public boolean hasStandby(long siteId) {
-    return of(SiteRecord.Kind.STANDBY).stream().anyMatch(one -> one.siteId() == siteId);
+  /** Whether the database has ever had a second site. */
+  public boolean isShared() {
+    return all.stream().anyMatch(one -> one.kind() != SiteRecord.Kind.ORIGIN);
+  }
+
+  /** Returns the reports of a standby, the newest last. */
+  public List<StandbyReport> reportsOf(long siteId) {
+    return reports.stream().filter(one -> one.siteId() == siteId).toList();
+  }
+
+  public boolean has(SiteRecord.Kind kind, long siteId) {
+    return of(kind).stream().anyMatch(one -> one.siteId() == siteId);
   }
 }

@@ -15,6 +15,7 @@ import io.vedette.control.wire.SettingsReplication;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class BackupSource implements BackupJob.Database {
   private static final long USER_LIST_MAX_AGE_NS = 60_000_000_000L;
 
   /** The users of a master, and when they were read. */
-  private record UserList(Map<String, String> rules, long readNs) {}
+  private record UserList(Map<String, String> rules, long readNs, SiteState site) {}
 
   private final ControlTransport wire;
   private final BackupConfig backupSettings;
@@ -103,8 +104,12 @@ final class BackupSource implements BackupJob.Database {
   @Override
   public Optional<ArchivedConfiguration> configuration() throws IOException {
     UserList listed = userList;
-    if (listed == null || System.nanoTime() - listed.readNs > USER_LIST_MAX_AGE_NS) {
-      listed = new UserList(readUsers(), System.nanoTime());
+    // A switchover must archive the current users.
+    SiteState site = topology.site();
+    if (listed == null
+        || !listed.site.equals(site)
+        || System.nanoTime() - listed.readNs > USER_LIST_MAX_AGE_NS) {
+      listed = new UserList(readUsers(), System.nanoTime(), site);
       userList = listed;
     }
     Map<String, String> users = new HashMap<>(listed.rules);

@@ -291,6 +291,7 @@ public final class BackupSupervisor {
       siteJob.start();
     }
     siteJob.controller().setDelayMs(settings.standbyDelay().toMillis());
+    siteJob.controller().setArchiveIntervalMs(wanted.archiveInterval().toMillis());
     own = new Report(next, runBackups(wanted), siteJob.controller().status(), 0);
   }
 

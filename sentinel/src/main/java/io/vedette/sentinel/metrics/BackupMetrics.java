@@ -55,6 +55,14 @@ public final class BackupMetrics {
         "vedette_site_fenced",
         "1 if another site has replaced this cluster as the primary",
         role == SiteRole.FENCED ? 1 : 0);
+    out.gauge(
+        "vedette_site_primary_missing",
+        "1 if this standby finds that no site writes the archive",
+        status.health().isPrimaryMissing() ? 1 : 0);
+    out.gauge(
+        "vedette_site_takeover_blocked",
+        "1 if this standby would refuse a switchover",
+        status.health().obstacle().isEmpty() ? 0 : 1);
     out.gauge("vedette_site_term", "Promotions that this cluster knows of", status.term());
     out.gauge(
         "vedette_site_lag_seconds",

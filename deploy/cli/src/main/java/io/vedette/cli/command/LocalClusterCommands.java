@@ -122,7 +122,8 @@ public final class LocalClusterCommands {
       }
       ClusterStateFile state = cluster.restartStopped(Timeout.ofSeconds(timeoutSeconds), Up::tell);
       System.out.println();
-      System.out.print(StatusReport.text(ClusterView.look(state.inventory())));
+      ClusterView view = ClusterView.look(state.inventory());
+      System.out.print(StatusReport.text(view, StatusReport.site(view)));
       return 0;
     }
 
@@ -232,22 +233,18 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      ClusterView view = awaitReady();
-      System.out.println(json ? StatusReport.json(view) : StatusReport.text(view).stripTrailing());
-      return view.missing().isEmpty() ? 0 : NOT_READY;
-    }
-
-    /**
-     * Waits for readiness and returns the last view, because a new survey would wait for an
-     * unreachable host again.
-     */
-    private ClusterView awaitReady() {
       long deadlineNs = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
       while (true) {
         try {
           ClusterView view = cluster.survey().viewWithHttpPorts();
-          if (view.missing().isEmpty() || System.nanoTime() - deadlineNs >= 0) {
-            return view;
+          SiteStatus site = StatusReport.site(view);
+          boolean isReady = StatusReport.missing(view, site).isEmpty();
+          if (isReady || System.nanoTime() - deadlineNs >= 0) {
+            System.out.println(
+                json
+                    ? StatusReport.json(view, site)
+                    : StatusReport.text(view, site).stripTrailing());
+            return isReady ? 0 : NOT_READY;
           }
         } catch (NoSentinelReachableException e) {
           // The sentinels, too, may have been started a moment ago.

@@ -68,7 +68,7 @@ final class StandbyCommand implements Runnable {
     SiteStatus run(SiteRequest request, SiteRole goal, String hint) {
       SiteStatus last =
           client.run(request, goal, Duration.ofSeconds(timeoutSeconds), System.out::println);
-      if (last.role() != goal) {
+      if (!last.hasReached(goal)) {
         throw new ClusterException(
             "no progress for "
                 + timeoutSeconds
@@ -98,7 +98,11 @@ final class StandbyCommand implements Runnable {
 
     @Override
     public Integer call() {
-      SiteRequest request = new SiteRequest(SiteRequest.Kind.SWITCHOVER, target.status().term());
+      SiteStatus status = target.status();
+      if (!status.health().obstacle().isEmpty()) {
+        throw new ClusterException("this standby cannot take over: " + status.health().obstacle());
+      }
+      SiteRequest request = new SiteRequest(SiteRequest.Kind.SWITCHOVER, status.term());
       return reportPromoted(
           target.run(
               request,
@@ -168,7 +172,9 @@ final class StandbyCommand implements Runnable {
 
     /** Returns the time up to which a promotion is expected to keep the writes. */
     private static long keptMs(SiteStatus status, long untilMs) {
-      return status.error().isEmpty() ? Math.min(untilMs, status.archiveMs()) : status.cutMs();
+      return status.error().isEmpty()
+          ? Math.min(untilMs, status.health().restorableMs())
+          : status.cutMs();
     }
 
     private static List<String> describeLoss(SiteStatus status, long untilMs, long nowMs) {
@@ -182,13 +188,18 @@ final class StandbyCommand implements Runnable {
           "The standby has applied the writes up to " + describe(status.cutMs(), nowMs) + ".");
       lines.add(
           status.error().isEmpty()
-              ? "The archive ends at " + describe(status.archiveMs(), nowMs) + "."
+              ? "The archive is restorable up to "
+                  + describe(status.health().restorableMs(), nowMs)
+                  + "."
               : "The standby cannot apply the rest of the archive: " + status.error());
       boolean isLatest = untilMs == SiteRequest.LATEST;
       lines.add(
           "Writes after "
               + describe(keptMs(status, untilMs), nowMs)
               + (isLatest ? " may be lost." : " will be discarded."));
+      if (!status.health().obstacle().isEmpty()) {
+        lines.add("Warning: " + status.health().obstacle() + ".");
+      }
       if (isLatest && nowMs - status.archiveMs() < RUNNING_MS) {
         lines.add("If the primary is still running, 'vedette standby switchover' loses nothing.");
       }

@@ -35,7 +35,16 @@ final class StatusReport {
 
   private StatusReport() {}
 
-  static String json(ClusterView view) {
+  /** Returns the reasons why the cluster is not ready. */
+  static List<String> missing(ClusterView view, SiteStatus site) {
+    return Stream.concat(view.missing().stream(), site.health().problems().stream()).toList();
+  }
+
+  private static List<String> warnings(ClusterView view, SiteStatus site) {
+    return Stream.concat(view.warnings().stream(), site.health().warnings().stream()).toList();
+  }
+
+  static String json(ClusterView view, SiteStatus site) {
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("proxy", view.proxy().orElse(null));
     root.put("sentinels", view.inventory().sentinels());
@@ -46,7 +55,7 @@ final class StatusReport {
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
     root.put("zones", view.zones().stream().map(StatusReport::zoneJson).toList());
     root.put("zoneWarnings", view.zoneWarnings());
-    root.put("warnings", view.warnings());
+    root.put("warnings", warnings(view, site));
     root.put(
         "votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList());
     root.put("dataLosses", view.recovery().dataLosses());
@@ -55,9 +64,9 @@ final class StatusReport {
     root.put("rollbackPossible", view.upgrade().map(UpgradeView::isRollbackPossible).orElse(null));
     root.put("upgradeWaitingFor", view.upgrade().map(UpgradeView::waitingFor).orElse(List.of()));
     root.put("backups", backups(view).json());
-    root.put("site", site(view).json());
-    root.put("ready", view.missing().isEmpty());
-    root.put("missing", view.missing());
+    root.put("site", site.json());
+    root.put("ready", missing(view, site).isEmpty());
+    root.put("missing", missing(view, site));
     return Json.write(root);
   }
 
@@ -92,7 +101,7 @@ final class StatusReport {
     return found;
   }
 
-  private static SiteStatus site(ClusterView view) {
+  static SiteStatus site(ClusterView view) {
     List<Address> reachable =
         view.sentinels().stream()
             .filter(SentinelView::reachable)
@@ -144,7 +153,7 @@ final class StatusReport {
     return json;
   }
 
-  static String text(ClusterView view) {
+  static String text(ClusterView view, SiteStatus site) {
     StringBuilder out = new StringBuilder();
     for (ProxyView proxy : view.proxies()) {
       out.append("proxy      ").append(proxy.address()).append("  ").append(proxy.answer());
@@ -172,11 +181,13 @@ final class StatusReport {
       out.append("backups    ").append(backups.summary()).append('\n');
       out.append(backups.error().isEmpty() ? "" : "           failing: " + backups.error() + "\n");
     }
-    SiteStatus site = site(view);
     if (site.isInUse()) {
       out.append("site       ").append(site.summary()).append('\n');
       out.append(site.error().isEmpty() ? "" : "           failing: " + site.error() + "\n");
     }
+    site.health()
+        .standbys()
+        .forEach(it -> out.append("standby    ").append(it.summary()).append('\n'));
     out.append('\n').append(shards(view)).append('\n');
     List<ReshardClient.Move> moves = view.moves();
     moves.forEach(move -> out.append(move.text()).append('\n'));
@@ -184,12 +195,12 @@ final class StatusReport {
     if (!view.zones().isEmpty()) {
       out.append('\n').append(zones(view));
     }
-    Stream.concat(view.zoneWarnings().stream(), view.warnings().stream())
+    Stream.concat(view.zoneWarnings().stream(), warnings(view, site).stream())
         .forEach(line -> out.append("warning: ").append(line).append('\n'));
     List<String> losses = view.recovery().dataLosses();
     losses.forEach(line -> out.append("data loss: ").append(line).append('\n'));
     out.append(losses.isEmpty() ? "" : "To clear this, run 'vedette recover --acknowledge'.\n");
-    List<String> missing = view.missing();
+    List<String> missing = missing(view, site);
     out.append('\n').append(missing.isEmpty() ? "ready" : "not ready:").append('\n');
     missing.forEach(line -> out.append("  ").append(line).append('\n'));
     return out.toString();

@@ -61,7 +61,7 @@ public final class SiteClient {
    * Sends a request, and repeats it until the cluster has a role.
    *
    * @param stallTimeout how long to wait while the standby applies no data that it is behind with
-   * @return the last status, which has another role after a timeout
+   * @return the last status, which has not reached the role after a timeout
    * @throws ClusterException if the sentinel refuses the request
    */
   public SiteStatus run(
@@ -76,7 +76,7 @@ public final class SiteClient {
     long reportedMs = sentMs;
     long progressMs = sentMs;
     SiteStatus status = status();
-    while (status.role() != goal && Timeout.nowMs() - progressMs < stallTimeout.toMillis()) {
+    while (!status.hasReached(goal) && Timeout.nowMs() - progressMs < stallTimeout.toMillis()) {
       PollSleep.ms(POLL_MS);
       if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
         // A repeated request is refused once the first one has taken effect.

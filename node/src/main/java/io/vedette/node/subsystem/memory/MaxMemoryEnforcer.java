@@ -455,6 +455,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return limitBytes;
   }
 
+  /** Returns the data's size as a percentage of this copy's share, which a replica can exceed. */
+  public long dataPercent() {
+    return 100 * withOverhead(account.dataBytes()) / Math.max(1, limitBytes);
+  }
+
   /** Whether the policy evicts keys instead of refusing writes. */
   public boolean evicts() {
     return eviction.policy() != EvictionPolicy.NOEVICTION;

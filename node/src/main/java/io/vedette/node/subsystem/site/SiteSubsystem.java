@@ -13,6 +13,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import java.util.function.LongSupplier;
 
 /**
  * Implements {@code VEDETTE SITE}, which a sentinel sends. All forms but the first fail unless this
@@ -20,7 +21,8 @@ import io.vedette.store.command.Execution;
  *
  * <pre>
  * ARCHIVED lag-ms                       renews max-archive-lag; returns 1 if a limit is set
- * STATE epoch                           returns ID:OFFSET,... and 1 if a majority has that data
+ * STATE epoch                           returns ID:OFFSET,..., 1 if a majority has that data,
+ *                                       and its size as a percentage of the memory limit
  * CONTINUE epoch history offset         opens a feed at the copy's offset; returns its number
  * LOAD epoch history offset shared      opens a feed that begins with a snapshot; returns its number
  * APPEND epoch feed bytes               returns 1, or 0 if the bytes must be sent again later
@@ -38,13 +40,19 @@ public final class SiteSubsystem implements Subsystem {
   private final CopyRoleController control;
   private final Replication replication;
   private final ReplicaRole replica;
+  private final LongSupplier memoryPercent;
 
   /** Null unless a sentinel has opened one. */
   private ArchiveFeed feed;
 
   private long fedAtMs;
 
-  public SiteSubsystem(ShardCopyContext copy, CopyRoleController control, Replication replication) {
+  public SiteSubsystem(
+      ShardCopyContext copy,
+      CopyRoleController control,
+      Replication replication,
+      LongSupplier memoryPercent) {
+    this.memoryPercent = memoryPercent;
     this.copy = copy;
     this.control = control;
     this.replication = replication;
@@ -94,9 +102,10 @@ public final class SiteSubsystem implements Subsystem {
     if (!isDurable && control.site().role() == SiteRole.PROMOTING) {
       replication.quorum().markNeeded();
     }
-    out.array(2);
+    out.array(3);
     out.bulk(replication.history().path(offset));
     out.integer(isDurable ? 1 : 0);
+    out.integer(memoryPercent.getAsLong());
   }
 
   private ArchiveFeed open(long sharedBytes) {

@@ -208,7 +208,7 @@ public final class TopologyCodec {
     out.writeByte(topology.site().role().ordinal());
     out.writeLong(topology.site().term());
     out.writeLong(topology.site().cutMs());
-    out.writeFixedLong(topology.site().successorId());
+    out.writeFixedLong(topology.site().peerId());
   }
 
   /** Returns the topology with the site that {@link #writeSite} appended, if any. */

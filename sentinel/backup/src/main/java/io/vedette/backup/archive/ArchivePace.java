@@ -26,6 +26,10 @@ public final class ArchivePace {
     return demand == Demand.RESTORE;
   }
 
+  boolean isSwitchingOver() {
+    return demand == Demand.SWITCHOVER;
+  }
+
   /** Sleeps for this long, or only briefly once a switchover has begun. */
   synchronized void sleep(long durationMs) throws InterruptedException {
     long startNs = System.nanoTime();

@@ -40,6 +40,9 @@ final class CutRecorder {
 
   private static final int MAX_LOG_BYTES = 32 << 10;
 
+  /** Some stores allow only one write per second to a key. */
+  private static final long MIN_REWRITE_INTERVAL_MS = 1_000;
+
   /** Bounds the memory of the cuts that wait for a slow destination. */
   private static final int MAX_PENDING_POSITIONS = 2_048;
 
@@ -66,6 +69,11 @@ final class CutRecorder {
 
   private long storedUntilMs;
   private boolean hasOwnCut;
+
+  /** When the log was last written, and how many of its cuts that file has. */
+  private long writtenMs;
+
+  private int writtenCuts;
 
   /** The time of the first cut with the latest configuration. */
   private volatile long configuredMs;
@@ -291,14 +299,25 @@ final class CutRecorder {
     // database is idle.
     long maxDelayMs = state.pace.maySkipIdleCuts() ? Archiver.MAX_UPLOAD_INTERVAL.toMillis() : 0;
     long delayMs = Math.min(storedUntilMs - last.timeMs(), maxDelayMs);
-    if (!isLogStored || last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
+    boolean mayRewrite =
+        !state.pace.isSwitchingOver() || nowMs - writtenMs >= MIN_REWRITE_INTERVAL_MS;
+    if (!isLogStored && !mayRewrite && writtenCuts > 0) {
+      // A switchover cannot wait, so it starts a new log. The first cut gives a log its name.
+      log.subList(0, Math.max(1, writtenCuts - 1)).clear();
+      writtenCuts = 0;
+    }
+    if (!isLogStored
+        || mayRewrite && last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
       byte[] bytes = CutLog.encode(log);
       state.files.writeLog(log.getFirst().timeMs(), bytes);
       isLogStored = true;
       storedUntilMs = last.untilMs();
+      writtenMs = nowMs;
+      writtenCuts = log.size();
       if (bytes.length > MAX_LOG_BYTES) {
         // The next log starts with the last restore point, whose end time can still advance.
         log.subList(0, log.size() - 1).clear();
+        writtenCuts = 0;
       }
     }
     if (hasBases(last)) {

@@ -10,6 +10,7 @@ import io.vedette.backup.archive.catalog.ReplayStep;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SlotSet;
@@ -42,6 +43,9 @@ final class ArchiveFollower {
   /** Bounds the memory for segments. */
   private static final int MAX_PARALLEL_FEEDS = 4;
 
+  /** A delayed standby looks ahead only this often, because it must list all delayed segments. */
+  private static final long LOOKAHEAD_INTERVAL_MS = 5_000;
+
   private final SiteCluster cluster;
   private final ArchiveTail archive;
   private final Consumer<String> log;
@@ -57,6 +61,9 @@ final class ArchiveFollower {
   private ArchivedConfiguration configuration;
 
   private String configurationPath = "";
+  private volatile Map<String, SiteMasters.Data> lastMasters = Map.of();
+  private volatile long restorableMs;
+  private long lookaheadMs;
 
   ArchiveFollower(SiteCluster cluster, ArchiveTail archive, Consumer<String> log) {
     this.cluster = cluster;
@@ -75,6 +82,16 @@ final class ArchiveFollower {
     return appliedBytes.get();
   }
 
+  /** Returns the end of the newest cut that the shards can reach; 0 if unknown. Thread-safe. */
+  long restorableMs() {
+    return Math.max(restorableMs, appliedUntilMs());
+  }
+
+  /** Returns the data of the masters when they were last read. Thread-safe. */
+  Map<String, SiteMasters.Data> masters() {
+    return lastMasters;
+  }
+
   /** Returns the cut at which all shards were last seen, if there is one. */
   Optional<ArchivedCut> cut() {
     return isAtCut ? Optional.of(applied) : Optional.empty();
@@ -82,6 +99,7 @@ final class ArchiveFollower {
 
   /** Like {@link #cut}, after comparing it with the current data of the masters. */
   Optional<ArchivedCut> verify(Map<String, SiteMasters.Data> masters) {
+    lastMasters = masters;
     isAtCut = isAtCut && SiteMasters.areAt(applied, masters);
     return cut();
   }
@@ -98,6 +116,12 @@ final class ArchiveFollower {
     Map<String, SiteMasters.Data> before = masters.read();
     verify(before);
     ArchiveTail.Plan plan = plan(before, primary, untilMs);
+    if (untilMs == SiteRequest.LATEST) {
+      restorableMs = plan.cut().untilMs();
+    } else if (Math.abs(cluster.nowMs() - lookaheadMs) >= LOOKAHEAD_INTERVAL_MS) {
+      restorableMs = plan(before, primary, SiteRequest.LATEST).cut().untilMs();
+      lookaheadMs = cluster.nowMs();
+    }
     if (plan.cut().timeMs() > limitMs) {
       throw new IOException("the next restorable cut is later than --until");
     }
@@ -177,7 +201,8 @@ final class ArchiveFollower {
       Map<ReplayStep, byte[]> streams = prefetch(plan.steps());
       isAtCut = false;
       feed(masters, plan.steps(), streams);
-      if (!SiteMasters.areAt(plan.cut(), masters.read())) {
+      lastMasters = masters.read();
+      if (!SiteMasters.areAt(plan.cut(), lastMasters)) {
         throw new ShardUnavailableException(
             "a shard",
             "the master has not applied the whole stream; see the nodes' logs, and compare their"

@@ -2,11 +2,13 @@ package io.vedette.backup.site;
 
 import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
+import io.vedette.backup.StandbyReport;
 import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.Topology;
@@ -20,15 +22,22 @@ import java.util.Optional;
  * request, and renews {@code max-archive-lag}.
  */
 final class PrimarySite {
+  /** A standby that is silent for this long was probably removed. */
+  private static final long MAX_REPORT_AGE_MS = 86_400_000;
+
+  private final SwitchoverRequests requests = new SwitchoverRequests();
   private final SiteCluster cluster;
   private final SiteDestination destination;
   private final ArchiveTail archive;
 
-  /** The epochs in which all masters were seen to block commits, and since when. */
-  private List<Long> drainingEpochs = List.of();
+  /** The epochs in which all masters were seen in a role of the switchover, and since when. */
+  private List<Long> roleEpochs = List.of();
 
-  private long drainingSinceMs;
-  private long claimedTerm;
+  private long roleSinceMs;
+  private long claimedTerm = -1;
+
+  /** The newest report of each other site. */
+  private volatile List<StandbyReport> reports = List.of();
 
   PrimarySite(SiteCluster cluster, SiteDestination destination, ArchiveTail archive) {
     this.cluster = cluster;
@@ -40,17 +49,16 @@ final class PrimarySite {
   boolean step(Topology topology, SiteRecords records) throws IOException {
     SiteState site = topology.site();
     SiteRecord primary = records.primary();
-    if (!records.all().isEmpty() && !destination.isMember(records)) {
+    if (records.isShared() && !destination.isMember(records)) {
       return false;
     }
     if (primary.replaces(topology)) {
-      boolean isPlanned =
-          site.role() == SiteRole.HANDING_OVER && primary.siteId() == site.successorId();
+      boolean isPlanned = site.role() == SiteRole.HANDING_OVER && primary.siteId() == site.peerId();
       SiteRole next = isPlanned ? SiteRole.STANDBY : SiteRole.FENCED;
       cluster.request(SiteChange.of(topology, site.in(next, primary.term(), primary.timeMs())));
       return true;
     }
-    if (!records.all().isEmpty()) {
+    if (records.isShared()) {
       cluster.keepDestination();
     }
     cluster.setArchiveDemand(demand(site, records));
@@ -58,23 +66,62 @@ final class PrimarySite {
       handOver(topology, primary);
       return true;
     }
-    // The destination may have been unavailable during the promotion.
-    if (!records.all().isEmpty() && site.term() > claimedTerm) {
-      destination.claim(site.term(), site.cutMs());
-      claimedTerm = site.term();
-    }
-    Optional<SiteRecord> request = switchoverRequest(topology, records);
+    requests.update(records, site.term() + 1, cluster.nowMs());
+    claim(site, records);
     if (site.role() == SiteRole.DRAINING) {
-      drain(topology, request.filter(it -> it.siteId() == site.successorId()).isPresent());
+      drain(topology);
       return true;
     }
+    Optional<Long> request = successor(topology);
     if (request.isPresent()) {
       cluster.request(
-          SiteChange.of(topology, site.switchingOver(SiteRole.DRAINING, request.get().siteId())));
+          SiteChange.of(topology, site.switchingOver(SiteRole.DRAINING, request.get())));
     } else if (cluster.archivedUntilMs() > 0) {
       new SiteMasters(cluster, topology).reportArchived(cluster.archivedUntilMs());
     }
+    confirmReports(topology, records);
     return request.isPresent();
+  }
+
+  /**
+   * Copies the term and the sites from the topology to the destination, which may be new, or may
+   * have been unavailable during the promotion.
+   */
+  private void claim(SiteState site, SiteRecords records) throws IOException {
+    boolean isNeeded = site.term() > 0 || cluster.archivedUntilMs() > 0;
+    if (isNeeded && site.term() > claimedTerm && destination.isMember(records)) {
+      destination.claim(site.term(), site.cutMs(), records.primary());
+      if (site.peerId() != Topology.NO_ID) {
+        destination.mark(SiteRecord.Kind.STANDBY, site.peerId(), records);
+      }
+      claimedTerm = site.term();
+    }
+  }
+
+  private void confirmReports(Topology topology, SiteRecords records) throws IOException {
+    reports =
+        records.reports().stream()
+            .map(StandbyReport::siteId)
+            .filter(id -> id != topology.databaseId())
+            .distinct()
+            .sorted()
+            .map(id -> records.reportsOf(id).getLast())
+            .toList();
+    for (StandbyReport report : reports) {
+      destination.mark(SiteRecord.Kind.SEEN, report.siteId(), records);
+    }
+  }
+
+  /** Thread-safe. */
+  List<SiteHealth.Standby> standbys() {
+    long nowMs = cluster.nowMs();
+    return reports.stream()
+        .filter(it -> nowMs - it.timeMs() < MAX_REPORT_AGE_MS)
+        .map(
+            it ->
+                new SiteHealth.Standby(
+                    Long.toHexString(it.siteId()), it.lagMs(), Math.max(0, nowMs - it.timeMs())))
+        .toList();
   }
 
   /** Accepts writes again if a switchover has not stopped the streams yet. */
@@ -88,15 +135,13 @@ final class PrimarySite {
     if (site.role() != SiteRole.PRIMARY) {
       return ArchivePace.Demand.SWITCHOVER;
     }
-    return records.all().isEmpty() ? ArchivePace.Demand.RESTORE : ArchivePace.Demand.STANDBY;
+    return records.isShared() ? ArchivePace.Demand.STANDBY : ArchivePace.Demand.RESTORE;
   }
 
   /** A switchover waits for a reshard, and does not stop writes unless the archiver works. */
-  private Optional<SiteRecord> switchoverRequest(Topology topology, SiteRecords records) {
+  private Optional<Long> successor(Topology topology) {
     long nowMs = cluster.nowMs();
-    return records.of(SiteRecord.Kind.SWITCHOVER).stream()
-        .filter(request -> request.term() == topology.site().term() + 1)
-        .filter(request -> Math.abs(nowMs - request.timeMs()) < SiteDestination.MAX_REQUEST_AGE_MS)
+    return requests.acknowledged().stream()
         .filter(_ -> topology.moves().isEmpty())
         .filter(_ -> nowMs - cluster.archivedUntilMs() < RecoveryCatalog.MAX_CUT_DISTANCE_MS)
         .findFirst();
@@ -104,32 +149,43 @@ final class PrimarySite {
 
   /**
    * Stops the streams once a cut has succeeded while all masters block commits. No transaction is
-   * partly applied after that cut.
+   * partly applied after that cut. This is the last step that the primary can undo by itself, so it
+   * needs a fresh acknowledgment.
    */
-  private void drain(Topology topology, boolean isRequested) throws IOException {
+  private void drain(Topology topology) throws IOException {
     SiteState site = topology.site();
-    if (!isRequested) {
+    if (!requests.isWaiting(site.peerId())) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.PRIMARY)));
-    } else if (!topology.epochs().equals(drainingEpochs)) {
-      new SiteMasters(cluster, topology).read();
-      drainingEpochs = topology.epochs();
-      drainingSinceMs = cluster.nowMs();
-    } else if (cluster.archivedUntilMs() > drainingSinceMs) {
+    } else if (checkCutInRole(topology) && requests.acknowledged().contains(site.peerId())) {
       cluster.request(
-          SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.successorId())));
+          SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.peerId())));
     }
+  }
+
+  /** Returns whether the archive has a cut from after all masters took the site's current role. */
+  private boolean checkCutInRole(Topology topology) throws IOException {
+    if (!topology.epochs().equals(roleEpochs)) {
+      new SiteMasters(cluster, topology).read();
+      roleEpochs = topology.epochs();
+      roleSinceMs = cluster.nowMs();
+    }
+    return cluster.archivedUntilMs() > roleSinceMs;
   }
 
   /** Names the successor once the archive has every byte, so the way back needs no snapshot. */
   private void handOver(Topology topology, SiteRecord primary) throws IOException {
     SiteState site = topology.site();
+    // Users and settings are not in the streams, so an earlier cut at the same offsets may lack
+    // some.
+    if (!checkCutInRole(topology)) {
+      return;
+    }
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> last =
         archive.newestCut(primary).filter(cut -> SiteMasters.areAt(cut, masters));
     // The cut must have its base snapshots before this site stops archiving.
     if (last.isPresent() && cluster.archivedUntilMs() >= last.get().timeMs()) {
-      new SiteRecord(
-              SiteRecord.Kind.PRIMARY, site.term() + 1, site.successorId(), last.get().timeMs())
+      new SiteRecord(SiteRecord.Kind.PRIMARY, site.term() + 1, site.peerId(), last.get().timeMs())
           .write(destination.storage());
     }
   }

@@ -4,6 +4,7 @@ import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
@@ -36,6 +37,9 @@ public final class SiteController {
   /** An error is reported only if it lasts longer than a failover. */
   private static final long ERROR_GRACE_MS = 3_000;
 
+  /** How long a round waits for the masters to learn of a promotion. */
+  private static final long MAX_MASTER_WAIT_MS = 500;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private record Pending(SiteRequest request, long untilMs) {}
@@ -48,9 +52,12 @@ public final class SiteController {
   private volatile StandbySite standby;
   private volatile Pending pending;
   private volatile long delayMs;
+  private volatile long archiveIntervalMs;
   private volatile String error = "";
   private long failingSinceMs = NEVER;
   private long unusedUntilMs;
+  private SiteRecords records = new SiteRecords(List.of(), List.of());
+  private volatile long writableTerm;
   private SiteState logged = SiteState.INITIAL;
 
   public SiteController(SiteCluster cluster, BackupStorage storage, Consumer<String> log) {
@@ -67,6 +74,11 @@ public final class SiteController {
     pending = new Pending(request, cluster.nowMs() + REQUEST_MS);
   }
 
+  /** Sets {@code backup-archive-interval}, which a standby takes from the primary. Thread-safe. */
+  public void setArchiveIntervalMs(long intervalMs) {
+    archiveIntervalMs = intervalMs;
+  }
+
   /** Sets {@code backup-standby-delay}. Thread-safe. */
   public void setDelayMs(long newDelayMs) {
     delayMs = newDelayMs;
@@ -76,6 +88,7 @@ public final class SiteController {
   public SiteStatus status() {
     StandbySite current = standby;
     ArchiveFollower follower = current.follower();
+    SiteState site = cluster.topology().site();
     return new SiteStatus(
             SiteRole.PRIMARY,
             0,
@@ -84,8 +97,11 @@ public final class SiteController {
             current.archiveMs(),
             delayMs / 1000,
             follower.appliedBytes(),
-            error)
-        .at(cluster.topology().site(), cluster.nowMs());
+            error,
+            site.role().isArchiving()
+                ? SiteHealth.ofPrimary(writableTerm, primary.standbys())
+                : current.health(archiveIntervalMs))
+        .at(site, cluster.nowMs());
   }
 
   /** Does what is due, and returns the time until the next round. */
@@ -116,6 +132,7 @@ public final class SiteController {
   public boolean isUrgent() {
     Topology topology = cluster.topology();
     return topology.site().role() == SiteRole.DRAINING
+        || isAwaitingMasters(topology.site())
         || pendingRequest(topology).filter(SiteRequest::isForced).isPresent();
   }
 
@@ -126,7 +143,9 @@ public final class SiteController {
     }
     // The message of a file system error is often only the path.
     boolean isPlain =
-        cause.getClass() == IOException.class || cause instanceof ShardUnavailableException;
+        cause.getClass() == IOException.class
+            || cause instanceof ShardUnavailableException
+            || cause instanceof TakeoverRefusedException;
     String text =
         isPlain
             ? cause.getMessage()
@@ -156,16 +175,35 @@ public final class SiteController {
       request.ifPresent(_ -> cluster.request(SiteChange.of(topology, site.in(SiteRole.SYNCING))));
       return request.isPresent();
     }
+    awaitMasters(topology);
     return primary.step(topology, readAsPrimary(topology));
+  }
+
+  private boolean isAwaitingMasters(SiteState site) {
+    return site.role() == SiteRole.PRIMARY && writableTerm < site.term();
+  }
+
+  /** Waits only briefly, because a shard without a master must not prevent fencing. */
+  private void awaitMasters(Topology topology) throws IOException {
+    long endMs = cluster.nowMs() + MAX_MASTER_WAIT_MS;
+    while (isAwaitingMasters(topology.site()) && cluster.nowMs() < endMs) {
+      try {
+        new SiteMasters(cluster, topology).read();
+        writableTerm = topology.site().term();
+      } catch (ShardUnavailableException _) {
+        cluster.sleep(BUSY_ROUND_MS);
+      }
+    }
   }
 
   private SiteRecords readAsPrimary(Topology topology) throws IOException {
     if (cluster.nowMs() < unusedUntilMs && unusedUntilMs <= cluster.nowMs() + IDLE_LISTING_MS) {
-      return new SiteRecords(List.of());
+      return records;
     }
     try {
-      SiteRecords records = destination.read();
-      unusedUntilMs = records.all().isEmpty() ? cluster.nowMs() + IDLE_LISTING_MS : 0;
+      records = destination.read();
+      unusedUntilMs =
+          records.isShared() || topology.site().term() > 0 ? 0 : cluster.nowMs() + IDLE_LISTING_MS;
       return records;
     } catch (IOException e) {
       primary.onDestinationFailed(topology);

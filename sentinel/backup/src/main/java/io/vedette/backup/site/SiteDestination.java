@@ -3,13 +3,14 @@ package io.vedette.backup.site;
 import io.vedette.backup.OwnerFile;
 import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
+import io.vedette.backup.StandbyReport;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
+import java.util.List;
 
 /** What the roles of a site read from and write to their shared destination. */
 record SiteDestination(BackupStorage storage, SiteCluster cluster) {
-  /** A primary ignores an older request for a switchover, whose standby may be gone. */
-  static final long MAX_REQUEST_AGE_MS = 60_000;
+  private static final long REPORT_INTERVAL_MS = 10_000;
 
   SiteRecords read() throws IOException {
     return SiteRecords.read(storage);
@@ -20,14 +21,40 @@ record SiteDestination(BackupStorage storage, SiteCluster cluster) {
    * wrong {@code backup-destination}, and must neither obey nor replace the primary.
    */
   boolean isMember(SiteRecords records) throws IOException {
-    return records.hasStandby(cluster.topology().databaseId())
+    return records.has(SiteRecord.Kind.STANDBY, cluster.topology().databaseId())
         || new OwnerFile(storage).hasAny(cluster.sentinelIds());
   }
 
   /** Records this cluster as the primary of a term, and allows its sentinels to write backups. */
-  void claim(long term, long cutMs) throws IOException {
+  void claim(long term, long cutMs, SiteRecord current) throws IOException {
     new OwnerFile(storage).add(cluster.sentinelIds());
-    new SiteRecord(SiteRecord.Kind.PRIMARY, term, cluster.topology().databaseId(), cutMs)
-        .write(storage);
+    SiteRecord.Kind kind = term == 0 ? SiteRecord.Kind.ORIGIN : SiteRecord.Kind.PRIMARY;
+    SiteRecord claim = new SiteRecord(kind, term, cluster.topology().databaseId(), cutMs);
+    // Some stores allow only one write per second to a key.
+    if (!claim.equals(current)) {
+      claim.write(storage);
+    }
+  }
+
+  /** Writes a record without a term and a time, unless it exists. */
+  void mark(SiteRecord.Kind kind, long siteId, SiteRecords records) throws IOException {
+    if (!records.has(kind, siteId)) {
+      new SiteRecord(kind, 0, siteId, 0).write(storage);
+    }
+  }
+
+  /** Replaces this standby's report if it is due. */
+  void report(long appliedUntilMs, SiteRecords records) throws IOException {
+    long siteId = cluster.topology().databaseId();
+    long nowMs = cluster.nowMs();
+    List<StandbyReport> earlier = records.reportsOf(siteId);
+    if (earlier.stream().allMatch(it -> Math.abs(nowMs - it.timeMs()) >= REPORT_INTERVAL_MS)) {
+      storage.write(
+          new StandbyReport(siteId, nowMs, Math.max(0, nowMs - appliedUntilMs)).path(),
+          new byte[0]);
+      for (StandbyReport report : earlier) {
+        storage.delete(report.path());
+      }
+    }
   }
 }

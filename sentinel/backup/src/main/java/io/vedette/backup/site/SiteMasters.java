@@ -27,8 +27,9 @@ record SiteMasters(SiteCluster cluster, Topology topology) {
    *
    * @param path its histories with their end offsets, the current one last
    * @param isDurable whether a majority of its shard's voters has all of it
+   * @param memoryPercent its size relative to the memory limit; 0 from release 0.6
    */
-  record Data(List<StreamPosition> path, boolean isDurable) {}
+  record Data(List<StreamPosition> path, boolean isDurable, long memoryPercent) {}
 
   private static final int TIMEOUT_MS = 2_000;
 
@@ -50,7 +51,11 @@ record SiteMasters(SiteCluster cluster, Topology topology) {
         shard -> call(shard, TIMEOUT_MS, "STATE").items(),
         (shard, state) ->
             all.put(
-                shard.name(), new Data(parsePath(state.getFirst().text()), isOne(state.get(1)))));
+                shard.name(),
+                new Data(
+                    parsePath(state.getFirst().text()),
+                    isOne(state.get(1)),
+                    state.size() > 2 ? Long.parseLong(state.get(2).text()) : 0)));
     return all;
   }
 

@@ -5,6 +5,7 @@ import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
@@ -29,6 +30,15 @@ final class StandbySite {
   /** How long a partial promotion waits for shards that cannot apply the archive. */
   private static final long MAX_STALL_MS = 10_000;
 
+  /** A draining primary refuses writes until it sees the next renewal of the request. */
+  private static final long RENEWAL_MS = 200;
+
+  /** Some stores allow only one change per second to a key. */
+  private static final long MIN_REQUEST_LIFE_MS = 1_000;
+
+  /** A running primary reacts within this time and one upload interval, even across a failover. */
+  private static final long MAX_PRIMARY_SILENCE_MS = 30_000;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final SiteCluster cluster;
@@ -39,6 +49,11 @@ final class StandbySite {
   private volatile long archiveMs;
   private long failingSinceMs = NEVER;
   private int catchUpRounds;
+
+  /** When the archive was last read, and since when the primary has not confirmed a report. */
+  private volatile long readMs;
+
+  private volatile long unconfirmedSinceMs = NEVER;
 
   /** The epochs in the last round, and since when a partial promotion has waited in them. */
   private List<Long> epochs = List.of();
@@ -66,6 +81,19 @@ final class StandbySite {
     return archiveMs;
   }
 
+  /** Thread-safe. */
+  SiteHealth health(long archiveIntervalMs) {
+    long newestMs = Math.max(archiveMs, follower.restorableMs());
+    long silentBeforeMs = readMs - MAX_PRIMARY_SILENCE_MS - archiveIntervalMs;
+    return new SiteHealth(
+        follower.restorableMs(),
+        0,
+        TakeoverCheck.obstacle(follower.masters()).orElse(""),
+        newestMs > 0 && newestMs < silentBeforeMs,
+        unconfirmedSinceMs < silentBeforeMs,
+        List.of());
+  }
+
   /**
    * Takes the next step; returns whether another one follows at once.
    *
@@ -87,38 +115,25 @@ final class StandbySite {
       boolean isBusy = follow(topology, request, delayMs);
       failingSinceMs = NEVER;
       return isBusy;
-    } catch (ShardUnavailableException e) {
+    } catch (ShardUnavailableException | TakeoverRefusedException e) {
       throw e;
     } catch (IOException e) {
       failingSinceMs = Math.min(failingSinceMs, cluster.nowMs());
       if (forced.isEmpty() || cluster.nowMs() - failingSinceMs < MAX_DESTINATION_WAIT_MS) {
         throw e;
       }
-      requireAcceptable(topology, forced.get(), e);
+      Optional<String> refusal = refusal(topology, forced.get());
+      if (refusal.isPresent()) {
+        throw new TakeoverRefusedException(refusal.get() + " (" + e.getMessage() + ")");
+      }
       return giveUpArchive(topology, e.getMessage());
     }
   }
 
-  /** Fails unless the standby's present data is what the operator has agreed to. */
-  private void requireAcceptable(Topology topology, SiteRequest forced, IOException failure)
-      throws IOException {
-    if (forced.kind() == SiteRequest.Kind.PROMOTE_PARTIAL) {
-      return;
-    }
-    if (follower.cut().isEmpty() || topology.site().role() != SiteRole.STANDBY) {
-      throw new IOException(
-          "the shards are not known to be at one cut, and the archive cannot complete it ("
-              + failure.getMessage()
-              + "); --allow-partial promotes them as they are, and can tear transactions",
-          failure);
-    }
-    if (follower.appliedUntilMs() < forced.minMs() || isBeyond(forced)) {
-      throw new IOException(
-          "the standby cannot reach the time that 'standby promote' has shown ("
-              + failure.getMessage()
-              + "); run it again to see the loss",
-          failure);
-    }
+  private Optional<String> refusal(Topology topology, SiteRequest request) {
+    Optional<ArchivedCut> cut =
+        follower.cut().filter(_ -> topology.site().role() != SiteRole.SYNCING);
+    return TakeoverCheck.refusal(request, follower.masters(), cut, failingSinceMs == NEVER);
   }
 
   private boolean isBeyond(SiteRequest forced) {
@@ -147,10 +162,16 @@ final class StandbySite {
     SiteRecords records = destination.read();
     primary = records.primary();
     boolean isNamed = isNamed(topology);
-    if (!isNamed && primary.term() > site.term()) {
-      // A promotion without the destination must still choose a higher term.
+    boolean isNewPeer =
+        primary.term() == site.term()
+            && primary.siteId() != site.peerId()
+            && primary.siteId() != Topology.NO_ID;
+    if (!isNamed && (primary.term() > site.term() || isNewPeer && request.isEmpty())) {
+      // A promotion without the destination must still choose a higher term, and fence this
+      // primary.
       cluster.request(
-          SiteChange.of(topology, site.in(site.role(), primary.term(), primary.timeMs())));
+          SiteChange.of(
+              topology, site.following(primary.siteId(), primary.term(), primary.timeMs())));
       return true;
     }
     boolean wantsSwitchover =
@@ -164,6 +185,7 @@ final class StandbySite {
             ? new SiteRecord(SiteRecord.Kind.PRIMARY, site.term(), Topology.NO_ID, site.cutMs())
             : primary;
     archiveMs = archive.newestCut(history).map(ArchivedCut::untilMs).orElse(0L);
+    readMs = startMs;
     long untilMs =
         request
             .map(SiteRequest::untilMs)
@@ -173,9 +195,13 @@ final class StandbySite {
       return true;
     }
     cluster.keepDestination();
-    if (!records.hasStandby(topology.databaseId())) {
-      new SiteRecord(SiteRecord.Kind.STANDBY, 0, topology.databaseId(), 0)
-          .write(destination.storage());
+    destination.mark(SiteRecord.Kind.STANDBY, topology.databaseId(), records);
+    failingSinceMs = NEVER;
+    // Once this site is named, the primary has stepped down, and a refusal would leave none.
+    Optional<String> refusal = request.filter(_ -> !isNamed).flatMap(it -> refusal(topology, it));
+    if (refusal.isPresent()) {
+      withdrawRequests(topology, records);
+      throw new TakeoverRefusedException(refusal.get());
     }
     if (isNamed && follower.cut().orElseThrow().timeMs() >= primary.timeMs()
         || request.filter(SiteRequest::isForced).isPresent()) {
@@ -185,6 +211,9 @@ final class StandbySite {
     if (isNamed) {
       throw new IOException("the archive lacks files for the last cut of the switchover");
     }
+    destination.report(follower.appliedUntilMs(), records);
+    boolean isConfirmed = records.has(SiteRecord.Kind.SEEN, topology.databaseId());
+    unconfirmedSinceMs = isConfirmed ? NEVER : Math.min(unconfirmedSinceMs, cluster.nowMs());
     catchUpRounds =
         wantsSwitchover && follower.appliedUntilMs() >= archiveMs ? catchUpRounds + 1 : 0;
     if (catchUpRounds >= (cluster.nowMs() - startMs < MAX_CATCH_UP_MS ? 1 : MAX_CATCH_UP_ROUNDS)) {
@@ -202,13 +231,16 @@ final class StandbySite {
   private void requestSwitchover(Topology topology, SiteRecords records) throws IOException {
     long nowMs = cluster.nowMs();
     long term = topology.site().term() + 1;
-    if (ownRequests(topology, records).stream()
-        .noneMatch(
-            it ->
-                it.term() == term
-                    && nowMs - it.timeMs() < SiteDestination.MAX_REQUEST_AGE_MS / 2)) {
+    List<SiteRecord> earlier = ownRequests(topology, records);
+    if (earlier.stream().allMatch(it -> Math.abs(nowMs - it.timeMs()) >= RENEWAL_MS)) {
       new SiteRecord(SiteRecord.Kind.SWITCHOVER, term, topology.databaseId(), nowMs)
           .write(destination.storage());
+      // The previous request stays, because a directory listing in progress can miss the new one.
+      for (SiteRecord request : earlier) {
+        if (nowMs - request.timeMs() > MIN_REQUEST_LIFE_MS && !request.equals(earlier.getLast())) {
+          request.delete(destination.storage());
+        }
+      }
     }
   }
 
@@ -227,9 +259,9 @@ final class StandbySite {
     Map<String, SiteMasters.Data> masters = new SiteMasters(cluster, topology).read();
     Optional<ArchivedCut> cut = follower.verify(masters);
     boolean isWanted =
-        forced.filter(it -> !isBeyond(it)).isPresent()
+        forced.filter(it -> !isBeyond(it) && refusal(topology, it).isEmpty()).isPresent()
             || isNamed(topology) && cut.filter(it -> it.timeMs() >= primary.timeMs()).isPresent();
-    if (!isWanted || cut.isEmpty() && !allowsPartial(forced)) {
+    if (!isWanted) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.STANDBY)));
       return;
     }
@@ -244,7 +276,7 @@ final class StandbySite {
     long cutMs = cut.map(ArchivedCut::timeMs).orElse(follower.appliedUntilMs());
     try {
       if (failingSinceMs == NEVER) {
-        destination.claim(term, cutMs);
+        destination.claim(term, cutMs, primary);
         primary = new SiteRecord(SiteRecord.Kind.PRIMARY, term, topology.databaseId(), cutMs);
       }
     } catch (IOException e) {

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -29,6 +30,16 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
   /** A virtual thread that hangs in a file system would block the others. */
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().name("destination").daemon().factory());
+
+  /** How long the caller of the current thread's request has waited. */
+  private static final ScopedValue<AtomicLong> WAITED_MS = ScopedValue.newInstance();
+
+  /** Restarts the timeout, if there is one. A listing calls it after each page. */
+  static void restartTimeout() {
+    if (WAITED_MS.isBound()) {
+      WAITED_MS.get().set(0);
+    }
+  }
 
   @Override
   public BackupStorage directory(String name) {
@@ -76,13 +87,15 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
   }
 
   private <T> T await(Callable<T> request) throws IOException {
-    Future<T> task = THREADS.submit(request);
+    AtomicLong waitedMs = new AtomicLong();
+    Future<T> task =
+        THREADS.submit(() -> ScopedValue.where(WAITED_MS, waitedMs).call(request::call));
     try {
-      for (long waitedMs = 0; waitedMs < timeoutMs || !isUrgent.getAsBoolean(); ) {
+      while (waitedMs.get() < timeoutMs || !isUrgent.getAsBoolean()) {
         try {
           return task.get(POLL_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-          waitedMs += POLL_MS;
+          waitedMs.addAndGet(POLL_MS);
         }
       }
       throw new IOException(storage + " does not respond");

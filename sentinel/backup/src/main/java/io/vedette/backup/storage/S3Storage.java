@@ -99,6 +99,7 @@ public final class S3Storage implements BackupStorage {
       ListObjectsV2Response page = bucket.send(prefix, s3 -> s3.listObjectsV2(request));
       page.contents().forEach(file -> addSize(file.key(), file.size(), sizes));
       page.commonPrefixes().forEach(directory -> addSize(directory.prefix(), 0L, sizes));
+      DeadlineStorage.restartTimeout();
       token = page.nextContinuationToken();
       if (!Boolean.TRUE.equals(page.isTruncated())) {
         token = null;

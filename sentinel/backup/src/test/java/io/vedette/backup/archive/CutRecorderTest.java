@@ -11,6 +11,7 @@ import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.ClientAccess;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,13 @@ class CutRecorderTest {
     }
   }
 
+  private final ArchivePace pace = new ArchivePace();
   private final ArchiveHealth health = new ArchiveHealth(_ -> {});
 
   /** Returns a recorder that takes over after a cut at one second. */
   private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
     ArchiveState state =
-        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, new ArchivePace());
+        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, pace);
     ArchivedShard shard = new ArchivedShard("a", "id", "0-1", false, 0, false);
     ShardFollower follower = new ShardFollower("a", state);
     follower.resume(shard, 10);
@@ -76,5 +78,27 @@ class CutRecorderTest {
     recorder.add(cut(20_000, "0-2"));
     recorder.record(20_000);
     assertThat(health.status().gaps()).isEqualTo(1);
+  }
+
+  @Test
+  void aSwitchoverStoresEachCutAtOnceWithoutRewritingAFile() throws Exception {
+    List<String> written = new ArrayList<>();
+    BackupStorage storage =
+        new MapStorage()
+            .observedBy(
+                (operation, path, _) -> {
+                  if (operation.equals("put")) {
+                    written.add(path);
+                  }
+                });
+    CutRecorder recorder = resumedRecorder(storage);
+    pace.set(ArchivePace.Demand.SWITCHOVER);
+    for (long nowMs = 2_000; nowMs < 2_900; nowMs += 50) {
+      recorder.add(cut(nowMs, "0-" + nowMs / 100));
+      recorder.record(nowMs);
+      assertThat(new ArchiveFiles(storage).lastCut().orElseThrow().timeMs())
+          .isEqualTo(nowMs / 100 * 100);
+    }
+    assertThat(written).doesNotHaveDuplicates();
   }
 }

@@ -2,6 +2,10 @@ package io.vedette.backup.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.backup.OwnerFile;
+import io.vedette.backup.SiteRecord;
+import io.vedette.backup.SiteRecords;
+import io.vedette.backup.StandbyReport;
 import io.vedette.backup.archive.ArchiveFixture;
 import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.MapStorage;
@@ -11,18 +15,21 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Promotions that cannot finish normally. {@code StandbySimTest} covers those that can. */
+/** Changes of role that cannot finish normally. {@code StandbySimTest} covers those that can. */
 class SiteControllerTest {
   private static final String HISTORY = "a".repeat(40);
   private static final long CUT_MS = 1_000_000;
@@ -44,6 +51,9 @@ class SiteControllerTest {
   /** A standby whose master is at offset 10, and rejects every feed. */
   private static final class OneShard implements SiteCluster {
     private Topology topology;
+    private long memoryPercent;
+    private long archivedUntilMs;
+    private boolean isMasterDown;
     private long nowMs = CUT_MS + 60_000;
 
     OneShard() {
@@ -73,8 +83,12 @@ class SiteControllerTest {
 
     @Override
     public Reply call(Endpoint copy, int timeoutMs, String... command) {
-      return command[2].equals("STATE")
-          ? new Reply.Many(List.of(new Reply.Text(HISTORY + ":10"), new Reply.Number(1)))
+      return command[2].equals("STATE") && !isMasterDown
+          ? new Reply.Many(
+              List.of(
+                  new Reply.Text(HISTORY + ":10"),
+                  new Reply.Number(1),
+                  new Reply.Number(memoryPercent)))
           : new Reply.Failure("OOM no memory");
     }
 
@@ -94,7 +108,7 @@ class SiteControllerTest {
 
     @Override
     public long archivedUntilMs() {
-      return 0;
+      return archivedUntilMs;
     }
 
     @Override
@@ -148,5 +162,133 @@ class SiteControllerTest {
     controller.runRound();
     assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS - 1, 0)).isEqualTo(SiteRole.STANDBY);
     assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS, 0)).isEqualTo(SiteRole.PRIMARY);
+  }
+
+  /** Returns the status as a client reads it. */
+  private SiteStatus status() {
+    return SiteStatus.parse(
+        controller.status().fields().entrySet().stream()
+            .map(field -> field.getKey() + ":" + field.getValue())
+            .collect(Collectors.joining("\n")));
+  }
+
+  @Test
+  void aPromotionShowsAndRequiresTheRestorableCut() throws IOException {
+    archive(10);
+    ArchiveFixture.write(storage, "b".repeat(40), CUT_MS + 30_000, 20);
+    controller.runRound();
+    assertThat(status().health().restorableMs()).isEqualTo(CUT_MS);
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS + 30_000))
+        .isEqualTo(SiteRole.STANDBY);
+    assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS + 20_000, CUT_MS + 20_000))
+        .isEqualTo(SiteRole.STANDBY);
+    assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS + 400, CUT_MS + 400))
+        .isEqualTo(SiteRole.PRIMARY);
+  }
+
+  @Test
+  void aStandbyWithTooLittleMemoryRefusesOnlyASwitchover() throws IOException {
+    archive(10);
+    cluster.memoryPercent = 140;
+    run(SiteRequest.Kind.SWITCHOVER, SiteRequest.LATEST, 0);
+    assertThat(SiteRecords.read(storage).of(SiteRecord.Kind.SWITCHOVER)).isEmpty();
+    assertThat(status().health().obstacle()).contains("140 %");
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, 0)).isEqualTo(SiteRole.PRIMARY);
+  }
+
+  @Test
+  void aStandbyReportsAPrimaryThatNeitherArchivesNorSeesIt() throws IOException {
+    archive(10);
+    cluster.nowMs = CUT_MS;
+    runSeconds(20);
+    assertThat(status().health().problems()).isEmpty();
+    assertThat(status().health().warnings()).isEmpty();
+    runSeconds(20);
+    assertThat(status().health().isPrimaryMissing()).isTrue();
+    assertThat(status().health().isUnconfirmed()).isTrue();
+    new SiteRecord(SiteRecord.Kind.SEEN, 0, 7, 0).write(storage);
+    runSeconds(1);
+    assertThat(status().health().isUnconfirmed()).isFalse();
+  }
+
+  /** Runs one round per second with a working archiver, and returns the resulting role. */
+  private SiteRole runSeconds(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      cluster.sleep(1_000);
+      cluster.archivedUntilMs = cluster.nowMs;
+      controller.runRound();
+    }
+    return cluster.topology.site().role();
+  }
+
+  private void becomePrimary() throws IOException {
+    cluster.topology = cluster.topology.withSite(SiteState.INITIAL);
+    new OwnerFile(storage).add(cluster.sentinelIds());
+  }
+
+  private void receiveRequest() throws IOException {
+    new SiteRecord(SiteRecord.Kind.SWITCHOVER, 1, 8, cluster.nowMs).write(storage);
+  }
+
+  private void receiveReport() throws IOException {
+    storage.write(new StandbyReport(8, cluster.nowMs, 1_500).path(), new byte[0]);
+  }
+
+  @Test
+  void aPrimaryStepsDownOnlyForAStandbyThatRenewsItsRequest() throws IOException {
+    becomePrimary();
+    receiveReport();
+    receiveRequest();
+    assertThat(runSeconds(3)).isEqualTo(SiteRole.PRIMARY);
+    receiveRequest();
+    assertThat(runSeconds(5)).isEqualTo(SiteRole.DRAINING);
+    assertThat(runSeconds(10)).isEqualTo(SiteRole.PRIMARY);
+    receiveRequest();
+    runSeconds(5);
+    receiveRequest();
+    assertThat(runSeconds(1)).isEqualTo(SiteRole.HANDING_OVER);
+  }
+
+  @Test
+  void aStandbyOfThePreviousReleaseNeedNotRenewItsRequest() throws IOException {
+    becomePrimary();
+    receiveRequest();
+    assertThat(runSeconds(5)).isEqualTo(SiteRole.HANDING_OVER);
+  }
+
+  @Test
+  void aHandoverWaitsForACutWithTheLastUsersAndSettings() throws IOException {
+    archive(10);
+    becomePrimary();
+    cluster.topology = cluster.topology.withSite(new SiteState(SiteRole.HANDING_OVER, 0, 0, 8));
+    runSeconds(1);
+    assertThat(SiteRecords.read(storage).primary().term()).isZero();
+    runSeconds(1);
+    assertThat(SiteRecords.read(storage).primary().siteId()).isEqualTo(8);
+  }
+
+  @Test
+  void aPrimaryListsAndConfirmsItsStandbys() throws IOException {
+    becomePrimary();
+    receiveReport();
+    runSeconds(1);
+    assertThat(status().health().standbys())
+        .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000));
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8)).isTrue();
+  }
+
+  @Test
+  void aPromotionIsCompleteOnceTheMastersHaveLearnedOfIt() {
+    cluster.topology = cluster.topology.withSite(new SiteState(SiteRole.PRIMARY, 1, CUT_MS, 8));
+    isStorageDown = true;
+    cluster.isMasterDown = true;
+    runSeconds(1);
+    assertThat(status().hasReached(SiteRole.PRIMARY)).isFalse();
+    cluster.isMasterDown = false;
+    runSeconds(1);
+    assertThat(status().hasReached(SiteRole.PRIMARY)).isTrue();
+    assertThat(SiteStatus.parse("site_role:primary\nsite_term:1").hasReached(SiteRole.PRIMARY))
+        .as("release 0.6")
+        .isTrue();
   }
 }

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class DeadlineStorageTest {
@@ -48,5 +49,19 @@ class DeadlineStorageTest {
     assertThat(storage.read("file")).isEqualTo(content);
     storage.delete("file");
     assertThatThrownBy(() -> storage.read("file")).isInstanceOf(NoSuchFileException.class);
+  }
+
+  @Test
+  void eachPageOfAListingHasItsOwnTimeout() throws IOException {
+    BackupStorage paged =
+        new MapStorage()
+            .observedBy(
+                (_, _, _) -> {
+                  for (int page = 0; page < 250; page++) {
+                    LockSupport.parkNanos(10_000_000);
+                    DeadlineStorage.restartTimeout();
+                  }
+                });
+    assertThat(new DeadlineStorage(paged, 2_000, () -> true).list()).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.site;
 
+import io.vedette.backup.BackupInventory;
 import io.vedette.backup.OwnerFile;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.SimArchiveWriter;
@@ -35,7 +36,7 @@ final class SimArchiver {
     if (SiteRecords.read(site.storage()).primary().term() > term) {
       throw new IOException("another site was promoted");
     }
-    if (term == 0) {
+    if (!site.storage().list().contains(BackupInventory.OWNER)) {
       new OwnerFile(site.storage()).add(site.sentinelIds());
     }
     this.writer = new SimArchiveWriter(site.storage(), site.operator()::wallMs, term);

@@ -92,6 +92,12 @@ final class SimSite {
     isStorageDown = isDown;
   }
 
+  /** Restarts the jobs, as a change of {@code backup-destination} does. Pending requests end. */
+  void restartJobs() {
+    jobs.clear();
+    archiver = null;
+  }
+
   void setDelayMs(long newDelayMs) {
     delayMs = newDelayMs;
   }

@@ -93,10 +93,14 @@ final class SiteSimulation {
     workload.start(primary);
     for (int i = 0; i < ROLE_CHANGES; i++) {
       followUnderFaults();
-      if (scheduler.random().nextBoolean()) {
-        loseSite();
-      } else {
-        switchOver();
+      switch (scheduler.random().nextInt(6)) {
+        case 0, 1 -> loseSite();
+        case 2 -> loseSiteAndDestination();
+        case 3 -> {
+          refuseSmallerStandby();
+          switchOver();
+        }
+        default -> switchOver();
       }
     }
     followUnderFaults();
@@ -130,6 +134,59 @@ final class SiteSimulation {
       faults.startOutage(standby);
     }
     faults.schedule(standby, true);
+    promote(reportedMs);
+    rejoin();
+  }
+
+  /** The sites meet again in an empty destination. */
+  private void loseSiteAndDestination() {
+    awaitCaughtUp();
+    primary.log("loses power, and the destination is destroyed");
+    primary.cluster().processes().forEach(SimProcess::powerOff);
+    primary.setStorageDown(true);
+    standby.setStorageDown(true);
+    standby.storage().files().clear();
+    promote(standby.reportedCutMs());
+    primary.setStorageDown(false);
+    primary.restartJobs();
+    await("the new archive", () -> primary.archivedUntilMs() > 0);
+    standby.restartJobs();
+    rejoin();
+  }
+
+  private void refuseSmallerStandby() {
+    awaitCaughtUp();
+    setStandbyMemory("1");
+    SiteRequest request =
+        new SiteRequest(SiteRequest.Kind.SWITCHOVER, standby.cluster().topology().site().term());
+    await(
+        "the smaller standby to refuse",
+        () -> {
+          standby.request(request);
+          assertThat(primary.role()).isEqualTo(SiteRole.PRIMARY);
+          return standby.error().contains("maxmemory");
+        });
+    standby.restartJobs();
+    setStandbyMemory("0");
+  }
+
+  private void setStandbyMemory(String bytes) {
+    for (CopyLocation copy : standby.cluster().topology().copies()) {
+      await(
+          "maxmemory " + bytes,
+          () -> calls.call(copy.endpoint(), List.of("CONFIG", "SET", "maxmemory", bytes)).is("OK"));
+    }
+  }
+
+  private void awaitCaughtUp() {
+    awaitHealthy(primary, standby);
+    long nowMs = operator.wallMs();
+    await(
+        "the standby to catch up",
+        () -> standby.reportedCutMs() > nowMs && standby.role() == SiteRole.STANDBY);
+  }
+
+  private void promote(long reportedMs) {
     change(standby, SiteRequest.Kind.PROMOTE, SiteRole.PRIMARY);
     NavigableMap<Long, Map<String, List<String>>> before =
         new TreeMap<>(states.headMap(standby.cluster().topology().site().cutMs(), true));
@@ -141,6 +198,9 @@ final class SiteSimulation {
     assertThat(promoted).as("the promoted state").isEqualTo(before.lastEntry().getValue());
     workload.stop();
     exchangeRoles();
+  }
+
+  private void rejoin() {
     standby.setStorageDown(false);
     standby.cluster().startAll();
     await("the old primary to step down", () -> standby.role() == SiteRole.FENCED);

@@ -1,0 +1,92 @@
+package io.vedette.protocol.topology;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a {@link SiteStatus} that shows whether the sites can change their roles.
+ *
+ * @param restorableMs the time up to which a promotion keeps the writes; 0 if unknown
+ * @param writableTerm the last term in which all masters were seen in the primary's role
+ * @param obstacle why a standby cannot take over without harm; empty if it can
+ * @param isPrimaryMissing whether a standby finds that no site writes the archive
+ * @param isUnconfirmed whether the primary is late to confirm that it sees this standby's files
+ * @param standbys the standbys of a primary
+ */
+public record SiteHealth(
+    long restorableMs,
+    long writableTerm,
+    String obstacle,
+    boolean isPrimaryMissing,
+    boolean isUnconfirmed,
+    List<Standby> standbys) {
+  public static final SiteHealth UNKNOWN = ofPrimary(0, List.of());
+
+  /** A standby's lag in its last report, and the age of that report. */
+  public record Standby(String id, long lagMs, long reportAgeMs) {
+    public String summary() {
+      return String.format(
+          Locale.ROOT, "%s, lag %.1f s, reported %d s ago", id, lagMs / 1e3, reportAgeMs / 1000);
+    }
+  }
+
+  public static SiteHealth ofPrimary(long writableTerm, List<Standby> standbys) {
+    return new SiteHealth(0, writableTerm, "", false, false, standbys);
+  }
+
+  /** Reads INFO fields. Release 0.6 has none of its own, so the closest ones replace them. */
+  static SiteHealth parse(Map<String, String> fields) {
+    return new SiteHealth(
+        Long.parseLong(fields.getOrDefault("site_restorable_ms", fields.get("site_archive_ms"))),
+        Long.parseLong(fields.getOrDefault("site_writable_term", fields.get("site_term"))),
+        fields.getOrDefault("site_obstacle", ""),
+        "1".equals(fields.get("site_primary_missing")),
+        "1".equals(fields.get("site_unconfirmed")),
+        Stream.of(fields.getOrDefault("site_standbys", "").split(" "))
+            .filter(text -> !text.isEmpty())
+            .map(text -> text.split("/"))
+            .map(parts -> new Standby(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[2])))
+            .toList());
+  }
+
+  Map<String, Object> fields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("site_restorable_ms", restorableMs);
+    fields.put("site_writable_term", writableTerm);
+    fields.put("site_obstacle", obstacle);
+    fields.put("site_primary_missing", isPrimaryMissing ? 1 : 0);
+    fields.put("site_unconfirmed", isUnconfirmed ? 1 : 0);
+    fields.put(
+        "site_standbys",
+        standbys.stream()
+            .map(it -> it.id + "/" + it.lagMs + "/" + it.reportAgeMs)
+            .collect(Collectors.joining(" ")));
+    return fields;
+  }
+
+  /** Returns the reasons why the site is not ready. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    if (isPrimaryMissing) {
+      problems.add("no primary writes the archive; if it is lost, run 'vedette standby promote'");
+    }
+    if (!obstacle.isEmpty()) {
+      problems.add("this standby cannot take over: " + obstacle);
+    }
+    return problems;
+  }
+
+  /** Returns the findings that can be harmless. */
+  public List<String> warnings() {
+    return isUnconfirmed
+        ? List.of(
+            "the primary has not confirmed that it sees this standby's files, so a promotion may not"
+                + " fence it; both sites must use the same bucket (release 0.6 never confirms)")
+        : List.of();
+  }
+}
