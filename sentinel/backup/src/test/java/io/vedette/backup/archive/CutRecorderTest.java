@@ -38,19 +38,19 @@ class CutRecorderTest {
     }
   }
 
-  private final ArchivePace pace = new ArchivePace();
+  private ArchiveState resumed;
   private final ArchiveHealth health = new ArchiveHealth(_ -> {});
 
   /** Returns a recorder that takes over after a cut at one second. */
   private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
-    ArchiveState state =
-        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, pace);
+    resumed =
+        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, new ArchivePace());
     ArchivedShard shard = new ArchivedShard("a", "id", "0-1", false, 0, false);
-    ShardFollower follower = new ShardFollower("a", state);
+    ShardFollower follower = new ShardFollower("a", resumed);
     follower.resume(shard, 10);
-    state.followers.put("a", follower);
+    resumed.followers.put("a", follower);
     return new CutRecorder(
-        state,
+        resumed,
         Optional.of(new ArchivedCut(1_000, 1_000, 0, List.of(shard), List.of(10L), List.of(), "")));
   }
 
@@ -92,8 +92,11 @@ class CutRecorderTest {
                   }
                 });
     CutRecorder recorder = resumedRecorder(storage);
-    pace.set(ArchivePace.Demand.SWITCHOVER);
+    ShardFollower follower = resumed.followers.get("a");
+    resumed.pace.set(ArchivePace.Demand.SWITCHOVER);
     for (long nowMs = 2_000; nowMs < 2_900; nowMs += 50) {
+      // The recorder removes a follower that has no master.
+      resumed.followers.put("a", follower);
       recorder.add(cut(nowMs, "0-" + nowMs / 100));
       recorder.record(nowMs);
       assertThat(new ArchiveFiles(storage).lastCut().orElseThrow().timeMs())
