@@ -55,6 +55,9 @@ final class StandbySite {
 
   private volatile long unconfirmedSinceMs = NEVER;
 
+  /** Since when the destination lists this standby. Until then, an idle primary uploads rarely. */
+  private volatile long listedSinceMs = NEVER;
+
   /** The epochs in the last round, and since when a partial promotion has waited in them. */
   private List<Long> epochs = List.of();
 
@@ -89,7 +92,7 @@ final class StandbySite {
         follower.restorableMs(),
         0,
         TakeoverCheck.obstacle(follower.masters()).orElse(""),
-        newestMs > 0 && newestMs < silentBeforeMs,
+        Math.max(newestMs, listedSinceMs) < silentBeforeMs,
         unconfirmedSinceMs < silentBeforeMs,
         List.of());
   }
@@ -186,6 +189,9 @@ final class StandbySite {
             : primary;
     archiveMs = archive.newestCut(history).map(ArchivedCut::untilMs).orElse(0L);
     readMs = startMs;
+    if (records.has(SiteRecord.Kind.STANDBY, topology.databaseId())) {
+      listedSinceMs = Math.min(listedSinceMs, startMs);
+    }
     long untilMs =
         request
             .map(SiteRequest::untilMs)

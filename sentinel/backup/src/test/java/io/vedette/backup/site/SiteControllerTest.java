@@ -199,7 +199,6 @@ class SiteControllerTest {
   @Test
   void aStandbyReportsAPrimaryThatNeitherArchivesNorSeesIt() throws IOException {
     archive(10);
-    cluster.nowMs = CUT_MS;
     runSeconds(20);
     assertThat(status().health().problems()).isEmpty();
     assertThat(status().health().warnings()).isEmpty();
