@@ -43,6 +43,9 @@ final class CutRecorder {
   /** Some stores allow only one write per second to a key. */
   private static final long MIN_REWRITE_INTERVAL_MS = 1_000;
 
+  /** A write that takes this long may include an attempt that the S3 client has abandoned. */
+  static final Duration SLOW_WRITE = Duration.ofSeconds(2);
+
   /** Bounds the memory of the cuts that wait for a slow destination. */
   private static final int MAX_PENDING_POSITIONS = 2_048;
 
@@ -74,6 +77,9 @@ final class CutRecorder {
   private long writtenMs;
 
   private int writtenCuts;
+
+  /** Whether an abandoned write may still replace the log, which would erase any later cuts. */
+  private boolean mayBeReverted;
 
   /** The time of the first cut with the latest configuration. */
   private volatile long configuredMs;
@@ -301,15 +307,16 @@ final class CutRecorder {
     long delayMs = Math.min(storedUntilMs - last.timeMs(), maxDelayMs);
     boolean mayRewrite =
         !state.pace.isSwitchingOver() || nowMs - writtenMs >= MIN_REWRITE_INTERVAL_MS;
-    if (!isLogStored && !mayRewrite && writtenCuts > 0) {
-      // A switchover cannot wait, so it starts a new log. The first cut gives a log its name.
+    if (!isLogStored && (!mayRewrite || mayBeReverted) && writtenCuts > 0) {
+      // The new cuts go into a new log. The first cut gives a log its name.
       log.subList(0, Math.max(1, writtenCuts - 1)).clear();
+      mayBeReverted = false;
       writtenCuts = 0;
     }
     if (!isLogStored
         || mayRewrite && last.untilMs() > storedUntilMs && nowMs - storedUntilMs >= delayMs) {
       byte[] bytes = CutLog.encode(log);
-      state.files.writeLog(log.getFirst().timeMs(), bytes);
+      writeLog(bytes);
       isLogStored = true;
       storedUntilMs = last.untilMs();
       writtenMs = nowMs;
@@ -322,6 +329,15 @@ final class CutRecorder {
     }
     if (hasBases(last)) {
       state.health.onRestorable(last.untilMs(), hasOwnCut);
+    }
+  }
+
+  private void writeLog(byte[] bytes) throws IOException {
+    long startNs = System.nanoTime();
+    try {
+      state.files.writeLog(log.getFirst().timeMs(), bytes);
+    } finally {
+      mayBeReverted |= System.nanoTime() - startNs >= SLOW_WRITE.toNanos();
     }
   }
 

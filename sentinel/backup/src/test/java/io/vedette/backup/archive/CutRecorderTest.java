@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class CutRecorderTest {
@@ -103,5 +104,31 @@ class CutRecorderTest {
           .isEqualTo(nowMs / 100 * 100);
     }
     assertThat(written).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void anAbandonedWriteThatArrivesLateErasesNoCut() throws Exception {
+    MapStorage storage = new MapStorage();
+    MapStorage.Observer stallsFirstWrite =
+        (operation, _, _) -> {
+          long untilNs = System.nanoTime() + CutRecorder.SLOW_WRITE.toNanos();
+          while (operation.equals("put")
+              && storage.files.isEmpty()
+              && untilNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(untilNs - System.nanoTime());
+          }
+        };
+    CutRecorder recorder = resumedRecorder(storage.observedBy(stallsFirstWrite));
+    ShardFollower follower = resumed.followers.get("a");
+    recorder.add(cut(2_000, "0-2"));
+    recorder.record(2_000);
+    Map<String, byte[]> abandoned = Map.copyOf(storage.files);
+    resumed.followers.put("a", follower);
+    recorder.add(cut(5_000, "0-3"));
+    recorder.record(5_000);
+
+    storage.files.putAll(abandoned);
+
+    assertThat(new ArchiveFiles(storage).lastCut().orElseThrow().timeMs()).isEqualTo(5_000);
   }
 }
