@@ -27,7 +27,7 @@ public enum SiteRole implements ProtocolState<SiteRole> {
   HANDING_OVER("is switching over to its standby."),
   FENCED("was replaced as the primary; use the promoted site, and run 'vedette standby rejoin'."),
   SYNCING("is a standby that is loading the archive."),
-  STANDBY("is a standby: it accepts no writes ."),
+  STANDBY("is a standby: it accepts no writes."),
   PROMOTING("is a standby that is being promoted.");
 
   private final Refusal writeRefusal;

@@ -119,6 +119,10 @@ public final class TransactionParticipant {
   /** Handles a coordinator's message. It is the one place that decides what a state accepts. */
   public void on(String coordinator, PeerMessage message) {
     String id = message.id();
+    if (context.isStandbyMaster() && stateOf(id) == State.ACTIVE && context.locks.get(id) == null) {
+      // A snapshot from the archive has replaced the locks.
+      abandon(id);
+    }
     State state = stateOf(id);
     Transaction transaction = transactions.get(id);
     if (transaction != null) {
