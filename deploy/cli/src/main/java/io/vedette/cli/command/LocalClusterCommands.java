@@ -238,7 +238,9 @@ public final class LocalClusterCommands {
         try {
           ClusterView view = cluster.survey().viewWithHttpPorts();
           SiteStatus site = StatusReport.site(view);
-          boolean isReady = StatusReport.missing(view, site).isEmpty();
+          // Rolling restarts wait for this cluster, and must not depend on the other site.
+          boolean isReady =
+              (waitSeconds > 0 ? view.missing() : StatusReport.missing(view, site)).isEmpty();
           if (isReady || System.nanoTime() - deadlineNs >= 0) {
             System.out.println(
                 json

@@ -118,9 +118,10 @@ final class ArchiveFollower {
     ArchiveTail.Plan plan = plan(before, primary, untilMs);
     if (untilMs == SiteRequest.LATEST) {
       restorableMs = plan.cut().untilMs();
-    } else if (Math.abs(cluster.nowMs() - lookaheadMs) >= LOOKAHEAD_INTERVAL_MS) {
-      restorableMs = plan(before, primary, SiteRequest.LATEST).cut().untilMs();
+    } else if (limitMs == SiteRequest.LATEST
+        && Math.abs(cluster.nowMs() - lookaheadMs) >= LOOKAHEAD_INTERVAL_MS) {
       lookaheadMs = cluster.nowMs();
+      restorableMs = plan(before, primary, SiteRequest.LATEST).cut().untilMs();
     }
     if (plan.cut().timeMs() > limitMs) {
       throw new IOException("the next restorable cut is later than --until");

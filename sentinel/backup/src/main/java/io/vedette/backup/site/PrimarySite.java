@@ -50,12 +50,16 @@ final class PrimarySite {
     SiteState site = topology.site();
     SiteRecord primary = records.primary();
     if (records.isShared() && !destination.isMember(records)) {
+      onDestinationFailed(topology);
       return false;
     }
     if (primary.replaces(topology)) {
       boolean isPlanned = site.role() == SiteRole.HANDING_OVER && primary.siteId() == site.peerId();
       SiteRole next = isPlanned ? SiteRole.STANDBY : SiteRole.FENCED;
-      cluster.request(SiteChange.of(topology, site.in(next, primary.term(), primary.timeMs())));
+      cluster.request(
+          SiteChange.of(
+              topology,
+              site.in(next).following(primary.siteId(), primary.term(), primary.timeMs())));
       return true;
     }
     if (records.isShared()) {
@@ -89,7 +93,8 @@ final class PrimarySite {
    */
   private void claim(SiteState site, SiteRecords records) throws IOException {
     boolean isNeeded = site.term() > 0 || cluster.archivedUntilMs() > 0;
-    if (isNeeded && site.term() > claimedTerm && destination.isMember(records)) {
+    boolean isMissing = site.term() > claimedTerm || records.primary().term() < site.term();
+    if (isNeeded && isMissing && destination.isMember(records)) {
       destination.claim(site.term(), site.cutMs(), records.primary());
       if (site.peerId() != Topology.NO_ID) {
         destination.mark(SiteRecord.Kind.STANDBY, site.peerId(), records);

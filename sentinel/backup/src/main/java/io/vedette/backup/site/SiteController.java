@@ -133,6 +133,8 @@ public final class SiteController {
     Topology topology = cluster.topology();
     return topology.site().role() == SiteRole.DRAINING
         || isAwaitingMasters(topology.site())
+            && pending != null
+            && cluster.nowMs() < pending.untilMs
         || pendingRequest(topology).filter(SiteRequest::isForced).isPresent();
   }
 
@@ -176,7 +178,14 @@ public final class SiteController {
       return request.isPresent();
     }
     awaitMasters(topology);
-    return primary.step(topology, readAsPrimary(topology));
+    try {
+      return primary.step(topology, readAsPrimary(topology));
+    } catch (ShardUnavailableException e) {
+      throw e;
+    } catch (IOException e) {
+      primary.onDestinationFailed(topology);
+      throw e;
+    }
   }
 
   private boolean isAwaitingMasters(SiteState site) {
@@ -200,15 +209,10 @@ public final class SiteController {
     if (cluster.nowMs() < unusedUntilMs && unusedUntilMs <= cluster.nowMs() + IDLE_LISTING_MS) {
       return records;
     }
-    try {
-      records = destination.read();
-      unusedUntilMs =
-          records.isShared() || topology.site().term() > 0 ? 0 : cluster.nowMs() + IDLE_LISTING_MS;
-      return records;
-    } catch (IOException e) {
-      primary.onDestinationFailed(topology);
-      throw e;
-    }
+    records = destination.read();
+    unusedUntilMs =
+        records.isShared() || topology.site().term() > 0 ? 0 : cluster.nowMs() + IDLE_LISTING_MS;
+    return records;
   }
 
   /**

@@ -47,6 +47,10 @@ final class StandbySite {
   private final ArchiveFollower follower;
   private final Consumer<String> log;
   private volatile long archiveMs;
+
+  /** When that time last changed, by this site's clock, which may differ from the primary's. */
+  private volatile long advancedMs;
+
   private long failingSinceMs = NEVER;
   private int catchUpRounds;
 
@@ -86,13 +90,13 @@ final class StandbySite {
 
   /** Thread-safe. */
   SiteHealth health(long archiveIntervalMs) {
-    long newestMs = Math.max(archiveMs, follower.restorableMs());
+
     long silentBeforeMs = readMs - MAX_PRIMARY_SILENCE_MS - archiveIntervalMs;
     return new SiteHealth(
         follower.restorableMs(),
         0,
         TakeoverCheck.obstacle(follower.masters()).orElse(""),
-        Math.max(newestMs, listedSinceMs) < silentBeforeMs,
+        Math.max(advancedMs, listedSinceMs) < silentBeforeMs,
         unconfirmedSinceMs < silentBeforeMs,
         List.of());
   }
@@ -187,7 +191,9 @@ final class StandbySite {
         isNamed
             ? new SiteRecord(SiteRecord.Kind.PRIMARY, site.term(), Topology.NO_ID, site.cutMs())
             : primary;
-    archiveMs = archive.newestCut(history).map(ArchivedCut::untilMs).orElse(0L);
+    long newestMs = archive.newestCut(history).map(ArchivedCut::untilMs).orElse(0L);
+    advancedMs = newestMs == archiveMs ? advancedMs : startMs;
+    archiveMs = newestMs;
     readMs = startMs;
     if (records.has(SiteRecord.Kind.STANDBY, topology.databaseId())) {
       listedSinceMs = Math.min(listedSinceMs, startMs);
@@ -222,7 +228,10 @@ final class StandbySite {
     unconfirmedSinceMs = isConfirmed ? NEVER : Math.min(unconfirmedSinceMs, cluster.nowMs());
     catchUpRounds =
         wantsSwitchover && follower.appliedUntilMs() >= archiveMs ? catchUpRounds + 1 : 0;
-    if (catchUpRounds >= (cluster.nowMs() - startMs < MAX_CATCH_UP_MS ? 1 : MAX_CATCH_UP_ROUNDS)) {
+    boolean isRequested = wantsSwitchover && !ownRequests(topology, records).isEmpty();
+    if (isRequested
+        || catchUpRounds
+            >= (cluster.nowMs() - startMs < MAX_CATCH_UP_MS ? 1 : MAX_CATCH_UP_ROUNDS)) {
       requestSwitchover(topology, records);
     }
     return wantsSwitchover;

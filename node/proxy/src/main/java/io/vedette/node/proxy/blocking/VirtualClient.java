@@ -58,7 +58,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   /** Whether the client's connection is closed. */
   public final boolean isClientGone() {
-    return session.info().isGone();
+    return session.info().isGone() || isMarkedBlocked && session.socket.hasClientClosed();
   }
 
   @Override

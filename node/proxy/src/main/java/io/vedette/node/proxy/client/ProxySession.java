@@ -30,7 +30,7 @@ import io.vedette.store.command.ReplyMode;
 public final class ProxySession implements SessionReads.Client {
 
   private final ProxyCore core;
-  final ClientOutput socket;
+  public final ClientOutput socket;
   private final ProxyClientInfo info;
 
   private final ReplyOrder replies;
