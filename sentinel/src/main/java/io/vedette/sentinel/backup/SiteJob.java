@@ -35,7 +35,10 @@ import org.slf4j.LoggerFactory;
 final class SiteJob implements SiteCluster {
   private static final Logger LOG = LoggerFactory.getLogger("Site");
   private static final int CONNECT_TIMEOUT_MS = 2_000;
-  private static final int URGENT_TIMEOUT_MS = 2_000;
+
+  /** Leaves time for the retry of an S3 request that has stalled for 2 s. */
+  private static final int URGENT_TIMEOUT_MS = 3_000;
+
   private static final int MAX_PARALLEL_CALLS = 64;
 
   private final BackupSource source;

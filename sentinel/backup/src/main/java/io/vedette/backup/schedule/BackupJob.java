@@ -170,7 +170,8 @@ public final class BackupJob {
   private void requirePrimary(SiteRecord primary) throws BackupException {
     if (database.isReplacedBy(primary)) {
       throw new BackupException(
-          storage + " belongs to a site that was promoted; choose another backup-destination");
+          storage
+              + " belongs to a site that was promoted; run 'vedette standby rejoin', or choose another backup-destination");
     }
   }
 

@@ -53,7 +53,7 @@ public final class S3Storage implements BackupStorage {
     Matcher parts = LOCATION.matcher(location);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "an S3 location must have the form s3://BUCKET/PREFIX; the endpoint and the"
+          "an S3 location must have the form s3://BUCKET/PREFIX with a valid bucket name; the endpoint and the"
               + " credentials belong in the AWS_* environment variables");
     }
     S3Bucket bucket =
