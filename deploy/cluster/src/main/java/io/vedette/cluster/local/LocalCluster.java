@@ -287,7 +287,7 @@ public final class LocalCluster {
       progress.accept(
           String.format(
               Locale.ROOT,
-              "started %d sentinels, %d nodes and a proxy; logs in %s",
+              "starting %d sentinels, %d nodes and a proxy; logs in %s",
               options.sentinels(),
               options.nodes(),
               dir.resolve("log")));

@@ -1,10 +1,13 @@
 package io.vedette.cluster.local;
 
+import static java.util.function.Predicate.not;
+
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
 import io.vedette.cluster.view.ClusterView;
@@ -12,7 +15,11 @@ import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.SentinelGroupClient;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRole;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,6 +39,7 @@ final class ReadinessCheck {
   private final Consumer<String> progress;
   private final long startMs = Timeout.nowMs();
   private final ProgressDetector progressDetector = new ProgressDetector(startMs);
+  private final List<ClusterMember> starting = new ArrayList<>();
   private long observedMs = startMs;
   private long reportedMs = startMs;
   private String reported = "";
@@ -40,6 +48,7 @@ final class ReadinessCheck {
     this.dir = dir;
     this.state = state;
     this.progress = progress;
+    state.processes().forEach(one -> starting.add(one.member()));
   }
 
   /** Returns when the cluster is ready. Fails if a process has exited, or at the timeout. */
@@ -74,6 +83,7 @@ final class ReadinessCheck {
   private void await(Timeout timeout, Consumer<ClusterView> repair) {
     while (true) {
       state.processes().forEach(this::requireAlive);
+      starting.removeIf(ReadinessCheck::isListening);
       ClusterView view = ClusterView.look(state.inventory());
       repair.accept(view);
       List<String> missing = view.missing().stream().filter(ReadinessCheck::isAwaited).toList();
@@ -88,9 +98,29 @@ final class ReadinessCheck {
             "not ready after %d s, with no progress for %d s:\n  %s%s",
             (nowMs - startMs) / 1000, quietMs / 1000, String.join("\n  ", missing), endOfAllLogs());
       }
-      report(missing.getFirst(), nowMs);
+      report(starting.isEmpty() ? missing.getFirst() : describeStartup(), nowMs);
       PollSleep.ms(POLL_MS);
     }
+  }
+
+  /** A node has no client port until the sentinels have given it a shard copy. */
+  private static boolean isListening(ClusterMember member) {
+    int nodePort = member.httpPort() == 0 ? member.controlPort() : member.httpPort();
+    int port = member.role() == ProcessRole.NODE ? nodePort : member.port();
+    try (Socket probe = new Socket()) {
+      probe.connect(new InetSocketAddress(member.address().host(), port), POLL_MS);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private String describeStartup() {
+    List<ClusterMember> started =
+        state.processes().stream().map(Running::member).filter(not(starting::contains)).toList();
+    return (started.isEmpty() ? "" : "started " + ClusterMember.names(started) + "; ")
+        + "starting "
+        + ClusterMember.names(starting);
   }
 
   /** A fenced site, or one without its archive, must keep running so that it can be repaired. */

@@ -63,7 +63,7 @@ final class RollingRestart {
   }
 
   private static String untouched(List<ClusterMember> left) {
-    return "not restarted: " + String.join(", ", left.stream().map(ClusterMember::name).toList());
+    return "not restarted: " + ClusterMember.names(left);
   }
 
   /** Prefers the node with the fewest masters, so that few masters move twice. */

@@ -3,6 +3,7 @@ package io.vedette.cluster.process;
 import io.vedette.client.Address;
 import io.vedette.cluster.ProcessRole;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * One process in a cluster's layout.
@@ -14,6 +15,11 @@ import java.nio.file.Path;
  */
 public record ClusterMember(
     ProcessRole role, String name, int port, int controlPort, int httpPort) {
+
+  /** Lists the names of the processes for a message. */
+  public static String names(List<ClusterMember> members) {
+    return String.join(", ", members.stream().map(ClusterMember::name).toList());
+  }
 
   /** Returns the RESP address. */
   public Address address() {
