@@ -361,10 +361,12 @@ final class SentinelSubcommands {
 
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
     Map<Endpoint, Long> silent = control.silentPeers();
+    List<String> warnings = control.backupConfig().warnings();
     long nowMs = context.clockMs().getAsLong();
     view(
         session,
         (views, out) ->
-            new TopologyReply(silent, context.identity().control(), nowMs, out).write(views));
+            new TopologyReply(silent, context.identity().control(), warnings, nowMs, out)
+                .write(views));
   }
 }

@@ -58,6 +58,7 @@ import java.util.Optional;
 final class TopologyReply {
   private final Map<Endpoint, Long> silentPeers;
   private final Endpoint self;
+  private final List<String> ownWarnings;
   private final long nowMs;
   private final ReplyBuffer out;
 
@@ -65,7 +66,13 @@ final class TopologyReply {
    * @param silentPeers control addresses that do not answer, and for how long
    * @param nowMs the sentinel's monotonic clock
    */
-  TopologyReply(Map<Endpoint, Long> silentPeers, Endpoint self, long nowMs, ReplyBuffer out) {
+  TopologyReply(
+      Map<Endpoint, Long> silentPeers,
+      Endpoint self,
+      List<String> ownWarnings,
+      long nowMs,
+      ReplyBuffer out) {
+    this.ownWarnings = ownWarnings;
     this.self = self;
     this.silentPeers = silentPeers;
     this.nowMs = nowMs;
@@ -203,7 +210,7 @@ final class TopologyReply {
 
   private void process(ProcessView process) {
     Notices notices =
-        process.control().equals(self) ? Notices.ofProcess(List.of()) : process.notices();
+        process.control().equals(self) ? Notices.ofProcess(ownWarnings) : process.notices();
     out.map(15);
     field("role", process.role().name().toLowerCase(Locale.ROOT));
     field("name", process.name());

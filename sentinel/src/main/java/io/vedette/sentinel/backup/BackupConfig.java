@@ -12,6 +12,7 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -77,6 +78,20 @@ public final class BackupConfig {
       }
     }
     return OK;
+  }
+
+  /** Returns warnings about probable mistakes, as phrases that follow the sentinel's name. */
+  public List<String> warnings() {
+    // The directive's type adds a unit to every retention of an hour or more.
+    String retention = value(BackupSettings.RETENTION.name(), "");
+    return retention.matches("[0-9]+")
+        ? List.of(
+            String.format(
+                Locale.ROOT,
+                "keeps backups for only %1$s SECONDS, because backup-retention %1$s has no unit;"
+                    + " set %1$sd for days, or %1$ss to confirm seconds",
+                retention))
+        : List.of();
   }
 
   /** Returns the destination without validating it; empty if backups are off. */

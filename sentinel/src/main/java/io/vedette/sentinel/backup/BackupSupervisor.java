@@ -97,6 +97,9 @@ public final class BackupSupervisor {
   /** Null unless this sentinel runs the jobs of a primary site. */
   private volatile BackupJob job;
 
+  /** Confined to the thread that reports changes of the settings. */
+  private List<String> loggedWarnings = List.of();
+
   private long jobTerm;
 
   private long unopposedRounds;
@@ -140,11 +143,20 @@ public final class BackupSupervisor {
     wire.settings()
         .subscribe(
             _ -> {
+              logNewWarnings();
               if (thread.getState() == Thread.State.NEW && !settings.destination().isEmpty()) {
                 thread.start();
               }
               LockSupport.unpark(thread);
             });
+  }
+
+  private void logNewWarnings() {
+    List<String> warnings = settings.warnings();
+    if (!warnings.equals(loggedWarnings)) {
+      warnings.forEach(warning -> LOG.warn("WARNING: {} {}", config.name(), warning));
+      loggedWarnings = warnings;
+    }
   }
 
   private void answer(String subject, Function<String, String> answer) {

@@ -45,6 +45,15 @@ class BackupConfigTest {
     assertThat(config.get(List.of("backup-*"))).containsOnlyKeys(BackupQueries.SETTINGS);
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, 7, 1", "120, 120, 1", "3599, 3599, 1", "3600, 3600, 0", "7s, 7, 0", "2m, 120, 0"})
+  void aShortRetentionWithoutAUnitMeansSecondsAndWarns(String value, long seconds, int warnings)
+      throws Exception {
+    assertThat(config.set(List.of("backup-retention", value))).isEqualTo("OK");
+    assertThat(config.current().retention()).isEqualTo(Duration.ofSeconds(seconds));
+    assertThat(config.warnings()).hasSize(warnings);
+  }
+
   @Test
   void aSharedDirectoryThatIsUnmountedIsNotCreatedAgain(@TempDir Path parent) throws IOException {
     Path share = parent.resolve("share");

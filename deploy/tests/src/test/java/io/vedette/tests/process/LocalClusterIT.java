@@ -142,6 +142,19 @@ class LocalClusterIT {
   }
 
   @Test
+  void theLogAndStatusWarnOfAShortRetentionWithoutAUnit() throws IOException {
+    String warning = "sentinel-1 keeps backups for only 7 SECONDS";
+    try (RespClient client = cluster.connect()) {
+      client.require("CONFIG", "SET", "backup-retention", "7");
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> Files.readString(logOf("sentinel-1")).contains(warning));
+      assertThat(vedette("status").text()).contains("warning: " + warning);
+      client.require("CONFIG", "SET", "backup-retention", "7d");
+    }
+  }
+
+  @Test
   void cliCommandsNeedOnlyASentinelAddress() {
     String sentinel = cluster.sentinels().getLast().toString();
     Path elsewhere = TestDirectory.of("local-cluster-elsewhere");

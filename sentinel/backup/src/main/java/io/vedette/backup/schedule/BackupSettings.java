@@ -30,8 +30,9 @@ public record BackupSettings(
       Directive.text("backup-destination", "").unless(BackupSettings::destinationError);
   public static final Directive<Duration> INTERVAL =
       Directive.of("backup-interval", new DurationType(false), Duration.ofDays(1));
-  public static final Directive<Duration> RETENTION =
-      Directive.of("backup-retention", new DurationType(false), Duration.ofDays(7));
+  public static final Directive<RetentionPeriod> RETENTION =
+      Directive.of(
+          "backup-retention", new RetentionType(), new RetentionPeriod(Duration.ofDays(7), false));
   public static final Directive<Duration> RETENTION_GRACE =
       Directive.of("backup-retention-grace", new DurationType(false), Duration.ofDays(1));
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
@@ -62,7 +63,7 @@ public record BackupSettings(
     return new BackupSettings(
         config.get(DESTINATION),
         config.get(INTERVAL),
-        config.get(RETENTION),
+        config.get(RETENTION).length(),
         config.get(RETENTION_GRACE),
         config.get(ARCHIVE),
         config.get(ARCHIVE_INTERVAL));
@@ -91,6 +92,32 @@ public record BackupSettings(
       return null;
     } catch (IllegalArgumentException e) {
       return e.getMessage();
+    }
+  }
+
+  /**
+   * The value of {@code backup-retention}.
+   *
+   * @param isUnitMissing whether it has no unit and is under an hour, which is probably a mistake
+   */
+  public record RetentionPeriod(Duration length, boolean isUnitMissing) {}
+
+  /** Does not add a missing unit, so that every sentinel that receives the value can warn. */
+  private record RetentionType() implements DirectiveType<RetentionPeriod> {
+    @Override
+    public RetentionPeriod parse(List<String> arguments, RetentionPeriod current)
+        throws InvalidValueException {
+      Duration length = new DurationType(false).parse(arguments, Duration.ZERO);
+      return new RetentionPeriod(
+          length, length.toHours() == 0 && arguments.getFirst().matches("[0-9]+"));
+    }
+
+    @Override
+    public List<String> format(RetentionPeriod value) {
+      return List.of(
+          value.isUnitMissing()
+              ? Long.toString(value.length().toSeconds())
+              : BackupSettings.format(value.length()));
     }
   }
 
