@@ -231,6 +231,23 @@ class RemoteCallsTest {
   }
 
   @Test
+  void waitKeepsItsTimeoutAndCountsNoCopyUntilACommitIsApplied() {
+    rig.call(client, "MSET b 0 c 0", "DEL b c");
+    rig.awaitRest();
+    client.send(eval("call('set','b',1) call('set','c',1)"));
+    rig.runUntil(() -> rig.shards.get(1).keyspace.locks().hasPreparedLock());
+    rig.deaf.add(1);
+    assertThat(replyOf(client)).isEqualTo("$-1");
+
+    long startMs = rig.proxies.getFirst().core.nowMs();
+    assertThat(rig.call(client, "WAIT 1 20", "WAITAOF 0 1 20", "WAIT 1 20"))
+        .isEqualTo(":0|*2|:0|:0|:0");
+    assertThat(rig.proxies.getFirst().core.nowMs() - startMs).isBetween(60L, 75L);
+    rig.deaf.clear();
+    assertThat(rig.call(client, "WAIT 1 5000", "GET c")).isEqualTo(":1|$1|1");
+  }
+
+  @Test
   void sortDoesNotSeeAPredictedWrite() {
     fill(2, "for i=1,2000 do redis.call('rpush','a',i) redis.call('set','{a}'..i,i) end");
     String script =

@@ -72,12 +72,12 @@ public final class CrossShardState {
     unappliedShards.add(shard);
   }
 
-  /**
-   * Returns and clears the shards recorded by {@link #addUnapplied}. At least one must be recorded.
-   */
-  public Set<String> takeUnapplied() {
-    Set<String> shards = unappliedShards;
+  /** Returns the shards recorded by {@link #addUnapplied}. At least one must be recorded. */
+  public Set<String> unapplied() {
+    return unappliedShards;
+  }
+
+  public void clearUnapplied() {
     unappliedShards = null;
-    return shards;
   }
 }

@@ -6,8 +6,10 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.replica.ShardReads;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -22,6 +24,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keyspace.table.ClusterCursor;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +38,10 @@ public final class Scatter {
   /** Commands on the whole keyspace, which are repeated if slots move while they run. */
   private static final Set<String> ALL_KEYS_COMMANDS =
       Set.of("keys", "dbsize", "randomkey", "flushall", "flushdb");
+
+  /** The reply of a WAITAOF that no copy is known to have confirmed. */
+  private static final byte[] NONE_DURABLE =
+      "*2\r\n:0\r\n:0\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ProxyCore core;
 
@@ -327,19 +334,25 @@ public final class Scatter {
     add(session, gather.part(0, Kind.READ, session.db()), shard, request);
   }
 
-  /**
-   * Pauses a client until the shards have applied its cross-shard writes. A shard answers DBSIZE
-   * only when none of its transactions is prepared.
-   */
+  /** Pauses a client until the shards have applied its cross-shard writes. */
   public void awaitAppliedCommits(ProxySession session) {
     session.crossShard.requireAppliedCommits();
-    Set<String> names = session.crossShard.takeUnapplied();
+    PendingCommand place = session.begin(Kind.READ, 0);
+    place.muted = true;
+    probeUnapplied(session, place);
+    session.crossShard.clearUnapplied();
+  }
+
+  /**
+   * Answers {@code place} when the shards have applied the client's cross-shard writes. A shard
+   * answers DBSIZE only when none of its transactions is prepared.
+   */
+  private void probeUnapplied(ProxySession session, PendingCommand place) {
+    Set<String> names = session.crossShard.unapplied();
     List<ShardState> shards =
         names.stream().flatMap(name -> core.shardNamed(name).stream()).toList();
     List<ShardState> asked = shards.isEmpty() ? List.of(core.shard(0)) : shards;
     byte[] request = CommandText.of("DBSIZE");
-    PendingCommand place = session.begin(Kind.READ, request.length);
-    place.muted = true;
     Gather gather = new Gathers.Any(core, place, asked.size());
     for (int i = 0; i < asked.size(); i++) {
       ShardState shard = asked.get(i);
@@ -348,7 +361,7 @@ public final class Scatter {
           (index, reply, from, to) -> {
             if (reply[from] == '-') {
               // WAIT must not count replicas for a write that the shard may not have.
-              session.written().inherit(shard, true);
+              gather.client().written().inherit(shard, true);
             }
             gather.onPart(index, reply, from, to);
           };
@@ -377,8 +390,58 @@ public final class Scatter {
     long replicas = Math.min(number[number.length - 2], Integer.MAX_VALUE);
     number[number.length - 2] = replicas;
     PendingCommand place = session.begin(Kind.READ, 0);
-    await(session, place, durable, number, core.nowMs());
+    if (session.crossShard.hasUnapplied()) {
+      awaitAfterCommits(session, place, durable, number);
+    } else {
+      await(session, place, durable, number, core.nowMs());
+    }
     session.pauseUntilAnswered();
+  }
+
+  /**
+   * Sends the wait once the shards have applied the client's cross-shard writes. After a timeout or
+   * an error, it counts no copies, and the client's next wait checks the shards again.
+   */
+  private void awaitAfterCommits(
+      ProxySession session, PendingCommand place, boolean durable, long[] number) {
+    long sinceMs = core.nowMs();
+    long limitMs = number[number.length - 1];
+    boolean[] hasGivenUp = {false};
+    Runnable giveUp =
+        () -> {
+          hasGivenUp[0] = true;
+          core.answer(place, durable ? NONE_DURABLE : UpstreamWaits.NONE);
+        };
+    Runnable cancelTimer = limitMs == 0 ? () -> {} : core.after(limitMs, giveUp);
+    // The probe can outlast the wait, and the client's next commands must not queue behind it.
+    PendingCommand probe =
+        core.pool()
+            .take(new InternalRequester(session.protocol(), new UnconfirmedWrites()), Kind.READ);
+    probe.gather =
+        (_, reply, from, _) -> {
+          if (reply[from] != '-') {
+            session.crossShard.clearUnapplied();
+          }
+          if (hasGivenUp[0]) {
+            return;
+          }
+          cancelTimer.run();
+          if (session.crossShard.hasUnapplied()) {
+            giveUp.run();
+          } else {
+            awaitRemaining(session, place, durable, number, sinceMs);
+          }
+        };
+    probeUnapplied(session, probe);
+  }
+
+  /** Sends the wait with the part of its timeout that is left. */
+  private void awaitRemaining(
+      ProxySession session, PendingCommand place, boolean durable, long[] number, long sinceMs) {
+    long[] rest = number.clone();
+    long limitMs = number[number.length - 1];
+    rest[number.length - 1] = limitMs == 0 ? 0 : Math.max(1, limitMs - (core.nowMs() - sinceMs));
+    await(session, place, durable, rest, core.nowMs());
   }
 
   /**
@@ -403,14 +466,7 @@ public final class Scatter {
         durable
             ? new Gathers.LeastDurable(core, place, number[0], replicas, shards)
             : new Gathers.Least(core, place, replicas, shards);
-    gather.setRestartAction(
-        () -> {
-          long[] rest = number.clone();
-          long limitMs = number[number.length - 1];
-          long leftMs = Math.max(1, limitMs - (core.nowMs() - sinceMs));
-          rest[number.length - 1] = limitMs == 0 ? 0 : leftMs;
-          await(session, place, durable, rest, core.nowMs());
-        });
+    gather.setRestartAction(() -> awaitRemaining(session, place, durable, number, sinceMs));
     for (int i = 0; i < shards.length; i++) {
       PendingCommand part = gather.part(i, Kind.WAIT, session.db());
       if (session.written().hasLost(shards[i]) && !shards[i].isHandingOver()) {

@@ -245,7 +245,11 @@ public final class CommandRouter implements CommandDispatch {
     if (session.order.awaitsScript() && !rules.mayFollowScript(session, batch, command, spec)) {
       return false;
     }
-    if (session.crossShard.hasUnapplied() && (route == Route.WAIT || session.reads() != null)) {
+    if (session.crossShard.hasUnapplied() && route == Route.WAIT) {
+      // This wait is sent later, when it could overtake a write that waits for a lock.
+      return !session.hasUnanswered();
+    }
+    if (session.crossShard.hasUnapplied() && session.reads() != null) {
       scatter.awaitAppliedCommits(session);
       return false;
     }
