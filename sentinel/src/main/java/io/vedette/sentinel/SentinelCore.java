@@ -283,11 +283,7 @@ public final class SentinelCore {
    * @return empty if the request is accepted
    */
   public Optional<Refusal> requestReshard(int shards, long nowMs) {
-    Optional<Refusal> refusal = reconciler.resharding().refusal(ledger.committed(), shards, nowMs);
-    if (refusal.isEmpty()) {
-      reconciler.reshardRequests().request(shards, nowMs);
-    }
-    return refusal;
+    return reconciler.reshardRequests().request(ledger.committed(), shards, false, nowMs);
   }
 
   /**

@@ -26,6 +26,7 @@ public record SentinelGroup(
   public static final String REDIS_VERSION = "redis-version";
 
   private static final String FEATURE_LEVEL = "feature-level";
+  private static final String REBALANCING_HELD = "rebalancing-held";
   private static final String UPGRADE_HELD = "upgrade-held";
   private static final String UPGRADE_HOLDS = "upgrade-holds";
 
@@ -105,6 +106,17 @@ public record SentinelGroup(
       return withSetting(UPGRADE_HELD, 1).withSetting(UPGRADE_HOLDS, upgradeHolds() + 1);
     }
     return isUpgradeHeld() ? withSetting(UPGRADE_HELD, 0) : this;
+  }
+
+  /** Returns whether automatic slot rebalancing stays off, because only drills have resharded. */
+  public boolean isRebalancingHeld() {
+    return settings.getOrDefault(REBALANCING_HELD, 0) != 0;
+  }
+
+  public SentinelGroup withRebalancingHeld(boolean isHeld) {
+    return isNone() || isHeld == isRebalancingHeld()
+        ? this
+        : withSetting(REBALANCING_HELD, isHeld ? 1 : 0);
   }
 
   public SentinelGroup withSetting(String name, int value) {

@@ -89,6 +89,11 @@ public record Topology(
     return handovers > 0;
   }
 
+  /** Returns whether an operator's reshard has turned on automatic slot rebalancing. */
+  public boolean allowsRebalancing() {
+    return hasMoved() && !sentinels.isRebalancingHeld();
+  }
+
   public FeatureLevel featureLevel() {
     return sentinels.featureLevel();
   }

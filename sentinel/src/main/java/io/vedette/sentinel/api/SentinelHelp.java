@@ -41,9 +41,10 @@ final class SentinelHelp {
         "REPLICAS <master-name>",
         "    Show a list of replicas for this master and their state. Given the database"
             + " name, show the other proxies.",
-        "RESHARD <shards> | BALANCE | CANCEL",
+        "RESHARD <shards> [DRILL] | BALANCE | CANCEL",
         "    Change the number of shards, rebalance data and load across the current"
-            + " shards (BALANCE), or cancel the slot migrations in progress (CANCEL).",
+            + " shards (BALANCE), or cancel the slot migrations in progress (CANCEL)."
+            + " With DRILL, the change does not turn on automatic rebalancing.",
         "RESET <pattern>",
         "    Reconnect to the copies of the shards whose names match <pattern>.",
         "SENTINELS <master-name>",

@@ -147,6 +147,11 @@ final class SentinelSubcommands {
   }
 
   private void reshard(SentinelSession session, String[] args, ReplyBuffer out) {
+    boolean isDrill = args.length == 4 && args[3].equalsIgnoreCase("drill");
+    if (args.length > 3 && !isDrill) {
+      out.error("ERR wrong number of arguments for 'sentinel|reshard' command");
+      return;
+    }
     if (args[2].equalsIgnoreCase("cancel")) {
       control.cancelReshard();
       out.ok();
@@ -158,7 +163,11 @@ final class SentinelSubcommands {
       out.error("ERR SENTINEL RESHARD argument must be a number of shards, BALANCE or CANCEL");
       return;
     }
-    control.reshard((int) shards, deferReply(session));
+    if (isDrill) {
+      control.submit(new OperatorRequest.DrillReshard((int) shards), deferReply(session));
+    } else {
+      control.reshard((int) shards, deferReply(session));
+    }
   }
 
   private void recover(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -277,13 +277,14 @@ public final class Leader {
       }
     }
 
-    next = reconciler.reshardRequests().next(next, epoch, nowMs);
-    released.addAll(ReshardRequests.gone(base, next));
     // As in Raft, a leader commits in its own epoch before it changes the voters. Otherwise two
     // leaders could start from the same group and commit with majorities that do not overlap.
     if (plan.sentinels().isPresent() && base.version().epoch() == epoch) {
       next = next.withSentinels(plan.sentinels().get());
     }
+    // This comes last, because a reshard can change a setting of the group.
+    next = reconciler.reshardRequests().next(next, epoch, nowMs);
+    released.addAll(ReshardRequests.gone(base, next));
     return next.equals(base) && plan.sentinels().isEmpty()
         ? Optional.empty()
         : propose(identify(next), released, nowMs, out);

@@ -34,6 +34,9 @@ public sealed interface OperatorRequest {
   /** Clears the reports of data loss. */
   record Acknowledge() implements OperatorRequest {}
 
+  /** Changes the number of shards without turning on automatic rebalancing. */
+  record DrillReshard(int shards) implements OperatorRequest {}
+
   /** Takes a step of a rolling upgrade. */
   record Upgrade(UpgradeStep step) implements OperatorRequest {}
 }

@@ -28,6 +28,7 @@ public final class OperatorRequests {
   private final TopologyRecovery topologyRecovery;
   private final GroupChanges groupChanges;
   private final UpgradeChanges upgradeChanges;
+  private final ReshardRequests reshardRequests;
   private final Map<String, Promotion> promotions = new HashMap<>();
   private final Map<String, Long> forgottenUntilMs = new HashMap<>();
   private final Map<String, String> acknowledgedLosses = new HashMap<>();
@@ -37,7 +38,9 @@ public final class OperatorRequests {
       HealthMonitor monitor,
       TopologyRecovery topologyRecovery,
       GroupChanges groupChanges,
-      UpgradeChanges upgradeChanges) {
+      UpgradeChanges upgradeChanges,
+      ReshardRequests reshardRequests) {
+    this.reshardRequests = reshardRequests;
     this.upgradeChanges = upgradeChanges;
     this.groupChanges = groupChanges;
     this.ledger = ledger;
@@ -54,6 +57,8 @@ public final class OperatorRequests {
       case OperatorRequest.RemoveSentinel(String name) -> groupChanges.requestRemoval(name, nowMs);
       case OperatorRequest.ForceSentinels _ -> groupChanges.force(nowMs);
       case OperatorRequest.Upgrade(UpgradeStep step) -> upgradeChanges.request(step, nowMs);
+      case OperatorRequest.DrillReshard(int shards) ->
+          reshardRequests.request(ledger.committed(), shards, true, nowMs);
       case OperatorRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();

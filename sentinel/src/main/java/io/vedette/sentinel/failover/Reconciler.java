@@ -84,7 +84,8 @@ public final class Reconciler {
     this.groupChanges = new GroupChanges(config, ledger, monitor, nowMs);
     this.upgradeChanges = new UpgradeChanges(ledger, monitor);
     this.operatorRequests =
-        new OperatorRequests(ledger, monitor, topologyRecovery, groupChanges, upgradeChanges);
+        new OperatorRequests(
+            ledger, monitor, topologyRecovery, groupChanges, upgradeChanges, reshardRequests);
   }
 
   public TopologyRecovery topologyRecovery() {

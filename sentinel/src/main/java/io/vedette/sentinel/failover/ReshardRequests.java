@@ -1,5 +1,6 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
@@ -9,6 +10,7 @@ import io.vedette.sentinel.placement.Resharding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Holds the resharding request that this sentinel received, and decides which slot migrations may
@@ -36,14 +38,29 @@ public final class ReshardRequests {
   private final Map<TopologyVersion, Pause> pauses = new HashMap<>();
   private int wanted = NOTHING;
   private long wantedUntilMs;
+  private boolean isDrill;
   private Begun begun;
 
   ReshardRequests(Resharding resharding) {
     this.resharding = resharding;
   }
 
-  /** Requests a new shard count, or rebalancing with {@link Resharding#SAME}. */
-  public void request(int shards, long nowMs) {
+  /**
+   * Requests a new shard count, or rebalancing with {@link Resharding#SAME}.
+   *
+   * @param isDrill whether automatic rebalancing stays as it is, instead of being turned on
+   * @return empty if the request is accepted
+   */
+  public Optional<Refusal> request(Topology committed, int shards, boolean isDrill, long nowMs) {
+    Optional<Refusal> refusal = resharding.refusal(committed, shards, nowMs);
+    if (refusal.isEmpty()) {
+      this.isDrill = isDrill;
+      request(shards, nowMs);
+    }
+    return refusal;
+  }
+
+  private void request(int shards, long nowMs) {
     wanted = shards;
     begun = null;
     wantedUntilMs = nowMs + REQUEST_MS;
@@ -105,7 +122,12 @@ public final class ReshardRequests {
 
   private Topology begin(Topology base, long epoch, long nowMs) {
     if (begun == null || begun.base != base || begun.epoch != epoch) {
-      begun = new Begun(base, epoch, resharding.begin(base, wanted, epoch, nowMs));
+      Topology next = resharding.begin(base, wanted, epoch, nowMs);
+      if (!next.moves().isEmpty()) {
+        boolean isHeld = isDrill && !base.allowsRebalancing();
+        next = next.withSentinels(next.sentinels().withRebalancingHeld(isHeld));
+      }
+      begun = new Begun(base, epoch, next);
     }
     return begun.next;
   }

@@ -13,7 +13,8 @@ import io.vedette.sentinel.monitor.HealthMonitor;
  * unhealthy.
  *
  * <p>It ignores databases whose slots have never moved. Their clients may send any key directly to
- * any master, and the first migration would make masters reject such commands.
+ * any master, and the first migration would make masters reject such commands. The reshard of a
+ * drill does not turn it on either.
  */
 public final class SlotRebalancer {
 
@@ -42,7 +43,7 @@ public final class SlotRebalancer {
   public boolean isDue(boolean isBusy, long nowMs) {
     Topology topology = ledger.committed();
     if (balanceAfterMs() == 0
-        || !topology.hasMoved()
+        || !topology.allowsRebalancing()
         || topology.site().role() != SiteRole.PRIMARY
         || nowMs - lastCheckMs < StabilityCheck.CHECK_INTERVAL_MS
         || !stable.isFirst()) {

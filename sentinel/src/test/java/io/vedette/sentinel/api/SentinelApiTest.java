@@ -45,6 +45,12 @@ class SentinelApiTest {
   }
 
   @Test
+  void reshardPassesOnTheDrillOption() throws IOException {
+    assertThat(client.call("SENTINEL RESHARD 4 DRILL")).contains("DrillReshard[shards=4]");
+    assertThat(client.call("SENTINEL RESHARD 4 5")).startsWith("-ERR wrong number");
+  }
+
+  @Test
   void addressOfAnUnknownMasterIsANullArray() throws IOException {
     assertThat(client.call("SENTINEL get-master-addr-by-name nobody")).isEqualTo("nilarray");
     client.call("HELLO 3");

@@ -6,6 +6,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.testkit.Seeds;
 import java.util.Optional;
@@ -105,6 +106,31 @@ class BalancingSimTest {
     int handovers = ill.topology().handovers();
     ill.world.runFor(4 * AFTER_MS);
     assertThat(ill.topology().handovers()).isEqualTo(handovers);
+  }
+
+  @Test
+  void aDrillLeavesAutomaticRebalancingAsItWas() {
+    Cluster cluster = ready(1, AFTER_MS);
+    drill(cluster, 4);
+    drill(cluster, 3);
+    int handovers = cluster.topology().handovers();
+    cluster.slotBytes = slot -> slot < 2_000 ? MB : MB / 20;
+    cluster.world.runFor(4 * AFTER_MS);
+    assertThat(maximum(cluster.topology(), cluster.slotBytes)).isGreaterThan(1.3);
+    assertThat(cluster.topology().handovers()).isEqualTo(handovers);
+
+    assertThat(reshard(cluster, 4)).isEmpty();
+    awaitRest(cluster);
+    drill(cluster, 3);
+    assertThat(cluster.topology().allowsRebalancing()).isTrue();
+  }
+
+  private static void drill(Cluster cluster, int shards) {
+    SimSentinel sentinel = cluster.sentinels.values().iterator().next();
+    assertThat(sentinel.core.submit(new OperatorRequest.DrillReshard(shards), sentinel.clockMs()))
+        .isEmpty();
+    awaitRest(cluster);
+    assertThat(cluster.topology().shards()).hasSize(shards);
   }
 
   @Test

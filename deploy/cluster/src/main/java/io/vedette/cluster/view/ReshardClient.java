@@ -87,6 +87,11 @@ public final class ReshardClient {
     check(order(Integer.toString(shards)));
   }
 
+  /** Like {@link #begin}, but leaves automatic rebalancing as it is. Needs release 0.7. */
+  public void beginDrill(int shards) {
+    check(sentinels.call("SENTINEL", "RESHARD", Integer.toString(shards), "DRILL"));
+  }
+
   /**
    * Starts rebalancing data and load across the existing shards.
    *

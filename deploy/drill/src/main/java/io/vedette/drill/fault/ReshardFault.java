@@ -3,16 +3,23 @@ package io.vedette.drill.fault;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
+import io.vedette.protocol.topology.FeatureLevel;
+import java.util.function.IntConsumer;
 
 /** Adds one shard to the database and removes it again afterward. */
 final class ReshardFault implements FaultInjector {
   private final ReshardClient moves;
   private final int shards;
+  private final IntConsumer reshard;
   private boolean isInjected;
 
   ReshardFault(ClusterInventory roster) {
     this.moves = new ReshardClient(roster, _ -> {});
-    this.shards = ClusterView.look(roster).shards().size();
+    ClusterView view = ClusterView.look(roster);
+    this.shards = view.shards().size();
+    boolean isUpgraded =
+        view.upgrade().filter(it -> it.level().isAtLeast(FeatureLevel.RELEASE_0_7)).isPresent();
+    this.reshard = isUpgraded ? moves::beginDrill : moves::begin;
   }
 
   @Override
@@ -23,7 +30,7 @@ final class ReshardFault implements FaultInjector {
   @Override
   public void injectFault() {
     isInjected = true;
-    moves.begin(shards + 1);
+    reshard.accept(shards + 1);
   }
 
   /** Waits until the slots have migrated under load. */
@@ -37,7 +44,7 @@ final class ReshardFault implements FaultInjector {
     if (isInjected) {
       moves.cancel();
       moves.await(0);
-      moves.begin(shards);
+      reshard.accept(shards);
       moves.await(shards);
     }
   }
