@@ -70,7 +70,11 @@ public final class LocalClusterCommands {
         description = "Number of availability zones to assign the processes to (default: none).")
     private Integer zones;
 
-    @Option(names = "--port", description = "Proxy port (default: 6379, or the next free port).")
+    @Option(
+        names = "--port",
+        description =
+            "Proxy port (default: 6379, or the next free port). The sentinels of a new cluster"
+                + " move with it, so a second cluster needs only --port and --dir.")
     private Integer port;
 
     @Option(
@@ -119,6 +123,7 @@ public final class LocalClusterCommands {
           || isCache
           || !standby.directives().isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
+        tell("to start a second cluster, choose another directory with --dir");
       }
       ClusterStateFile state = cluster.restartStopped(Timeout.ofSeconds(timeoutSeconds), Up::tell);
       System.out.println();

@@ -28,6 +28,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   /** The ports reserved per node, so that shards can be added at runtime. */
   static final int COPIES_OF_A_NODE = 16;
 
+  static final int DEFAULT_SENTINEL_PORT = 26379;
+
+  private static final int SENTINEL_PORTS_PER_CLUSTER = 10;
+
+  /** Keeps the sentinels' ports below the kernel's ephemeral range. */
+  private static final int MAX_SENTINEL_PORT_BLOCKS = 500;
+
   private static final String SECRET_FILE = "config/control.secret";
 
   /** Chooses free ports, preferring the previous ones and then the defaults. */
@@ -43,7 +50,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     int proxyPort = options.portFixed() ? options.port() : ports.near(options.port());
     Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
-    int sentinelPort = firstSentinelPort;
+    int sentinelPort = preferredSentinelPort(options, firstSentinelPort);
     for (String name : names(ProcessRole.SENTINEL, options.sentinels(), last)) {
       ClusterMember before = last.get(name);
       sentinelPort = ports.near(before == null ? sentinelPort : before.port());
@@ -62,6 +69,19 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     ClusterOptions placed =
         EventLoopPlacement.ofMachine().map(options::withDefault).orElse(options);
     return new ClusterLayout(placed, List.copyOf(members));
+  }
+
+  /**
+   * Moves the sentinels' default ports along with {@code --port}. Otherwise a second cluster would
+   * take the ports of a stopped one, and receive its Sentinel clients.
+   */
+  static int preferredSentinelPort(ClusterOptions options, int configured) {
+    if (!options.portFixed() || configured != DEFAULT_SENTINEL_PORT) {
+      return configured;
+    }
+    int distance = options.port() - ClusterOptions.defaults().port();
+    return configured
+        + SENTINEL_PORTS_PER_CLUSTER * Math.floorMod(distance, MAX_SENTINEL_PORT_BLOCKS);
   }
 
   /** Keeps the previous names, because processes may have left and others joined. */

@@ -32,8 +32,6 @@ import java.util.stream.Stream;
  * thread-safe. Every failure is a {@link ClusterException} with a message for the user.
  */
 public final class LocalCluster {
-  private static final int DEFAULT_SENTINEL_PORT = 26379;
-
   /** The lock file, which also marks a directory as a cluster directory. */
   private static final String LOCK_FILE = "cluster.lock";
 
@@ -42,7 +40,7 @@ public final class LocalCluster {
   private final int firstSentinelPort;
 
   public LocalCluster(Path dir, Launcher launcher) {
-    this(dir, launcher, FreePorts.standardOrConfigured(DEFAULT_SENTINEL_PORT));
+    this(dir, launcher, FreePorts.standardOrConfigured(ClusterLayout.DEFAULT_SENTINEL_PORT));
   }
 
   LocalCluster(Path dir, Launcher launcher, int firstSentinelPort) {

@@ -10,6 +10,8 @@ import io.vedette.cluster.process.ClusterMember;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterOptionsTest {
   private static final Path DIR = Path.of("/somewhere/with blank");
@@ -40,6 +42,20 @@ class ClusterOptionsTest {
   void refusesSettingsThatTheLayoutDecides() {
     assertThatThrownBy(() -> withSettings("port-base=1")).hasMessageContaining("port-base");
     assertThatThrownBy(() -> Setting.parse("=1")).hasMessageContaining("DIRECTIVE=VALUE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6379, true, 26379, 26379",
+    "6380, true, 26379, 26389",
+    "6378, true, 26379, 31369",
+    "6380, false, 26379, 26379",
+    "6380, true, 14000, 14000"
+  })
+  void theDefaultSentinelPortsMoveWithAnExplicitProxyPort(
+      int port, boolean isExplicit, int configured, int expected) {
+    ClusterOptions options = new ClusterOptions(1, 1, 0, 3, port, isExplicit, List.of());
+    assertThat(ClusterLayout.preferredSentinelPort(options, configured)).isEqualTo(expected);
   }
 
   @Test
