@@ -33,8 +33,17 @@ import picocli.CommandLine.Option;
       "Benchmark CPU time and throughput against the installed redis-server, and the proxy"
           + " against a direct connection. Starts its own servers.",
       "With --sentinel or --dir, benchmarks that cluster from this machine instead. Writes"
-          + " 10000 keys and deletes them afterward."
+          + " 10000 keys and deletes them afterward.",
+      "",
+      "Common uses:",
+      "  vedette bench --quick               a short comparison with redis-server",
+      "  vedette bench --dir DIR             measure a local cluster",
+      "  vedette bench --sentinel HOST:PORT  measure a deployed cluster",
+      "  vedette bench compare               a full comparison with Redis or Valkey",
+      ""
     },
+    abbreviateSynopsis = true,
+    commandListHeading = "%nCommands (all but 'compare' are mainly for Vedette's developers):%n",
     subcommands = {
       PeerBench.class,
       PersistenceBench.class,

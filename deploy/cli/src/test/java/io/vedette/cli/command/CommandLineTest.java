@@ -45,6 +45,14 @@ class CommandLineTest {
   }
 
   @Test
+  void theHelpOfBenchShowsCommonUsesFirst() {
+    StringWriter out = new StringWriter();
+    VedetteCommand.commandLine().setOut(new PrintWriter(out)).execute("bench", "--help");
+    assertThat(out.toString())
+        .containsSubsequence("vedette bench --quick", "--askpass", "developers", "layers");
+  }
+
+  @Test
   void wrongArgumentsAreRefusedBeforeAnythingStarts() {
     assertThat(VedetteCommand.execute("up", "--nodes", "many")).isEqualTo(2);
     assertThat(VedetteCommand.execute("restart")).isEqualTo(2);
