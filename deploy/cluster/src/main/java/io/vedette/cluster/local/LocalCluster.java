@@ -270,7 +270,7 @@ public final class LocalCluster {
     try (PortReservations claims = new PortReservations()) {
       ClusterLayout layout =
           ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former);
-      layout.write(dir);
+      layout.write(dir, progress);
       return start(options, layout, timeout, progress);
     }
   }

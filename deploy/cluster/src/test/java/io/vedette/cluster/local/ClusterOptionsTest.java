@@ -7,9 +7,13 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.process.ClusterMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,6 +84,22 @@ class ClusterOptionsTest {
         .contains("port 26379", "quorum 1", "nodes 1", "shards 2", "replicas 0")
         .doesNotContain("repl-backlog-size 2mb");
     assertThat(configuration(layout, "proxy-1")).contains("port 6379", "control-port 13300");
+  }
+
+  @Test
+  void anEditedFileIsSavedAndReportedBeforeItIsReplaced(@TempDir Path dir) throws IOException {
+    ClusterLayout layout = layout(withSettings());
+    List<String> warnings = new ArrayList<>();
+    layout.write(dir, warnings::add);
+    Path file = dir.resolve("config/node-1.conf");
+    String edited = Files.readString(file) + "requirepass s3cret\n";
+    Files.writeString(file, edited);
+
+    layout.write(dir, warnings::add);
+    layout.write(dir, warnings::add);
+    assertThat(warnings).hasSize(1);
+    assertThat(warnings.getFirst()).contains("requirepass in " + file).doesNotContain("s3cret");
+    assertThat(dir.resolve("config/node-1.conf.previous")).hasContent(edited);
   }
 
   @Test
