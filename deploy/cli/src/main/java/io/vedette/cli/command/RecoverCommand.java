@@ -67,7 +67,7 @@ final class RecoverCommand implements Callable<Integer> {
     RecoveryPlan plan = new RecoveryPlan(survey, choices);
     System.out.println(plan.text());
     if (plan.steps().isEmpty()) {
-      System.out.println(plan.isBlocked() ? "Nothing was changed." : "Nothing needs recovery.");
+      System.out.println(plan.conclusion());
       return plan.isBlocked() ? NOT_RECOVERED : 0;
     }
     System.out.println("A node that can be started again loses nothing. Otherwise, this will:");

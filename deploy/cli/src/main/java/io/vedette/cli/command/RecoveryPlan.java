@@ -28,6 +28,7 @@ final class RecoveryPlan {
   private final StringBuilder text = new StringBuilder();
   private final List<Step> steps = new ArrayList<>();
   private final SortedSet<String> lostNodes = new TreeSet<>();
+  private final List<String> dataLosses;
   private boolean isBlocked;
 
   /**
@@ -37,6 +38,8 @@ final class RecoveryPlan {
   RecoveryPlan(Survey survey, Map<String, String> choices) {
     describeSentinels(survey);
     RecoveryView recovery = survey.recovery();
+    dataLosses = recovery.dataLosses();
+    dataLosses.forEach(loss -> line("data loss: " + loss));
     for (String shard : choices.keySet()) {
       if (recovery.blocked().stream()
           .noneMatch(it -> it.name().equals(shard) && it.needsMaster())) {
@@ -63,6 +66,17 @@ final class RecoveryPlan {
 
   String text() {
     return text.toString();
+  }
+
+  /** Returns the last line of the output for a plan without steps. */
+  String conclusion() {
+    if (isBlocked) {
+      return "Nothing was changed.";
+    }
+    return dataLosses.isEmpty()
+        ? "Nothing needs recovery."
+        : "No shard is blocked, but a data loss is reported. Check 'vedette lost-writes' and your"
+            + " backups, then clear the report with 'vedette recover --acknowledge'.";
   }
 
   List<Step> steps() {

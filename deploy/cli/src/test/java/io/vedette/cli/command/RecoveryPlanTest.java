@@ -82,6 +82,18 @@ class RecoveryPlanTest {
   }
 
   @Test
+  void anOpenLossReportIsShownWithTheCommandThatClearsIt() {
+    String loss = "shard-0: node-2 was promoted";
+    RecoveryView recovery = new RecoveryView(List.of(), List.of(loss), List.of(), "", List.of());
+    RecoveryPlan plan =
+        new RecoveryPlan(
+            new Survey(List.of(), new Address("db1", 26379), true, true, recovery), Map.of());
+    assertThat(plan.text()).contains("data loss: " + loss);
+    assertThat(plan.conclusion()).contains("--acknowledge").doesNotContain("Nothing needs");
+    assertThat(plan.isBlocked()).isFalse();
+  }
+
+  @Test
   void aHungDiskIsAProblemThatNoStepSolves() {
     String problem = "shard-0: the disk of node-1 hangs or fails";
     RecoveryView recovery = new RecoveryView(List.of(problem), List.of(), List.of(), "", List.of());
