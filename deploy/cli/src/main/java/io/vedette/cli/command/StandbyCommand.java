@@ -230,7 +230,7 @@ final class StandbyCommand implements Runnable {
       SiteRequest request = new SiteRequest(SiteRequest.Kind.REJOIN, target.status().term());
       SiteStatus status =
           target.run(request, SiteRole.STANDBY, "the new primary must be archiving");
-      System.out.println("This cluster is now a standby (" + status.summary() + ").");
+      System.out.println("This cluster is now a standby, in term " + status.term() + ".");
       System.out.println("'vedette lost-writes' shows its writes that the new primary lacks.");
       return 0;
     }

@@ -127,7 +127,7 @@ class StandbyIT {
     await().atMost(WAIT_TIMEOUT).until(() -> statusOf(west).role() == SiteRole.FENCED);
     awaitReply(west, SiteRole.FENCED.writeRefusal().reply(), "DEL", "probe");
 
-    run("standby", "rejoin", "--dir=" + westDir);
+    assertThat(run("standby", "rejoin", "--dir=" + westDir)).contains("now a standby, in term 2.");
     awaitFollowed(west);
     assertThat(call(west, "GET", "last").text()).isEqualTo("promoted");
     assertThat(run("lost-writes", "show", "--dir=" + westDir)).contains("mistake");
