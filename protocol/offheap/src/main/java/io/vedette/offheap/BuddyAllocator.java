@@ -19,7 +19,7 @@ final class BuddyAllocator {
   static final int MAX_ORDER = 9;
 
   /** The minimum order of a block that is used for part of a larger request. */
-  private static final int MIN_PART_ORDER = 3;
+  static final int MIN_PART_ORDER = 3;
 
   /** A partial allocation must cover at least an eighth of the request. */
   private static final int MAX_PART_ORDERS = 3;
@@ -27,7 +27,10 @@ final class BuddyAllocator {
   private final IntFunction<ByteBuffer> system;
   private final Runnable grown;
   private final Runnable measure;
-  private final int[] heads = new int[MAX_ORDER + 1];
+
+  /** The first block of each free list; see {@link #list}. */
+  private final int[] heads = new int[2 * (MAX_ORDER + 1)];
+
   private Slab[] slabs = {};
   private long usedPages;
   private int uncheckedPages;
@@ -74,7 +77,7 @@ final class BuddyAllocator {
       reportedAtPages = Long.MAX_VALUE;
       grown.run();
     }
-    return new Extent(at, pages, slab.slice(page, pages));
+    return new Extent(at, pages, slab.slice(page, pages), touched);
   }
 
   private void checkGrowth(int pages) {
@@ -89,16 +92,26 @@ final class BuddyAllocator {
   /** Returns the smallest free block that fits, or else the largest usable partial block. */
   private int find(int order) {
     for (int o = order; o <= MAX_ORDER; o++) {
-      if (heads[o] != Slab.NONE) {
-        return heads[o];
+      if (firstFree(o) != Slab.NONE) {
+        return firstFree(o);
       }
     }
     for (int o = order - 1; o >= Math.max(MIN_PART_ORDER, order - MAX_PART_ORDERS); o--) {
-      if (heads[o] != Slab.NONE) {
-        return heads[o];
+      if (firstFree(o) != Slab.NONE) {
+        return firstFree(o);
       }
     }
     return Slab.NONE;
+  }
+
+  /** Resident blocks have their own lists, so that reuse and release find them without a search. */
+  private static int list(int order, boolean touched) {
+    return 2 * order + (touched ? 1 : 0);
+  }
+
+  private int firstFree(int order) {
+    int resident = heads[list(order, true)];
+    return resident != Slab.NONE ? resident : heads[list(order, false)];
   }
 
   private void addSlab() {
@@ -152,7 +165,7 @@ final class BuddyAllocator {
   }
 
   private void link(Slab slab, int page, int order, boolean touched) {
-    int head = heads[order];
+    int head = heads[list(order, touched)];
     slab.free(page, order, touched);
     slab.next[page] = head;
     slab.previous[page] = Slab.NONE;
@@ -160,7 +173,7 @@ final class BuddyAllocator {
       Slab other = slab(head);
       other.previous[head - other.firstPage] = slab.firstPage + page;
     }
-    heads[order] = slab.firstPage + page;
+    heads[list(order, touched)] = slab.firstPage + page;
     touchedFreePages += touched ? 1 << order : 0;
   }
 
@@ -172,7 +185,7 @@ final class BuddyAllocator {
       other.previous[next - other.firstPage] = previous;
     }
     if (previous == Slab.NONE) {
-      heads[order] = next;
+      heads[list(order, slab.isTouched(page))] = next;
     } else {
       Slab other = slab(previous);
       other.next[previous - other.firstPage] = next;
@@ -206,14 +219,14 @@ final class BuddyAllocator {
   synchronized Extent takeUnused(long keptBytes) {
     if (leastTouchedFreePages * PAGE_BYTES > keptBytes) {
       for (int order = MAX_ORDER; order >= MIN_PART_ORDER; order--) {
-        for (int at = heads[order]; at != Slab.NONE; at = slab(at).next[at % Slab.PAGES]) {
+        int at = heads[list(order, true)];
+        if (at != Slab.NONE) {
           Slab slab = slab(at);
           int page = at - slab.firstPage;
-          if (slab.isTouched(page)) {
-            unlink(slab, page, order);
-            leastTouchedFreePages -= 1 << order;
-            return new Extent(at, 1 << order, slab.slice(page, 1 << order));
-          }
+
+          unlink(slab, page, order);
+          leastTouchedFreePages -= 1 << order;
+          return new Extent(at, 1 << order, slab.slice(page, 1 << order), true);
         }
       }
     }

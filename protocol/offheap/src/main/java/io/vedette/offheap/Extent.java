@@ -2,5 +2,9 @@ package io.vedette.offheap;
 
 import java.nio.ByteBuffer;
 
-/** A run of contiguous memory pages that belongs to one value. */
-record Extent(int firstPage, int pages, ByteBuffer memory) {}
+/**
+ * A run of contiguous memory pages that belongs to one owner.
+ *
+ * @param wasTouched whether the pages may have been resident when they were allocated
+ */
+record Extent(int firstPage, int pages, ByteBuffer memory, boolean wasTouched) {}

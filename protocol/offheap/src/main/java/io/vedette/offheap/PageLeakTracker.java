@@ -5,14 +5,14 @@ import java.lang.ref.ReferenceQueue;
 import java.util.Arrays;
 
 /**
- * Tracks the memory pages of each {@link PagedBytes}, and frees them if the value is garbage
- * collected without having been released. Thread-safe.
+ * Tracks the memory pages of each {@link PagedBytes} and {@link PageBlock}, and frees them if their
+ * owner is garbage collected without having been released. Thread-safe.
  */
 final class PageLeakTracker {
   private static final Extent[] NOTHING = {};
 
   private final BuddyAllocator pool;
-  private final ReferenceQueue<PagedBytes> forgotten = new ReferenceQueue<>();
+  private final ReferenceQueue<Object> forgotten = new ReferenceQueue<>();
   private Claim first;
 
   PageLeakTracker(BuddyAllocator pool) {
@@ -20,13 +20,13 @@ final class PageLeakTracker {
   }
 
   /** The pages of one value; changed by its owner only. */
-  final class Claim extends PhantomReference<PagedBytes> {
+  final class Claim extends PhantomReference<Object> {
     private Extent[] extents = NOTHING;
     private int count;
     private Claim next;
     private Claim previous;
 
-    private Claim(PagedBytes owner) {
+    private Claim(Object owner) {
       super(owner, forgotten);
     }
 
@@ -72,7 +72,7 @@ final class PageLeakTracker {
     }
   }
 
-  Claim track(PagedBytes owner) {
+  Claim track(Object owner) {
     releaseLeaked();
     Claim claim = new Claim(owner);
     synchronized (this) {

@@ -20,6 +20,7 @@ final class SystemMemory {
   private static final int ANONYMOUS_MAP_FLAGS = 0x4022;
 
   private static final int DONT_NEED = 4;
+  private static final int POPULATE_WRITE = 23;
   private static final long FAILED = -1;
 
   private static final MethodHandle MAP =
@@ -57,9 +58,13 @@ final class SystemMemory {
         .orElse(null);
   }
 
+  static boolean isNative() {
+    return MAP != null && ADVISE != null;
+  }
+
   /** Maps zero-filled memory. */
   static ByteBuffer map(int bytes) {
-    if (MAP == null || ADVISE == null) {
+    if (!isNative()) {
       return ByteBuffer.allocateDirect(bytes);
     }
     try {
@@ -70,6 +75,7 @@ final class SystemMemory {
       if (mapped.address() == FAILED) {
         throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
       }
+
       return mapped.reinterpret(bytes).asByteBuffer();
     } catch (RuntimeException | Error e) {
       throw e;
@@ -80,12 +86,24 @@ final class SystemMemory {
 
   /** Returns the memory to the operating system. It reads as zero when it is used again. */
   static void discard(ByteBuffer memory) {
-    if (ADVISE == null || MAP == null) {
+    advise(memory, DONT_NEED);
+  }
+
+  /**
+   * Makes memory resident with one call instead of a fault per page. Linux before 5.14 refuses it,
+   * which is harmless.
+   */
+  static void populate(ByteBuffer memory) {
+    advise(memory, POPULATE_WRITE);
+  }
+
+  private static void advise(ByteBuffer memory, int advice) {
+    if (!isNative()) {
       return;
     }
     try {
       MemorySegment part = MemorySegment.ofBuffer(memory);
-      int _ = (int) ADVISE.invokeExact(part, part.byteSize(), DONT_NEED);
+      int _ = (int) ADVISE.invokeExact(part, part.byteSize(), advice);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
