@@ -202,6 +202,22 @@ public final class ReplyBuffer {
     bulk(value, 0, value.length);
   }
 
+  /**
+   * Writes a bulk string whose content the caller then copies into {@link #bytes}.
+   *
+   * @return the position of the content, or -1 if the buffer is overfull
+   */
+  public int reserveBulk(int length) {
+    if (!ensure(length + MAX_NUMBER_LENGTH + 5)) {
+      return -1;
+    }
+    number('$', length);
+    int at = size;
+    size += length;
+    crlf();
+    return at;
+  }
+
   /** Starts a bulk string. Write its content with {@link #raw}, and then call {@link #endBulk}. */
   public void beginBulk(int length) {
     if (ensure(length + MAX_NUMBER_LENGTH + 5)) {

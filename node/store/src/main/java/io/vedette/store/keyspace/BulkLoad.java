@@ -5,6 +5,7 @@ import io.vedette.store.keyspace.table.EntryTable;
 import io.vedette.store.keyspace.table.PackedEntry;
 import io.vedette.store.keyspace.table.Segment;
 import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.StringSlabs;
 import java.util.Arrays;
 
 /**
@@ -35,7 +36,7 @@ public final class BulkLoad {
   /** Like {@link Database#putString}, but does not support {@link Database#KEEP_EXPIRY}. */
   public void putString(
       byte[] key, int offset, int length, byte[] value, int at, int bytes, long expiresAtMs) {
-    if (bytes > PackedEntry.MAX_VALUE_BYTES) {
+    if (bytes >= StringSlabs.MIN_BYTES) {
       flush();
       database.putString(key, offset, length, value, at, bytes, expiresAtMs);
       return;

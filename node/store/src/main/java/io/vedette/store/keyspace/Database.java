@@ -249,8 +249,7 @@ public final class Database {
     if (slot >= 0 && table.overwriteString(segment, slot, value, at, bytes, expiry)) {
       segment.recordAccess(slot, keyspace.accessClock());
     } else {
-      byte[] entry =
-          PackedEntry.ofBytes(table.slabs, key, offset, length, value, at, bytes, expiry);
+      Object entry = table.strings.newEntry(key, offset, length, value, at, bytes, expiry);
       put(hash, segment, slot, entry, ACCESSED);
     }
     touch(key, offset, length, false);
@@ -333,17 +332,18 @@ public final class Database {
 
   /** Sets a key to a copy of another entry's value. */
   public void putCopyOf(Object source, byte[] key, int offset, int length, long expiresAtMs) {
-    if (source instanceof ObjectEntry entry) {
-      putValue(key, offset, length, entry.value().copy(), expiresAtMs);
-    } else {
-      putMoved(source, key, offset, length, expiresAtMs);
-    }
+    Object copy = source instanceof ObjectEntry entry ? entry.copy() : source;
+    putMoved(copy, key, offset, length, expiresAtMs);
   }
 
-  /** Sets a key to the value of a removed entry. A value object is moved, not copied. */
+  /** Sets a key to the value of a removed entry. A large value is moved, not copied. */
   public void putMoved(Object removed, byte[] key, int offset, int length, long expiresAtMs) {
     if (removed instanceof ObjectEntry entry) {
-      putValue(key, offset, length, entry.value(), expiresAtMs);
+      if (entry.value() instanceof StringValue string && string.fitsSlab()) {
+        putString(key, offset, length, string.bytes(), 0, string.length(), expiresAtMs);
+      } else {
+        putValue(key, offset, length, entry.value(), expiresAtMs);
+      }
       return;
     }
     keyspace.beforeAccess(this, key, offset, length, true);
@@ -376,7 +376,7 @@ public final class Database {
 
   /** Removes a live key and returns its entry, which the caller then owns, or null. */
   public Object remove(byte[] key, int offset, int length) {
-    return remove(key, offset, length, 0);
+    return Entry.detach(remove(key, offset, length, 0));
   }
 
   private Object remove(byte[] key, int offset, int length, int options) {

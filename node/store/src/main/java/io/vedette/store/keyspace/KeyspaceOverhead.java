@@ -19,7 +19,9 @@ public final class KeyspaceOverhead {
     long bytes = keyspace.replies().memoryBytes();
     for (int i = 0; i < keyspace.usedDatabases; i++) {
       Database database = keyspace.existing(i);
-      bytes += database == null ? 0 : database.table().slabs.spareBytes();
+      if (database != null) {
+        bytes += database.table().slabs.spareBytes() + database.table().strings.spareBytes();
+      }
     }
     return bytes;
   }

@@ -65,7 +65,7 @@ public final class ScratchKeyspace {
     }
     Object version = segment.entry(slot);
     table.remove(segment, slot);
-    return version;
+    return Entry.detach(version);
   }
 
   /** Frees the off-heap memory of a version. Accepts null. */

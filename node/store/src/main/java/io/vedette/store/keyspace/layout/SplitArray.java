@@ -33,6 +33,17 @@ public final class SplitArray<T> {
     Arrays.fill(isShared, true);
   }
 
+  /** Takes over full pieces, and creates the last one if it is missing. */
+  private SplitArray(Object[][] pieces) {
+    this.length = pieces.length * PIECE_LENGTH;
+    this.onlyPiece = null;
+    this.pieces = pieces;
+    this.isShared = null;
+    if (pieces[pieces.length - 1] == null) {
+      pieces[pieces.length - 1] = new Object[PIECE_LENGTH];
+    }
+  }
+
   public SplitArray(int length) {
     this.isShared = null;
     this.length = length;
@@ -79,6 +90,22 @@ public final class SplitArray<T> {
   /** Returns a copy that is truncated or padded with null. */
   public SplitArray<T> copyOf(int newLength) {
     return copyOfRange(0, Math.min(length, newLength), newLength);
+  }
+
+  /**
+   * Returns an array that replaces this one, with room for a size that changes in small steps. Only
+   * a short array is copied. The array must have started with length 1, and must not be shared.
+   */
+  public SplitArray<T> fittedTo(int size) {
+    if (size > length) {
+      return pieces == null
+          ? copyOf(2 * length)
+          : new SplitArray<>(Arrays.copyOf(pieces, pieces.length + 1));
+    }
+    if (length > 2 * PIECE_LENGTH && size < length - 2 * PIECE_LENGTH) {
+      return new SplitArray<>(Arrays.copyOf(pieces, pieces.length - 1));
+    }
+    return size < length / 4 ? copyOf(length / 2) : this;
   }
 
   /**

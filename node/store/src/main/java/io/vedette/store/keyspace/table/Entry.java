@@ -110,6 +110,16 @@ public final class Entry {
     return PackedEntry.overwriteExpiry((byte[]) entry, expiresAtMs);
   }
 
+  /** Changes the string and the expiry in place if the entry's size stays the same. */
+  static boolean overwriteString(Object entry, byte[] value, int at, int bytes, long expiresAtMs) {
+    if (entry instanceof byte[] packed) {
+      return PackedEntry.overwriteBytes(packed, value, at, bytes, expiresAtMs);
+    }
+    return stringValue(entry) instanceof StringValue string
+        && string.overwriteCell(value, at, bytes)
+        && overwriteExpiry(entry, expiresAtMs);
+  }
+
   static int accessClock(Object entry) {
     return entry instanceof byte[] packed
         ? PackedEntry.accessClock(packed, 0)
@@ -124,11 +134,26 @@ public final class Entry {
     }
   }
 
+  /** Returns the value of an entry if it is a {@link StringValue}; otherwise null. */
+  public static StringValue stringValue(Object entry) {
+    return entry instanceof ObjectEntry object && object.value() instanceof StringValue string
+        ? string
+        : null;
+  }
+
   /** Frees a removed entry's off-heap memory at once. The entry must not be used afterwards. */
   public static void end(Object removed) {
-    if (removed instanceof ObjectEntry entry && entry.value() instanceof StringValue string) {
+    if (stringValue(removed) instanceof StringValue string) {
       string.end();
     }
+  }
+
+  /** Makes a removed entry independent of its table's memory, and returns it. Accepts null. */
+  public static Object detach(Object removed) {
+    if (stringValue(removed) instanceof StringValue string) {
+      string.leaveSlab();
+    }
+    return removed;
   }
 
   /** Returns the size of the entry as a heap object, without its slot. */

@@ -1,10 +1,8 @@
 package io.vedette.store.keyspace.table;
 
-import io.vedette.offheap.PageMemory;
 import io.vedette.store.keyspace.layout.KeyHash;
 import io.vedette.store.keyspace.layout.SplitArray;
 import io.vedette.store.keyspace.value.PartlyExpiring;
-import io.vedette.store.keyspace.value.StringValue;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +34,7 @@ public final class EntryTable {
 
   public final long seed;
   public final SlabAllocator slabs = new SlabAllocator(this::onMoved);
+  public final OffHeapStrings strings = new OffHeapStrings(this);
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private SplitArray<Segment> directory;
@@ -58,9 +57,6 @@ public final class EntryTable {
 
   /** Counts the keys in migrating slots; null if no slots are migrating. */
   private SlotCount moving;
-
-  /** Whether the table has ever held an off-heap string. */
-  private boolean hadPages;
 
   private boolean isReleased;
 
@@ -253,15 +249,16 @@ public final class EntryTable {
     }
   }
 
-  /** Overwrites a string that is too long for a slab in place; returns whether the value fits. */
+  /** Overwrites a string whose entry is an object in place; returns whether the value fits. */
   public boolean overwriteString(
       Segment segment, int slot, byte[] value, int at, int bytes, long expiryMs) {
-    if (!(segment.object(slot) instanceof byte[] packed)) {
+    Object entry = segment.object(slot);
+    if (entry == null) {
       return false;
     }
-    long oldExpiryMs = Entry.expiresAtMs(packed);
+    long oldExpiryMs = Entry.expiresAtMs(entry);
     beforeChange(segment, slot);
-    if (!PackedEntry.overwriteBytes(packed, value, at, bytes, expiryMs)) {
+    if (!Entry.overwriteString(entry, value, at, bytes, expiryMs)) {
       return false;
     }
     onExpiryChange(segment, oldExpiryMs, expiryMs);
@@ -339,7 +336,7 @@ public final class EntryTable {
     if (entry instanceof ObjectEntry object) {
       reportChange(object, object.accountedBytes, bytes);
       object.accountedBytes = bytes;
-      hadPages |= object.value() instanceof StringValue string && string.pages() != null;
+      strings.onStored(object);
     }
     entryBytes += bytes;
   }
@@ -465,21 +462,13 @@ public final class EntryTable {
     isReleased = true;
     if (snapshot != null) {
       snapshot.onFlushed(this);
-    } else if (hadPages) {
-      PageMemory.releaseLater(this::endObjects);
+    } else {
+      strings.release();
     }
   }
 
   public boolean isReleased() {
     return isReleased;
-  }
-
-  private void endObjects() {
-    for (Segment segment = first(); segment != null; segment = after(segment)) {
-      for (Object entry : segment.objects) {
-        Entry.end(entry);
-      }
-    }
   }
 
   /** Begins a point-in-time snapshot of this table. */

@@ -28,6 +28,11 @@ public final class ObjectEntry {
     return value;
   }
 
+  /** Returns an entry with an independent copy of the value. */
+  public ObjectEntry copy() {
+    return new ObjectEntry(key, value.copy(), expiresAtMs, accessClock);
+  }
+
   boolean sharesValue(Object other) {
     return other instanceof ObjectEntry entry && entry.value == value;
   }

@@ -3,22 +3,27 @@ package io.vedette.store.keyspace.value;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.layout.HeapLayout;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import java.util.Arrays;
 
 /**
- * A string value that is large or grows in place. A small one is an array with spare capacity. A
- * large one is {@link PagedBytes} or {@link SplitBytes}.
+ * A string value that is not packed into its entry. A small one is an array with spare capacity, or
+ * a cell in the {@link StringSlabs} of its table. A large one is {@link PagedBytes} or {@link
+ * SplitBytes}.
  */
 public final class StringValue implements Value {
   private static final int OBJECT_BYTES = 24;
   private static final byte[] NOTHING = {};
 
-  /** A {@code byte[]}, {@link PagedBytes} or {@link SplitBytes}. */
+  /** A {@code byte[]}, {@link StringSlab}, {@link PagedBytes} or {@link SplitBytes}. */
   private Object content;
 
   private int length;
+
+  /** The index in the slab, if the content is in one. */
+  private int cell;
 
   /**
    * @param bytes the backing array, which is not copied unless the content is large
@@ -42,22 +47,82 @@ public final class StringValue implements Value {
     store(split, split.length());
   }
 
-  /** Returns the off-heap content; null if the content is on the heap. */
+  StringValue(StringSlab slab, byte[] source, int offset, int length) {
+    store(slab, length);
+    cell = slab.allocate(this);
+    slab.write(cell, source, offset, length);
+  }
+
+  void onMoved(int toCell) {
+    cell = toCell;
+  }
+
+  public boolean isInSlab() {
+    return content instanceof StringSlab;
+  }
+
+  /** Whether the content is in a slab or could be. */
+  public boolean fitsSlab() {
+    return !isLarge() && StringSlabs.accepts(length);
+  }
+
+  /** Replaces the content within its cell; returns false if it has no cell of the right size. */
+  public boolean overwriteCell(byte[] source, int offset, int count) {
+    if (!(content instanceof StringSlab slab)
+        || !StringSlabs.accepts(count)
+        || StringSlabs.cellBytes(count) != slab.cellBytes) {
+      return false;
+    }
+    slab.write(cell, source, offset, count);
+    length = count;
+    return true;
+  }
+
+  /** Moves the content to the heap if it is in a slab. */
+  public void leaveSlab() {
+    if (isInSlab()) {
+      store(toByteArray(), length);
+    }
+  }
+
+  /** Writes a range of the content as a bulk string. */
+  public void reply(ReplyBuffer reply, int from, int count) {
+    if (content instanceof StringSlab slab) {
+      int at = reply.reserveBulk(count);
+      if (at >= 0) {
+        slab.read(cell, from, reply.bytes(), at, count);
+      }
+    } else if (content instanceof PagedBytes pages) {
+      reply.bulk(pages, from, count);
+    } else if (content instanceof SplitBytes split) {
+      split.reply(reply, from, count);
+    } else {
+      reply.bulk((byte[]) content, from, count);
+    }
+  }
+
+  /** Returns the content if it has off-heap pages of its own; otherwise null. */
   public PagedBytes pages() {
     return content instanceof PagedBytes pages ? pages : null;
   }
 
-  /** Whether the content is not in a single array. */
+  /** Whether the content is neither a single array nor a cell. */
   public boolean isLarge() {
-    return !(content instanceof byte[]);
+    return !(content instanceof byte[]) && !isInSlab();
   }
 
   /**
    * Returns an array whose first {@link #length} bytes are the content. This is the backing array
-   * of a small string, and a copy of a large one.
+   * of a small string, which leaves its slab for that, and a copy of a large one.
    */
   public byte[] bytes() {
+    leaveSlab();
     return content instanceof byte[] bytes ? bytes : toByteArray();
+  }
+
+  /** Like {@link #bytes}, but read-only and valid only until the next use of the table. */
+  private byte[] bytesInBuffer() {
+    return content instanceof StringSlab slab ? slab.readInBuffer(cell, length) : bytes();
   }
 
   /**
@@ -74,8 +139,8 @@ public final class StringValue implements Value {
         split.write(at, piece, 0, count);
       }
       store(split, length);
-    } else if (content instanceof byte[] bytes) {
-      store(SplitBytes.copyOf(bytes, 0, length), length);
+    } else if (!isLarge()) {
+      store(SplitBytes.copyOf(bytesInBuffer(), 0, length), length);
     }
     return (SplitBytes) content;
   }
@@ -85,13 +150,13 @@ public final class StringValue implements Value {
     return switch (content) {
       case PagedBytes pages -> pages.toByteArray();
       case SplitBytes split -> split.toByteArray();
-      default -> Arrays.copyOf((byte[]) content, length);
+      default -> Arrays.copyOf(bytesInBuffer(), length);
     };
   }
 
   /** Releases the off-heap memory. The value must not be used afterwards. */
   public void end() {
-    if (content instanceof PagedBytes) {
+    if (content instanceof PagedBytes || isInSlab()) {
       store(NOTHING, 0);
     }
   }
@@ -103,6 +168,7 @@ public final class StringValue implements Value {
   /** Writes bytes at an offset, padding with zeros if it is beyond the end. */
   public void write(int at, byte[] source, int offset, int count) {
     int end = Math.addExact(at, count);
+    leaveSlab();
     if (content instanceof PagedBytes pages && pages.isUnshared()) {
       pages.write(at, source, offset, count);
     } else if (content instanceof byte[] bytes && !SplitBytes.isLarge(end)) {
@@ -145,6 +211,8 @@ public final class StringValue implements Value {
   private void store(Object newContent, int bytesOfContent) {
     if (content instanceof PagedBytes pages) {
       pages.release();
+    } else if (content instanceof StringSlab slab) {
+      slab.release(cell);
     }
     content = newContent;
     length = bytesOfContent;
@@ -167,6 +235,9 @@ public final class StringValue implements Value {
 
   @Override
   public long memoryBytes() {
+    if (content instanceof StringSlab slab) {
+      return OBJECT_BYTES + Long.BYTES + slab.cellBytes;
+    }
     if (content instanceof byte[] bytes) {
       return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);
     }
@@ -185,7 +256,7 @@ public final class StringValue implements Value {
 
   @Override
   public void digestInto(EntryDigest digest) {
-    digest.mix(bytes(), 0, length);
+    digest.mix(bytesInBuffer(), 0, length);
   }
 
   /**
@@ -208,7 +279,7 @@ public final class StringValue implements Value {
 
       @Override
       public boolean writeSome(RdbWriter out, int budgetBytes) {
-        out.writeString(bytes(), 0, length);
+        out.writeString(bytesInBuffer(), 0, length);
         return false;
       }
     };

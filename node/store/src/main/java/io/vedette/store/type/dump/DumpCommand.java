@@ -5,7 +5,9 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.WorkingMemory;
+import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.StringValue;
 import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.keyspace.value.ValueViews;
 import io.vedette.store.type.string.StringBytes;
@@ -31,15 +33,22 @@ final class DumpCommand {
     } else {
       new WorkingMemory(x)
           .addSerialized(
-              StringBytes.isString(entry)
+              isReadAsBytes(entry)
                   ? StringPieces.of(entry).length()
                   : values.of(entry).memoryBytes());
       x.reply().bulk(payload(entry, values));
     }
   }
 
+  /** A string in a slab is written like a collection, so that it stays in its slab. */
+  private static boolean isReadAsBytes(Object entry) {
+    return Entry.stringValue(entry) instanceof StringValue string
+        ? !string.isInSlab()
+        : StringBytes.isString(entry);
+  }
+
   static byte[] payload(Object entry, ValueViews values) {
-    if (!StringBytes.isString(entry)) {
+    if (!isReadAsBytes(entry)) {
       return payload(values.of(entry), true);
     }
     StringBytes bytes = StringBytes.of(entry);

@@ -108,7 +108,7 @@ final class RangeCommands {
     } else if (entry instanceof byte[]) {
       x.reply().bulk(StringEntry.copy(entry), (int) from, count);
     } else {
-      StringEntry.reply(x.reply(), StringEntry.value(entry), (int) from, count);
+      StringEntry.value(entry).reply(x.reply(), (int) from, count);
     }
   }
 }

@@ -6,7 +6,7 @@ import io.vedette.store.keyspace.value.StringValue;
 
 /**
  * A read-only view of a string's bytes, valid until the keyspace next changes. A large string is
- * copied; {@link StringPieces} avoids that.
+ * copied; {@link StringPieces} avoids that. A string in a slab moves to the heap.
  *
  * @param array the backing array, which may also hold other data
  */

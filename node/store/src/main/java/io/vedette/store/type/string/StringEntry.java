@@ -35,18 +35,7 @@ final class StringEntry {
       reply.nullBulk();
     } else {
       StringValue value = value(entry);
-      reply(reply, value, 0, value.length());
-    }
-  }
-
-  /** Replies with a range of a string that is not packed. */
-  static void reply(ReplyBuffer reply, StringValue value, int from, int count) {
-    if (value.pages() != null) {
-      reply.bulk(value.pages(), from, count);
-    } else if (value.isLarge()) {
-      value.split().reply(reply, from, count);
-    } else {
-      reply.bulk(value.bytes(), from, count);
+      value.reply(reply, 0, value.length());
     }
   }
 
@@ -109,7 +98,7 @@ final class StringEntry {
       return PackedEntry.integer(packed);
     }
     StringValue value = value(entry);
-    if (value.isLarge() || !Decimal.isLong(value.bytes(), 0, value.length())) {
+    if (value.isLarge() || value.isInSlab() || !Decimal.isLong(value.bytes(), 0, value.length())) {
       throw CommandError.NOT_AN_INTEGER;
     }
     return Decimal.parse(value.bytes(), 0, value.length());

@@ -6,6 +6,7 @@ import io.vedette.testkit.Seeds;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +15,22 @@ class SplitArrayTest {
 
   private final long seed = Seeds.one();
   private final Random random = new Random(seed);
+
+  @Test
+  void aFittedArrayKeepsItsElementsAndFollowsTheSize() {
+    SplitArray<Integer> stack = new SplitArray<>(1);
+    int most = 5 * SplitArray.PIECE_LENGTH;
+    for (int i = 0; i < most; i++) {
+      stack = stack.fittedTo(i + 1);
+      stack.set(i, i);
+    }
+    assertThat(stack.length()).isEqualTo(most);
+    for (int i = most - 1; i >= 0; i--) {
+      assertThat(stack.get(i)).isEqualTo(i);
+      stack = stack.fittedTo(i);
+    }
+    assertThat(stack.length()).isLessThan(4);
+  }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 9, PIECE, PIECE + 1, 3 * PIECE, 3 * PIECE + 17})

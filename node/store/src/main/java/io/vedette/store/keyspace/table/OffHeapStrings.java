@@ -1,0 +1,74 @@
+package io.vedette.store.keyspace.table;
+
+import io.vedette.offheap.PageMemory;
+import io.vedette.store.keyspace.value.StringSlabs;
+import io.vedette.store.keyspace.value.StringValue;
+
+/** Decides which strings of one {@link EntryTable} go into slabs, and frees its off-heap memory. */
+public final class OffHeapStrings {
+  /** In a smaller table, partly empty blocks would take several times the size of the data. */
+  static final long MIN_TABLE_BYTES = 1 << 20;
+
+  private final EntryTable table;
+
+  /** Null until a string needs it. */
+  private StringSlabs slabs;
+
+  /** Whether the table has ever held a string with pages of its own. */
+  private boolean hadPages;
+
+  OffHeapStrings(EntryTable table) {
+    this.table = table;
+  }
+
+  private boolean belongsInSlab(int length) {
+    return length >= StringSlabs.MIN_BYTES
+        && table.memoryBytes() >= MIN_TABLE_BYTES
+        && StringSlabs.accepts(length);
+  }
+
+  /** Creates the entry of a string, which the caller must put into the table at once. */
+  public Object newEntry(
+      byte[] key, int offset, int length, byte[] value, int at, int bytes, long expiresAtMs) {
+    if (!belongsInSlab(bytes)) {
+      return PackedEntry.ofBytes(table.slabs, key, offset, length, value, at, bytes, expiresAtMs);
+    }
+    if (slabs == null) {
+      slabs = new StringSlabs();
+    }
+    return Entry.of(key, offset, length, slabs.store(value, at, bytes), expiresAtMs);
+  }
+
+  /** See {@link StringSlabs#spareBytes}. */
+  public long spareBytes() {
+    return slabs == null ? 0 : slabs.spareBytes();
+  }
+
+  void onStored(ObjectEntry entry) {
+    hadPages |= hasPages(entry);
+  }
+
+  private static boolean hasPages(Object entry) {
+    return Entry.stringValue(entry) instanceof StringValue string && string.pages() != null;
+  }
+
+  /** Frees the memory of a discarded table in the background. */
+  void release() {
+    if (slabs != null) {
+      PageMemory.releaseLater(slabs::release);
+    }
+    if (hadPages) {
+      PageMemory.releaseLater(this::releasePages);
+    }
+  }
+
+  private void releasePages() {
+    for (Segment segment = table.first(); segment != null; segment = table.after(segment)) {
+      for (Object entry : segment.objects) {
+        if (hasPages(entry)) {
+          Entry.end(entry);
+        }
+      }
+    }
+  }
+}
