@@ -103,6 +103,18 @@ public enum MemberLayout {
     return at + length;
   }
 
+  /** Returns the score of an {@link #AFTER_8_BYTES} entry that starts within an array. */
+  public static double score(byte[] bytes, int from) {
+    return Double.longBitsToDouble(Bytes.getLong(bytes, from));
+  }
+
+  /** Writes an {@link #AFTER_8_BYTES} entry that starts at {@code from}. */
+  public static void writeScored(
+      byte[] into, int from, double score, byte[] member, int offset, int length) {
+    Bytes.putLong(into, from, Double.doubleToRawLongBits(score));
+    System.arraycopy(member, offset, into, from + SCORE_BYTES, length);
+  }
+
   /** A copy of an entry's member. */
   public byte[] member(byte[] entry) {
     int from = memberOffset(entry);

@@ -41,6 +41,10 @@ final class MemberSlab extends CellArray {
     return size;
   }
 
+  int chunkCells() {
+    return 1 << chunkShift;
+  }
+
   private int chunkCount() {
     return (int) Math.max(1, capacity >>> chunkShift);
   }
@@ -72,7 +76,7 @@ final class MemberSlab extends CellArray {
   /** Removes the last cell. Some room stays, so that a size that hovers does not allocate. */
   void removeLast() {
     size--;
-    int chunkCells = 1 << chunkShift;
+    int chunkCells = chunkCells();
     if (capacity - size >= chunkCells + chunkCells / 2) {
       dropLastChunk();
     } else if (capacity <= chunkCells && size < capacity / 4) {

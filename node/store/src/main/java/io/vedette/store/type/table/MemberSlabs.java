@@ -7,7 +7,8 @@ import java.util.Arrays;
  * each length. An entry then needs no object header or reference, and the garbage collector does
  * not visit it.
  *
- * <p>An address holds an entry's cell and length. Only the entry's slot keeps it.
+ * <p>An address holds an entry's cell and length. Only the entry's slot and the tree of a sorted
+ * set keep it.
  */
 final class MemberSlabs {
   private static final int LENGTH_BITS = 7;
@@ -15,7 +16,9 @@ final class MemberSlabs {
   /** The longest entry in a slab. More lengths would leave more chunks partly empty. */
   static final int MAX_ENTRY_BYTES = 1 << LENGTH_BITS;
 
-  private static final int MAX_CELLS = 1 << Integer.SIZE - LENGTH_BITS;
+  /** Leaves the highest address unused, because it is {@link MemberStorage#NO_ADDRESS}. */
+  private static final int MAX_CELLS = (1 << Integer.SIZE - LENGTH_BITS) - 1;
+
   private static final int OBJECT_BYTES = 48 + 8 * MAX_ENTRY_BYTES;
 
   /** The copy-on-write generation. A table may modify this object only if its epoch is equal. */
@@ -57,7 +60,7 @@ final class MemberSlabs {
     return (address & MAX_ENTRY_BYTES - 1) + 1;
   }
 
-  private static int cell(int address) {
+  static int cell(int address) {
     return address >>> LENGTH_BITS;
   }
 
@@ -65,7 +68,7 @@ final class MemberSlabs {
     return cell << LENGTH_BITS | length - 1;
   }
 
-  private MemberSlab slab(int address) {
+  MemberSlab slab(int address) {
     return slabs[length(address) - 1];
   }
 

@@ -2,12 +2,16 @@ package io.vedette.store.type.table;
 
 import io.vedette.store.keyspace.layout.HeapLayout;
 import io.vedette.store.keyspace.layout.SplitBytes;
+import java.util.function.IntConsumer;
 
 /**
  * Decides where the entries of one {@link MemberTable} are stored: in arrays, in {@link
  * MemberSlabs} or with {@link Attachments}. It also counts their memory.
  */
-final class MemberStorage {
+public final class MemberStorage {
+  /** Stands for the address of an entry that is an array. */
+  public static final int NO_ADDRESS = -1;
+
   /**
    * The segment depth from which entries are stored in slabs: about 7,000 entries. In a smaller
    * table, partly empty chunks can cost more than slabs save.
@@ -26,6 +30,9 @@ final class MemberStorage {
   /** The size of the entries that are arrays. */
   private long arrayBytes;
 
+  /** Null unless an index beside the table keeps addresses. */
+  private IntConsumer moveListener;
+
   MemberStorage(MemberTable table, boolean allowsSlabs) {
     this.table = table;
     this.allowsSlabs = allowsSlabs;
@@ -37,6 +44,50 @@ final class MemberStorage {
     slabs = shared.slabs;
     attachments = shared.attachments;
     arrayBytes = shared.arrayBytes;
+  }
+
+  /**
+   * Sets the listener that gets the new address of each entry that moves into or within a slab. The
+   * old address is readable during the call. A copy of the table has no listener.
+   */
+  public void setMoveListener(IntConsumer listener) {
+    moveListener = listener;
+  }
+
+  private void reportMove(int address) {
+    if (moveListener != null) {
+      moveListener.accept(address);
+    }
+  }
+
+  /** Returns the array that holds an entry; read-only, and valid until the next change. */
+  public byte[] chunk(int address) {
+    return slabs.chunk(address);
+  }
+
+  /** Returns the position of an entry in its chunk. */
+  public int offset(int address) {
+    return slabs.offset(address);
+  }
+
+  public static int length(int address) {
+    return MemberSlabs.length(address);
+  }
+
+  /** Returns a copy of an entry. */
+  public byte[] read(int address) {
+    return slabs.read(address);
+  }
+
+  /** Returns the score of a slot's entry, or NaN if the slot is negative. */
+  double score(MemberSegment segment, int slot) {
+    if (slot < 0) {
+      return Double.NaN;
+    }
+    byte[] array = segment.array(slot);
+    return array != null
+        ? MemberLayout.score(array, 0)
+        : MemberLayout.score(chunk(segment.address(slot)), offset(segment.address(slot)));
   }
 
   long memoryBytes() {
@@ -124,6 +175,7 @@ final class MemberStorage {
       // A write that ran out of memory can leave a cell without a slot.
       if (slot >= 0) {
         segment.setAddress(slot, address);
+        reportMove(address);
       }
     }
     slabs.releaseLast(MemberSlabs.length(address));
@@ -141,6 +193,7 @@ final class MemberStorage {
         System.arraycopy(array, 0, slabs.ownChunk(address), slabs.offset(address), array.length);
         set(segment, slot, null, address);
         release(array, 0);
+        reportMove(address);
       }
     }
     long before = segment.heapBytes();

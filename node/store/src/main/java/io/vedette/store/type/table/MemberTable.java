@@ -27,14 +27,14 @@ public final class MemberTable {
   private static final long TARGET_SEGMENT_ENTRIES = 380;
 
   private static final int MAX_INITIAL_DEPTH = 20;
-  private static final int OBJECT_BYTES = 136 + SplitArray.OBJECT_BYTES;
+  private static final int OBJECT_BYTES = 144 + SplitArray.OBJECT_BYTES;
 
   /** The number of random draws that cost more than scanning one segment. */
   private static final int SLOW_DRAWS = 4;
 
   private final MemberLayout layout;
   private final long seed;
-  private final MemberStorage storage;
+  public final MemberStorage storage;
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private SplitArray<MemberSegment> directory;
@@ -174,6 +174,37 @@ public final class MemberTable {
   /** Like {@link #tryLocate}, but returns the entry, or null; read-only. */
   public byte[] locate(byte[] member, int offset, int length) {
     return tryLocate(member, offset, length) ? entry(locatedSegment, locatedSlot) : null;
+  }
+
+  /** Returns the score of a sorted set's member, or NaN. */
+  public double score(byte[] member, int offset, int length) {
+    long hash = KeyHash.hash(seed, member, offset, length);
+    MemberSegment segment = segmentOf(hash);
+    int slot = segment.find(hash, layout, storage.slabs, member, offset, length);
+    return storage.score(segment, slot);
+  }
+
+  /** Like {@link #tryLocate}, but returns the {@link #score}. */
+  public double locateScore(byte[] member, int offset, int length) {
+    tryLocate(member, offset, length);
+    return storage.score(locatedSegment, locatedSlot);
+  }
+
+  /**
+   * Puts the located member and its score into a slab, and returns the address. If the result is
+   * {@link MemberStorage#NO_ADDRESS}, the caller must put an array instead.
+   */
+  public int tryPutLocatedInSlab(double score, byte[] member, int offset, int length) {
+    makeRoomForLocated();
+    int entryLength = layout.entryLength(length, 0);
+    if (!storage.belongsInSlab(locatedSegment, entryLength)) {
+      return MemberStorage.NO_ADDRESS;
+    }
+    int address = storage.addressFor(locatedSegment, locatedSlot, entryLength);
+    byte[] chunk = storage.slabs.ownChunk(address);
+    MemberLayout.writeScored(chunk, storage.offset(address), score, member, offset, length);
+    storeLocated(null, address);
+    return address;
   }
 
   /** Puts an entry of the member that was {@linkplain #locate located} last. */

@@ -1,10 +1,14 @@
 package io.vedette.store.type.zset;
 
+import io.vedette.store.type.table.MemberReader;
+import io.vedette.store.type.table.MemberStorage;
+
 /**
  * Goes over the elements of a {@link ScoreTree} in one direction. It looks for each leaf by rank
  * instead of keeping the path to it, so that a short range makes little garbage.
  */
-final class ScoreCursor {
+final class ScoreCursor extends MemberReader {
+
   private final ScoreNode root;
   private final int size;
   private final int step;
@@ -12,13 +16,17 @@ final class ScoreCursor {
   private ScoreNode leaf;
   private int slot;
 
+  /** The score of the current element. */
+  double score;
+
   /**
    * Creates a cursor before an element.
    *
    * @param rank the element's rank; if it is out of range, the cursor is empty
    * @param down whether to iterate in descending order
    */
-  ScoreCursor(ScoreNode root, int size, int rank, boolean down) {
+  ScoreCursor(MemberStorage storage, ScoreNode root, int size, int rank, boolean down) {
+    super(storage);
     this.root = root;
     this.size = size;
     this.step = down ? -1 : 1;
@@ -26,18 +34,29 @@ final class ScoreCursor {
     seek();
   }
 
-  /** The next element, read-only; null at the end. */
+  /** The next element, read-only; null at the end. An element in a slab is copied. */
   byte[] next() {
     if (leaf == null) {
       return null;
     }
-    byte[] element = leaf.elements[slot];
+    advance();
+    return entry();
+  }
+
+  /** Goes to the next element, which must exist, without copying it. */
+  void advance() {
+    byte[] array = leaf.array(slot);
+    if (array != null) {
+      moveTo(array);
+    } else {
+      moveTo(leaf.address(slot));
+    }
+    score = leaf.scores[slot];
     rank += step;
     slot += step;
     if (slot < 0 || slot == leaf.slots) {
       seek();
     }
-    return element;
   }
 
   /** Goes to the leaf and slot of the rank. */

@@ -1,6 +1,7 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.keyspace.layout.HeapLayout;
+import io.vedette.store.type.table.MemberStorage;
 import java.util.Arrays;
 
 /**
@@ -8,11 +9,10 @@ import java.util.Arrays;
  * in an inner node.
  *
  * <p>The score and element in a child's slot are a lower bound: nothing in that child is smaller,
- * and everything in the previous child is smaller. The bound in the first slot is unused. Scores
- * are stored beside the element references, so that a search does not have to read the elements,
- * which are scattered over the heap.
+ * and everything in the previous child is smaller. The bound in the first slot is unused. A bound
+ * is always an array, because it can outlive its element.
  */
-final class ScoreNode {
+final class ScoreNode extends ScoreSlots {
   static final int MAX_SLOTS = 64;
 
   /** A node with fewer slots is merged with a neighbour where there is room. */
@@ -22,14 +22,10 @@ final class ScoreNode {
   private static final int MERGED_SLOTS = MAX_SLOTS * 3 / 4;
 
   private static final int FIRST_SLOTS = 4;
-  private static final int OBJECT_BYTES = 40;
+  private static final int OBJECT_BYTES = 56;
 
   /** The copy-on-write generation. A tree may modify this node only if its own epoch is equal. */
   final int epoch;
-
-  int slots;
-  double[] scores;
-  byte[][] elements;
 
   /** Null in a leaf. */
   final ScoreNode[] children;
@@ -37,52 +33,31 @@ final class ScoreNode {
   /** How many elements each child holds; null in a leaf. */
   final int[] counts;
 
-  private ScoreNode(
-      int epoch,
-      int slots,
-      double[] scores,
-      byte[][] elements,
-      ScoreNode[] children,
-      int[] counts) {
+  private ScoreNode(int epoch, int capacity, boolean isLeaf) {
+    super(capacity);
     this.epoch = epoch;
-    this.slots = slots;
-    this.scores = scores;
-    this.elements = elements;
-    this.children = children;
-    this.counts = counts;
+    this.children = isLeaf ? null : new ScoreNode[capacity];
+    this.counts = isLeaf ? null : new int[capacity];
+  }
+
+  /** Creates a writable copy for a newer copy-on-write generation. */
+  ScoreNode(int epoch, ScoreNode shared) {
+    super(shared);
+    this.epoch = epoch;
+    this.children = shared.isLeaf() ? null : shared.children.clone();
+    this.counts = shared.isLeaf() ? null : shared.counts.clone();
   }
 
   static ScoreNode leaf(int epoch) {
-    return new ScoreNode(epoch, 0, new double[FIRST_SLOTS], new byte[FIRST_SLOTS][], null, null);
-  }
-
-  private static ScoreNode empty(int epoch, boolean leaf) {
-    return new ScoreNode(
-        epoch,
-        0,
-        new double[MAX_SLOTS],
-        new byte[MAX_SLOTS][],
-        leaf ? null : new ScoreNode[MAX_SLOTS],
-        leaf ? null : new int[MAX_SLOTS]);
+    return new ScoreNode(epoch, FIRST_SLOTS, true);
   }
 
   /** Creates the parent of two nodes. */
-  static ScoreNode above(int epoch, ScoreNode left, ScoreNode right) {
-    ScoreNode node = empty(epoch, false);
-    node.insert(0, left.scores[0], left.elements[0], left, left.total());
-    node.insert(1, right.scores[0], right.elements[0], right, right.total());
+  static ScoreNode above(MemberStorage storage, int epoch, ScoreNode left, ScoreNode right) {
+    ScoreNode node = new ScoreNode(epoch, MAX_SLOTS, false);
+    node.insertChild(storage, 0, left);
+    node.insertChild(storage, 1, right);
     return node;
-  }
-
-  /** Returns a writable copy for a newer copy-on-write generation. */
-  ScoreNode copy(int inEpoch) {
-    return new ScoreNode(
-        inEpoch,
-        slots,
-        scores.clone(),
-        elements.clone(),
-        isLeaf() ? null : children.clone(),
-        isLeaf() ? null : counts.clone());
   }
 
   boolean isLeaf() {
@@ -115,9 +90,9 @@ final class ScoreNode {
   }
 
   long heapBytes() {
-    long slotBytes = 2 * (8L * scores.length + 16);
+
     return OBJECT_BYTES
-        + slotBytes
+        + slotBytes()
         + (isLeaf() ? 0 : 16 + 8L * MAX_SLOTS + HeapLayout.arrayBytes(4 * MAX_SLOTS));
   }
 
@@ -129,7 +104,7 @@ final class ScoreNode {
   }
 
   /** Returns the first slot that is not less than this score and member, or the slot count. */
-  int firstNotBelow(double score, byte[] member, int offset, int length) {
+  int firstNotBelow(MemberStorage storage, double score, byte[] member, int offset, int length) {
     // Scan linearly: unlike in a binary search, the cache misses overlap.
     int low = firstBound();
     int high = slots;
@@ -145,9 +120,7 @@ final class ScoreNode {
     while (low < high) {
       int middle = low + high >>> 1;
       double there = scores[middle];
-      boolean below =
-          there == score
-              && ScoredMember.compareMember(elements[middle], member, offset, length) < 0;
+      boolean below = there == score && compareMember(storage, middle, member, offset, length) < 0;
       if (below) {
         low = middle + 1;
       } else {
@@ -158,12 +131,12 @@ final class ScoreNode {
   }
 
   /** The child in which this score and member are, or would be. */
-  int childFor(double score, byte[] member, int offset, int length) {
-    int slot = firstNotBelow(score, member, offset, length);
+  int childFor(MemberStorage storage, double score, byte[] member, int offset, int length) {
+    int slot = firstNotBelow(storage, score, member, offset, length);
     boolean isBound =
         slot < slots
             && scores[slot] == score
-            && ScoredMember.compareMember(elements[slot], member, offset, length) == 0;
+            && compareMember(storage, slot, member, offset, length) == 0;
     return isBound ? slot : slot - 1;
   }
 
@@ -173,7 +146,7 @@ final class ScoreNode {
     int high = slots;
     while (low < high) {
       int middle = low + high >>> 1;
-      if (bound.isAbove(scores[middle], elements[middle])) {
+      if (bound.isAbove(this, middle)) {
         low = middle + 1;
       } else {
         high = middle;
@@ -184,33 +157,18 @@ final class ScoreNode {
 
   // ---- change
 
-  /** Inserts an element into a leaf that is not full. */
-  void insert(int at, double score, byte[] element) {
-    if (slots == scores.length) {
-      scores = Arrays.copyOf(scores, 2 * slots);
-      elements = Arrays.copyOf(elements, 2 * slots);
-    }
-    System.arraycopy(scores, at, scores, at + 1, slots - at);
-    System.arraycopy(elements, at, elements, at + 1, slots - at);
-    scores[at] = score;
-    elements[at] = element;
-    slots++;
-  }
-
   /** Inserts a child into a node that is not full. */
-  void insert(int at, double score, byte[] element, ScoreNode child, int count) {
+  void insertChild(MemberStorage storage, int at, ScoreNode child) {
     System.arraycopy(children, at, children, at + 1, slots - at);
     System.arraycopy(counts, at, counts, at + 1, slots - at);
     children[at] = child;
-    counts[at] = count;
-    insert(at, score, element);
+    counts[at] = child.total();
+    insert(at, child.scores[0], child.element(storage, 0), MemberStorage.NO_ADDRESS);
   }
 
+  @Override
   void removeAt(int at) {
-    slots--;
-    System.arraycopy(scores, at + 1, scores, at, slots - at);
-    System.arraycopy(elements, at + 1, elements, at, slots - at);
-    elements[slots] = null;
+    super.removeAt(at);
     if (!isLeaf()) {
       System.arraycopy(children, at + 1, children, at, slots - at);
       System.arraycopy(counts, at + 1, counts, at, slots - at);
@@ -220,42 +178,32 @@ final class ScoreNode {
 
   /** Moves the slots from this index onward to a new node. Either node may end up empty. */
   ScoreNode splitAt(int from) {
-    ScoreNode right = empty(epoch, isLeaf());
+    ScoreNode right = new ScoreNode(epoch, MAX_SLOTS, isLeaf());
     right.take(this, from);
-    Arrays.fill(elements, from, slots, null);
+
     if (!isLeaf()) {
       Arrays.fill(children, from, slots, null);
     }
-    slots = from;
+    truncate(from);
     return right;
   }
 
   /** Appends the slots of the right sibling, using the given bound for its first child. */
   void append(ScoreNode next, double boundScore, byte[] boundElement) {
     int first = slots;
-    reserve(slots + next.slots);
     take(next, 0);
     if (!isLeaf()) {
       scores[first] = boundScore;
-      elements[first] = boundElement;
-    }
-  }
-
-  private void reserve(int needed) {
-    if (needed > scores.length) {
-      scores = Arrays.copyOf(scores, MAX_SLOTS);
-      elements = Arrays.copyOf(elements, MAX_SLOTS);
+      set(first, boundElement, MemberStorage.NO_ADDRESS);
     }
   }
 
   private void take(ScoreNode other, int from) {
     int more = other.slots - from;
-    System.arraycopy(other.scores, from, scores, slots, more);
-    System.arraycopy(other.elements, from, elements, slots, more);
     if (!isLeaf()) {
       System.arraycopy(other.children, from, children, slots, more);
       System.arraycopy(other.counts, from, counts, slots, more);
     }
-    slots += more;
+    addAll(other, from);
   }
 }

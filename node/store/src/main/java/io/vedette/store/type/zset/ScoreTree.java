@@ -1,12 +1,15 @@
 package io.vedette.store.type.zset;
 
+import io.vedette.store.type.table.MemberLayout;
+import io.vedette.store.type.table.MemberStorage;
+
 /**
  * A B+ tree of elements ordered by score and member. Inner nodes count the elements below each
  * child, so insertion, removal, rank lookup and access by rank all take logarithmic time.
  *
- * <p>Elements are stored without copying. {@link #freeze} and {@link #copy} share all nodes by
- * copy-on-write: a node from an older epoch than the tree's is cloned before it changes. Confined
- * to one thread.
+ * <p>The tree refers to the arrays and slab cells of a table. An element must leave the tree before
+ * the table changes or removes it. {@link #copy} shares all nodes by copy-on-write: a node from an
+ * older epoch than the tree's is cloned before it changes. Confined to one thread.
  */
 final class ScoreTree {
   private static final int OBJECT_BYTES = 40;
@@ -14,21 +17,26 @@ final class ScoreTree {
   /** A boundary in the sort order. */
   @FunctionalInterface
   interface Bound {
-    /** Whether the bound is above this element. Must be monotonic in the sort order. */
-    boolean isAbove(double score, byte[] element);
+    /** Whether the bound is above the element in a slot. Must be monotonic in the sort order. */
+    boolean isAbove(ScoreSlots node, int slot);
   }
 
+  private final MemberStorage storage;
   private ScoreNode root;
   private int epoch;
   private int size;
   private long nodeBytes;
 
-  ScoreTree() {
+  ScoreTree(MemberStorage storage) {
+    this.storage = storage;
+    storage.setMoveListener(this::onMoved);
     root = ScoreNode.leaf(0);
     nodeBytes = root.heapBytes();
   }
 
-  private ScoreTree(ScoreTree shared) {
+  private ScoreTree(ScoreTree shared, MemberStorage storage) {
+    this.storage = storage;
+    storage.setMoveListener(this::onMoved);
     root = shared.root;
     epoch = shared.epoch;
     size = shared.size;
@@ -48,59 +56,89 @@ final class ScoreTree {
 
   /** Adds an element, which must not be there. */
   void add(byte[] element) {
+    add(element, 0, element.length, MemberStorage.NO_ADDRESS);
+  }
+
+  /** Adds an element in a slab, which must not be there. */
+  void add(int address) {
+    add(storage.chunk(address), storage.offset(address), MemberStorage.length(address), address);
+  }
+
+  private void add(byte[] bytes, int from, int length, int address) {
+    int at = ScoredMember.MEMBER_AT;
     root = own(root);
-    ScoreNode right = add(root, ScoredMember.score(element), element);
+    ScoreNode right =
+        add(root, MemberLayout.score(bytes, from), bytes, from + at, length - at, address);
     if (right != null) {
-      root = ScoreNode.above(epoch, root, right);
+      root = ScoreNode.above(storage, epoch, root, right);
       nodeBytes += root.heapBytes();
     }
     size++;
   }
 
   /** Inserts below a writable node; returns the new right sibling after a split, or null. */
-  private ScoreNode add(ScoreNode node, double score, byte[] element) {
-    int at = ScoredMember.MEMBER_AT;
-    int length = element.length - at;
+  private ScoreNode add(
+      ScoreNode node, double score, byte[] bytes, int offset, int length, int address) {
     if (node.isLeaf()) {
-      int slot = node.firstNotBelow(score, element, at, length);
-      if (!node.isFull()) {
-        long before = node.heapBytes();
-        node.insert(slot, score, element);
-        nodeBytes += node.heapBytes() - before;
-        return null;
-      }
-      ScoreNode right = split(node, slot);
-      if (slot == 0 || right.slots > 0 && slot <= node.slots) {
-        node.insert(slot, score, element);
-      } else {
-        right.insert(slot - node.slots, score, element);
-      }
-      return right;
+      int slot = node.firstNotBelow(storage, score, bytes, offset, length);
+      return insertElement(
+          node, slot, score, address == MemberStorage.NO_ADDRESS ? bytes : null, address);
     }
-    int slot = node.childFor(score, element, at, length);
-    ScoreNode child = ownChild(node, slot);
-    ScoreNode behind = add(child, score, element);
+    int slot = node.childFor(storage, score, bytes, offset, length);
+    ScoreNode behind = add(ownChild(node, slot), score, bytes, offset, length, address);
     node.counts[slot]++;
     return behind == null ? null : insertChild(node, slot, behind);
   }
 
-  private ScoreNode insertChild(ScoreNode node, int slot, ScoreNode behind) {
-    int moved = behind.total();
-    node.counts[slot] -= moved;
-    double score = behind.scores[0];
-    byte[] element = behind.elements[0];
-    int place = slot + 1;
-    if (!node.isFull()) {
-      node.insert(place, score, element, behind, moved);
-      return null;
-    }
-    ScoreNode right = split(node, place);
-    if (right.slots > 0 && place <= node.slots) {
-      node.insert(place, score, element, behind, moved);
-    } else {
-      right.insert(place - node.slots, score, element, behind, moved);
-    }
+  private ScoreNode insertElement(
+      ScoreNode leaf, int slot, double score, byte[] array, int address) {
+    ScoreNode right = leaf.isFull() ? split(leaf, slot) : null;
+    ScoreNode into = halfFor(slot, leaf, right);
+    nodeBytes -= into.slotBytes();
+    into.insert(into == leaf ? slot : slot - leaf.slots, score, array, address);
+    nodeBytes += into.slotBytes();
     return right;
+  }
+
+  private ScoreNode insertChild(ScoreNode node, int slot, ScoreNode behind) {
+    node.counts[slot] -= behind.total();
+    int place = slot + 1;
+    ScoreNode right = node.isFull() ? split(node, place) : null;
+    ScoreNode into = halfFor(place, node, right);
+    nodeBytes -= into.slotBytes();
+    into.insertChild(storage, into == node ? place : place - node.slots, behind);
+    nodeBytes += into.slotBytes();
+    return right;
+  }
+
+  /** Returns the node that takes a new slot. The right one is null if there was no split. */
+  private static ScoreNode halfFor(int slot, ScoreNode left, ScoreNode right) {
+    return right == null || right.slots > 0 && slot <= left.slots ? left : right;
+  }
+
+  /** Updates the slot of an element that the table has moved to this address. */
+  private void onMoved(int address) {
+    byte[] chunk = storage.chunk(address);
+    double score = MemberLayout.score(chunk, storage.offset(address));
+    int offset = storage.offset(address) + ScoredMember.MEMBER_AT;
+    int length = MemberStorage.length(address) - ScoredMember.MEMBER_AT;
+    root = own(root);
+    ScoreNode node = root;
+    while (!node.isLeaf()) {
+      node = ownChild(node, node.childFor(storage, score, chunk, offset, length));
+    }
+    nodeBytes -= node.slotBytes();
+    node.set(slotOf(node, score, chunk, offset, length), null, address);
+    node.dropUnusedArrays();
+    nodeBytes += node.slotBytes();
+  }
+
+  private int slotOf(ScoreNode leaf, double score, byte[] member, int offset, int length) {
+    int slot = leaf.firstNotBelow(storage, score, member, offset, length);
+    if (slot == leaf.slots || leaf.scores[slot] != score) {
+      throw new IllegalStateException("the element is not in the tree");
+    }
+    return slot;
   }
 
   /**
@@ -115,9 +153,9 @@ final class ScoreTree {
   }
 
   /** Removes an element, which must be present. */
-  void remove(byte[] element) {
+  void remove(double score, byte[] member, int offset, int length) {
     root = own(root);
-    remove(root, ScoredMember.score(element), element);
+    remove(root, score, member, offset, length);
     size--;
     while (!root.isLeaf() && root.slots == 1) {
       nodeBytes -= root.heapBytes();
@@ -125,20 +163,14 @@ final class ScoreTree {
     }
   }
 
-  private void remove(ScoreNode node, double score, byte[] element) {
-    int at = ScoredMember.MEMBER_AT;
-    int length = element.length - at;
+  private void remove(ScoreNode node, double score, byte[] member, int offset, int length) {
     if (node.isLeaf()) {
-      int slot = node.firstNotBelow(score, element, at, length);
-      if (slot == node.slots || node.elements[slot] != element) {
-        throw new IllegalStateException("the element is not in the tree");
-      }
-      node.removeAt(slot);
+      node.removeAt(slotOf(node, score, member, offset, length));
       return;
     }
-    int slot = node.childFor(score, element, at, length);
+    int slot = node.childFor(storage, score, member, offset, length);
     ScoreNode child = ownChild(node, slot);
-    remove(child, score, element);
+    remove(child, score, member, offset, length);
     node.counts[slot]--;
     if (child.slots == 0) {
       drop(node, slot);
@@ -166,20 +198,20 @@ final class ScoreTree {
     ScoreNode left = ownChild(node, slot);
     ScoreNode right = node.children[slot + 1];
     long before = left.heapBytes();
-    left.append(right, node.scores[slot + 1], node.elements[slot + 1]);
+    left.append(right, node.scores[slot + 1], node.array(slot + 1));
     nodeBytes += left.heapBytes() - before;
     node.counts[slot] += node.counts[slot + 1];
     drop(node, slot + 1);
   }
 
   private ScoreNode own(ScoreNode node) {
-    return node.epoch == epoch ? node : node.copy(epoch);
+    return node.epoch == epoch ? node : new ScoreNode(epoch, node);
   }
 
   private ScoreNode ownChild(ScoreNode node, int slot) {
     ScoreNode child = node.children[slot];
     if (child.epoch != epoch) {
-      child = child.copy(epoch);
+      child = new ScoreNode(epoch, child);
       node.children[slot] = child;
     }
     return child;
@@ -192,13 +224,13 @@ final class ScoreTree {
     int rank = 0;
     ScoreNode node = root;
     while (!node.isLeaf()) {
-      int slot = node.childFor(score, member, offset, length);
+      int slot = node.childFor(storage, score, member, offset, length);
       for (int i = 0; i < slot; i++) {
         rank += node.counts[i];
       }
       node = node.children[slot];
     }
-    return rank + node.firstNotBelow(score, member, offset, length);
+    return rank + node.firstNotBelow(storage, score, member, offset, length);
   }
 
   /** How many elements come before a bound. */
@@ -217,25 +249,19 @@ final class ScoreTree {
 
   /** Returns an ascending cursor from a rank. It is invalid once the tree changes. */
   ScoreCursor ascending(int rank) {
-    return new ScoreCursor(root, size, rank, false);
+    return new ScoreCursor(storage, root, size, rank, false);
   }
 
   /** Returns a descending cursor from a rank. It is invalid once the tree changes. */
   ScoreCursor descending(int rank) {
-    return new ScoreCursor(root, size, rank, true);
+    return new ScoreCursor(storage, root, size, rank, true);
   }
 
   // ---- sharing
 
-  /** Returns a descending cursor over a point-in-time view. */
-  ScoreCursor freeze() {
+  /** Returns a copy-on-write copy in constant time, for a copy of the table. */
+  ScoreTree copy(MemberStorage ofCopy) {
     epoch++;
-    return descending(size - 1);
-  }
-
-  /** Returns a copy-on-write copy in constant time. */
-  ScoreTree copy() {
-    epoch++;
-    return new ScoreTree(this);
+    return new ScoreTree(this, ofCopy);
   }
 }

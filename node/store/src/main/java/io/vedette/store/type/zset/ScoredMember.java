@@ -1,6 +1,6 @@
 package io.vedette.store.type.zset;
 
-import io.vedette.store.keyspace.layout.Bytes;
+import io.vedette.store.type.table.MemberLayout;
 import io.vedette.store.type.table.MemberTable;
 import io.vedette.store.type.table.MemberWalk;
 import java.util.Arrays;
@@ -8,7 +8,8 @@ import java.util.Comparator;
 
 /**
  * An element of a large sorted set: one array, 8 bytes of score (the bits of a double, little
- * endian) and the member. Never changed once made, since table, tree and frozen views share it.
+ * endian) and the member. Never changed once made, since table, tree and frozen views share it. A
+ * cell in a slab has the same layout.
  */
 final class ScoredMember {
   /** Where the member starts. */
@@ -29,13 +30,12 @@ final class ScoredMember {
 
   static byte[] of(double score, byte[] member, int offset, int length) {
     byte[] element = new byte[Math.addExact(MEMBER_AT, length)];
-    Bytes.putLong(element, 0, Double.doubleToRawLongBits(score));
-    System.arraycopy(member, offset, element, MEMBER_AT, length);
+    MemberLayout.writeScored(element, 0, score, member, offset, length);
     return element;
   }
 
   static double score(byte[] element) {
-    return Double.longBitsToDouble(Bytes.getLong(element, 0));
+    return MemberLayout.score(element, 0);
   }
 
   /** Compares an element's member with a range, as unsigned bytes. */

@@ -2,8 +2,6 @@ package io.vedette.store.type.zset;
 
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
-import java.util.Arrays;
-import java.util.function.Supplier;
 
 /**
  * Iterates over a range of a sorted set in either direction. The current member and score are valid
@@ -24,12 +22,12 @@ abstract class ZSetCursor {
   /** Returns a cursor over a range of a tree. */
   static ZSetCursor large(ScoreTree tree, RankRange range, boolean down) {
     ScoreCursor cursor = down ? tree.descending(range.until() - 1) : tree.ascending(range.from());
-    return new Large(cursor::next, range.size());
+    return new InTree(cursor, range.size());
   }
 
   /** Returns a cursor over an array of elements. */
   static ZSetCursor over(byte[][] elements) {
-    return new Large(Arrays.asList(elements).iterator()::next, elements.length);
+    return new InArray(elements);
   }
 
   /** Goes to the next element; returns whether there is one. */
@@ -103,18 +101,53 @@ abstract class ZSetCursor {
     }
   }
 
-  private static final class Large extends ZSetCursor {
-    private final Supplier<byte[]> elements;
+  private static final class InTree extends ZSetCursor {
+    private final ScoreCursor cursor;
+
+    InTree(ScoreCursor cursor, int size) {
+      super(size);
+      this.cursor = cursor;
+    }
+
+    @Override
+    protected void step() {
+      cursor.advance();
+    }
+
+    @Override
+    byte[] bytes() {
+      return cursor.bytes();
+    }
+
+    @Override
+    int offset() {
+      return cursor.from() + ScoredMember.MEMBER_AT;
+    }
+
+    @Override
+    int length() {
+      return cursor.length() - ScoredMember.MEMBER_AT;
+    }
+
+    @Override
+    double score() {
+      return cursor.score;
+    }
+  }
+
+  private static final class InArray extends ZSetCursor {
+    private final byte[][] elements;
+    private int next;
     private byte[] element;
 
-    Large(Supplier<byte[]> elements, int size) {
-      super(size);
+    InArray(byte[][] elements) {
+      super(elements.length);
       this.elements = elements;
     }
 
     @Override
     protected void step() {
-      element = elements.get();
+      element = elements[next++];
     }
 
     @Override

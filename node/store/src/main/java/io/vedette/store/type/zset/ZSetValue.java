@@ -10,17 +10,16 @@ import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.table.MemberLayout;
+import io.vedette.store.type.table.MemberStorage;
 import io.vedette.store.type.table.MemberTable;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
  * A sorted set value. While packed, it is an ordered listpack of members and scores. When large, it
  * is a table that maps each member to its {@link ScoredMember}, and a tree that orders the same
- * arrays.
+ * arrays or slab cells.
  *
  * <p>Rank 0 has the lowest score. A score is never NaN; NaN is used to mean that a member does not
  * exist.
@@ -43,10 +42,10 @@ public final class ZSetValue extends PackableValue {
 
   private ScoreTree tree;
 
-  /** What {@link #locate} found: a position in the listpack, or the element. */
+  /** What {@link #locate} found: a position in the listpack, or the score in the table. */
   private int locatedPlace;
 
-  private byte[] locatedElement;
+  private double locatedScore;
 
   ZSetValue() {
     this(PackedList.empty(), 0);
@@ -63,7 +62,9 @@ public final class ZSetValue extends PackableValue {
     this.tree = tree;
   }
 
-  /** Creates a sorted set that takes ownership of the table. It is packed if it fits. */
+  /**
+   * Creates a sorted set that takes ownership of a table without slabs. It is packed if it fits.
+   */
   static ZSetValue of(MemberTable table, PackedLimits limits) {
     byte[][] elements = ScoredMember.sorted(table);
     int size = elements.length;
@@ -72,7 +73,7 @@ public final class ZSetValue extends PackableValue {
       longest = Math.max(longest, e.length - ScoredMember.MEMBER_AT);
     }
     if (size > limits.zsetMaxListpackEntries || longest > limits.zsetMaxListpackValue) {
-      ScoreTree tree = new ScoreTree();
+      ScoreTree tree = new ScoreTree(table.storage);
       for (byte[] e : elements) {
         tree.add(e);
       }
@@ -99,8 +100,7 @@ public final class ZSetValue extends PackableValue {
       int at = findPacked(member, offset, length);
       return at == PackedList.NONE ? NONE : scoreAfter(at);
     }
-    byte[] element = table.get(member, offset, length);
-    return element == null ? NONE : ScoredMember.score(element);
+    return table.score(member, offset, length);
   }
 
   private double scoreAfter(int place) {
@@ -113,8 +113,8 @@ public final class ZSetValue extends PackableValue {
       locatedPlace = findPacked(member, offset, length);
       return locatedPlace == PackedList.NONE ? NONE : scoreAfter(locatedPlace);
     }
-    locatedElement = table.locate(member, offset, length);
-    return locatedElement == null ? NONE : ScoredMember.score(locatedElement);
+    locatedScore = table.locateScore(member, offset, length);
+    return locatedScore;
   }
 
   /** Sets the score of the last located member, adding it if necessary. */
@@ -127,14 +127,24 @@ public final class ZSetValue extends PackableValue {
         return;
       }
       unpack(elements() + 1);
-      locatedElement = table.locate(member, offset, length);
+      locatedScore = table.locateScore(member, offset, length);
     }
-    byte[] element = ScoredMember.of(score, member, offset, length);
-    table.putLocated(element);
-    if (locatedElement != null) {
-      tree.remove(locatedElement);
+    if (!Double.isNaN(locatedScore)) {
+      tree.remove(locatedScore, member, offset, length);
     }
-    tree.add(element);
+    storeLocated(score, member, offset, length);
+  }
+
+  /** Puts the located member into the table, and adds it to the tree. */
+  private void storeLocated(double score, byte[] member, int offset, int length) {
+    int address = table.tryPutLocatedInSlab(score, member, offset, length);
+    if (address != MemberStorage.NO_ADDRESS) {
+      tree.add(address);
+    } else {
+      byte[] element = ScoredMember.of(score, member, offset, length);
+      table.putLocated(element);
+      tree.add(element);
+    }
   }
 
   private boolean staysPacked(PackedLimits limits, int length) {
@@ -152,19 +162,15 @@ public final class ZSetValue extends PackableValue {
 
   /** Converts to the large encoding, presized for the expected number of members. */
   void unpack(long expected) {
-    MemberTable madeTable = new MemberTable(MemberLayout.AFTER_8_BYTES, expected);
-    ScoreTree madeTree = new ScoreTree();
+    table = MemberTable.withSlabs(MemberLayout.AFTER_8_BYTES, expected);
+    tree = new ScoreTree(table.storage);
     ZSetCursor all = all();
     while (all.next()) {
       // Skip duplicates: a listpack from a corrupt file may contain a member twice.
-      if (madeTable.locate(all.bytes(), all.offset(), all.length()) == null) {
-        byte[] element = ScoredMember.of(all.score(), all.bytes(), all.offset(), all.length());
-        madeTable.putLocated(element);
-        madeTree.add(element);
+      if (!table.tryLocate(all.bytes(), all.offset(), all.length())) {
+        storeLocated(all.score(), all.bytes(), all.offset(), all.length());
       }
     }
-    table = madeTable;
-    tree = madeTree;
     unpacked();
   }
 
@@ -177,11 +183,13 @@ public final class ZSetValue extends PackableValue {
       }
       return at != PackedList.NONE;
     }
-    byte[] element = table.remove(member, offset, length);
-    if (element != null) {
-      tree.remove(element);
+    double score = table.locateScore(member, offset, length);
+    if (Double.isNaN(score)) {
+      return false;
     }
-    return element != null;
+    tree.remove(score, member, offset, length);
+    table.removeLocated();
+    return true;
   }
 
   void remove(RankRange range) {
@@ -193,15 +201,11 @@ public final class ZSetValue extends PackableValue {
       edited(PackedList.delete(bytes(), from(), at, 2 * range.size()));
       return;
     }
-    List<byte[]> elements = new ArrayList<>(range.size());
-    ScoreCursor cursor = tree.ascending(range.from());
     for (int i = 0; i < range.size(); i++) {
-      elements.add(cursor.next());
-    }
-    for (byte[] element : elements) {
+      ScoreCursor first = tree.ascending(range.from());
+      first.advance();
       int at = ScoredMember.MEMBER_AT;
-      table.remove(element, at, element.length - at);
-      tree.remove(element);
+      remove(first.bytes(), first.from() + at, first.length() - at);
     }
   }
 
@@ -218,14 +222,15 @@ public final class ZSetValue extends PackableValue {
       }
       return rank;
     }
-    byte[] element = table.get(member, offset, length);
-    return element == null ? -1 : tree.rank(ScoredMember.score(element), member, offset, length);
+    double score = table.score(member, offset, length);
+    return Double.isNaN(score) ? -1 : tree.rank(score, member, offset, length);
   }
 
   /** How many elements have a score below a limit, or up to it. */
   int countBelow(double limit, boolean orEqual) {
     if (!isPacked()) {
-      return tree.countBelow((score, element) -> orEqual ? score <= limit : score < limit);
+      return tree.countBelow(
+          (node, slot) -> orEqual ? node.scores[slot] <= limit : node.scores[slot] < limit);
     }
     int count = 0;
     ZSetCursor all = all();
@@ -240,8 +245,8 @@ public final class ZSetValue extends PackableValue {
     int maximum = orEqual ? 0 : -1;
     if (!isPacked()) {
       return tree.countBelow(
-          (score, element) ->
-              ScoredMember.compareMember(element, limit, offset, length) <= maximum);
+          (node, slot) ->
+              node.compareMember(table.storage, slot, limit, offset, length) <= maximum);
     }
     int count = 0;
     ZSetCursor all = all();
@@ -362,10 +367,17 @@ public final class ZSetValue extends PackableValue {
   }
 
   @Override
+  public long clonedBytes() {
+    return isPacked() ? 0 : table.clonedBytes();
+  }
+
+  @Override
   public ZSetValue copy() {
-    return isPacked()
-        ? new ZSetValue(Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
-        : new ZSetValue(table.copy(), tree.copy());
+    if (isPacked()) {
+      return new ZSetValue(Arrays.copyOfRange(bytes(), from(), bytes().length), 0);
+    }
+    MemberTable copy = table.copy();
+    return new ZSetValue(copy, tree.copy(copy.storage));
   }
 
   @Override
@@ -385,6 +397,6 @@ public final class ZSetValue extends PackableValue {
   public FrozenValue freeze() {
     return isPacked()
         ? new FrozenBytes(ZSetRdb.LISTPACK, bytes(), from())
-        : ZSetRdb.freeze(tree.size(), tree.freeze());
+        : ZSetRdb.freeze(tree.size(), copy().tree.descending(tree.size() - 1));
   }
 }

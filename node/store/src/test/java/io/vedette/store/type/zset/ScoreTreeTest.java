@@ -3,6 +3,9 @@ package io.vedette.store.type.zset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.type.table.MemberLayout;
+import io.vedette.store.type.table.MemberStorage;
+import io.vedette.store.type.table.MemberTable;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +17,16 @@ import org.junit.jupiter.api.Test;
 class ScoreTreeTest {
   private final long seed = Seeds.one();
   private final Random random = new Random(seed);
-  private final ScoreTree tree = new ScoreTree();
+  private final ScoreTree tree = new ScoreTree(storage());
   private final TreeMap<byte[], byte[]> model = new TreeMap<>(ScoredMember.ORDER);
+
+  private static MemberStorage storage() {
+    return new MemberTable(MemberLayout.AFTER_8_BYTES).storage;
+  }
+
+  private static void remove(ScoreTree from, byte[] element) {
+    from.remove(ScoredMember.score(element), element, 8, element.length - 8);
+  }
 
   private static byte[] element(double score, String member) {
     byte[] bytes = member.getBytes(ISO_8859_1);
@@ -43,7 +54,7 @@ class ScoreTreeTest {
       tree.add(drawn);
     } else if (there != null && random.nextInt(10) >= additionsOfTen) {
       model.remove(there);
-      tree.remove(there);
+      remove(tree, there);
     }
   }
 
@@ -66,10 +77,10 @@ class ScoreTreeTest {
           .as("seed %d", seed)
           .isEqualTo(below);
       double score = ScoredMember.score(drawn);
-      assertThat(tree.countBelow((there, e) -> there < score))
+      assertThat(tree.countBelow((node, slot) -> node.scores[slot] < score))
           .as("seed %d", seed)
           .isEqualTo((int) expected.stream().filter(e -> ScoredMember.score(e) < score).count());
-      assertThat(tree.countBelow((there, e) -> there <= score))
+      assertThat(tree.countBelow((node, slot) -> node.scores[slot] <= score))
           .as("seed %d", seed)
           .isEqualTo((int) expected.stream().filter(e -> ScoredMember.score(e) <= score).count());
       assertThat(rest(tree.ascending(below))).isEqualTo(expected.subList(below, expected.size()));
@@ -88,8 +99,8 @@ class ScoreTreeTest {
       for (int i = 0; i < 15_000; i++) {
         step(phase % 2 == 0 ? 8 : 1);
         if (i % 3_001 == 0) {
-          frozen.add(tree.freeze());
-          copies.add(tree.copy());
+          frozen.add(tree.copy(storage()).descending(tree.size() - 1));
+          copies.add(tree.copy(storage()));
           expected.add(new ArrayList<>(model.keySet()));
         }
       }
@@ -106,9 +117,9 @@ class ScoreTreeTest {
     for (int i = 0; i < 1_000; i++) {
       tree.add(element(i, "m"));
     }
-    ScoreTree copy = tree.copy();
+    ScoreTree copy = tree.copy(storage());
     List<byte[]> all = rest(tree.ascending(0));
-    all.forEach(copy::remove);
+    all.forEach(e -> remove(copy, e));
     tree.add(element(-1, "m"));
     assertThat(copy.size()).isZero();
     assertThat(rest(copy.ascending(0))).isEmpty();
@@ -117,7 +128,7 @@ class ScoreTreeTest {
 
   @Test
   void growingAtEitherEndFillsItsNodes() {
-    ScoreTree down = new ScoreTree();
+    ScoreTree down = new ScoreTree(storage());
     for (int i = 0; i < 20_000; i++) {
       tree.add(element(i, "m"));
       down.add(element(-i, "m"));
@@ -136,7 +147,7 @@ class ScoreTreeTest {
       tree.add(all.getLast());
     }
     Collections.shuffle(all, random);
-    all.forEach(tree::remove);
+    all.forEach(e -> remove(tree, e));
     assertThat(tree.size()).isZero();
     assertThat(tree.memoryBytes()).as("seed %d", seed).isLessThan(empty + 2_000);
   }

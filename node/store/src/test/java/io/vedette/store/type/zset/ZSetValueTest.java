@@ -3,7 +3,10 @@ package io.vedette.store.type.zset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.store.keyspace.Keys;
+import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.store.type.OneValueRdb;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,6 +92,59 @@ class ZSetValueTest {
         assertThat(set.countBelow(middle, true)).as("seed %d", seed).isEqualTo((int) upTo);
       }
     }
+  }
+
+  /** Some members are too long for a slab, and many scores are equal. */
+  private void changeLargeSet(int removalsOfTen) {
+    int id = random.nextInt(16_000);
+    String member = "m".repeat(id % 97 == 0 ? 130 : id % 3) + id;
+    byte[] m = bytes(member);
+    if (random.nextInt(10) < removalsOfTen) {
+      assertThat(set.remove(m, 0, m.length)).isEqualTo(model.remove(member) != null);
+    } else {
+      double score = random.nextInt(200);
+      assertThat(set.put(limits, score, m, 0, m.length))
+          .isEqualTo(model.put(member, score) == null);
+    }
+  }
+
+  @Test
+  void copiesAndViewsStayUnchangedWhileMembersMoveInSlabs() throws Exception {
+    for (int removalsOfTen : new int[] {0, 3, 9, 1}) {
+      List<String> before = expected();
+      ZSetValue copy = set.copy();
+      FrozenValue frozen = set.isPacked() ? null : set.freeze();
+      for (int i = 0; i < 40_000; i++) {
+        changeLargeSet(removalsOfTen);
+      }
+      assertThat(members(copy.all())).as("seed %d", seed).isEqualTo(before);
+      copy.remove(new RankRange(0, before.size() / 2));
+      assertThat(members(copy.all())).isEqualTo(before.subList(before.size() / 2, before.size()));
+      if (frozen != null) {
+        ZSetValue loaded =
+            ZSetValue.KIND.of(OneValueRdb.load(Keys.keyspace(), OneValueRdb.of(frozen)));
+        assertThat(members(loaded.all())).as("seed %d", seed).isEqualTo(before);
+        assertThat(set.clonedBytes()).isPositive();
+      }
+      List<String> all = expected();
+      assertThat(members(set.all())).as("seed %d", seed).isEqualTo(all);
+      for (int rank = 0; rank < all.size(); rank += 7) {
+        byte[] m = bytes(all.get(rank));
+        assertThat(set.rank(m, 0, m.length)).isEqualTo(rank);
+        assertThat(set.score(m, 0, m.length)).isEqualTo(model.get(all.get(rank)));
+      }
+    }
+    set.remove(new RankRange(0, model.size()));
+    assertThat(set.memoryBytes()).as("seed %d", seed).isBetween(0L, 30_000L);
+  }
+
+  @Test
+  void membersInSlabsAreCompactAndOrderedByTheirBytes() {
+    for (int i = 100_000; i < 120_000; i++) {
+      set.put(limits, 0, bytes("member:" + i), 0, 13);
+    }
+    assertThat(set.memoryBytes() / 20_000).isLessThan(50);
+    assertThat(set.countBelow(bytes("member:112345"), 0, 13, true)).isEqualTo(12_346);
   }
 
   @Test
