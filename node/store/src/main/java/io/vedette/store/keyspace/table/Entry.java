@@ -110,7 +110,7 @@ public final class Entry {
     return PackedEntry.overwriteExpiry((byte[]) entry, expiresAtMs);
   }
 
-  /** Changes the string and the expiry in place if the entry's size stays the same. */
+  /** Changes the string and the expiry in place if they fit the entry's array or cell. */
   static boolean overwriteString(Object entry, byte[] value, int at, int bytes, long expiresAtMs) {
     if (entry instanceof byte[] packed) {
       return PackedEntry.overwriteBytes(packed, value, at, bytes, expiresAtMs);

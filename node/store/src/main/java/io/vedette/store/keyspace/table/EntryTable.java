@@ -261,6 +261,7 @@ public final class EntryTable {
     if (!Entry.overwriteString(entry, value, at, bytes, expiryMs)) {
       return false;
     }
+    writeBack(entry);
     onExpiryChange(segment, oldExpiryMs, expiryMs);
     return true;
   }

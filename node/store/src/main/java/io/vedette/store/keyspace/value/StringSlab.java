@@ -30,13 +30,16 @@ final class StringSlab {
   /** The cells below this index are in use or are holes. */
   private int end;
 
+  /** The total length of the strings. */
+  private long contentBytes;
+
   StringSlab(StringSlabs parent, int cellBytes) {
     this.parent = parent;
     this.cellBytes = cellBytes;
   }
 
   long spareBytes() {
-    return (long) blockCount * PageBlock.BYTES - position(end - holeCount);
+    return (long) blockCount * PageBlock.BYTES - contentBytes;
   }
 
   private long position(int cell) {
@@ -47,7 +50,12 @@ final class StringSlab {
   int allocate(StringValue owner) {
     int cell = holeCount > 0 ? holes[--holeCount] : addCell();
     owners.set(cell, owner);
+    contentBytes += owner.length();
     return cell;
+  }
+
+  void onLengthChanged(int addedBytes) {
+    contentBytes += addedBytes;
   }
 
   private int addCell() {
@@ -87,7 +95,8 @@ final class StringSlab {
   }
 
   /** Frees a cell. Other cells may move. */
-  void release(int cell) {
+  void release(int cell, int length) {
+    contentBytes -= length;
     owners.set(cell, null);
     holes[holeCount++] = cell;
     if (holeCount == MAX_HOLES || holeCount * CELLS_PER_HOLE >= end) {

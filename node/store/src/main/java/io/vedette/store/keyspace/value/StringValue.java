@@ -74,6 +74,7 @@ public final class StringValue implements Value {
       return false;
     }
     slab.write(cell, source, offset, count);
+    slab.onLengthChanged(count - length);
     length = count;
     return true;
   }
@@ -212,7 +213,7 @@ public final class StringValue implements Value {
     if (content instanceof PagedBytes pages) {
       pages.release();
     } else if (content instanceof StringSlab slab) {
-      slab.release(cell);
+      slab.release(cell, length);
     }
     content = newContent;
     length = bytesOfContent;
@@ -235,8 +236,8 @@ public final class StringValue implements Value {
 
   @Override
   public long memoryBytes() {
-    if (content instanceof StringSlab slab) {
-      return OBJECT_BYTES + Long.BYTES + slab.cellBytes;
+    if (content instanceof StringSlab) {
+      return OBJECT_BYTES + Long.BYTES + length;
     }
     if (content instanceof byte[] bytes) {
       return OBJECT_BYTES + HeapLayout.arrayBytes(bytes.length);

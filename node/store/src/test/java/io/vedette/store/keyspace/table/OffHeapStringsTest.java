@@ -131,6 +131,15 @@ class OffHeapStringsTest {
     }
   }
 
+  @Test
+  void theUnusedPartOfACellCountsAsSpareMemory() {
+    Keys.set(database, "k", text(1, 10_000));
+    long before = database.memoryBytes();
+    Keys.set(database, "k", text(2, 10_100));
+    assertThat(database.memoryBytes()).isEqualTo(before + 100);
+    assertThat(database.table().strings.spareBytes()).isEqualTo(2 * PageBlock.BYTES - 10_100);
+  }
+
   private static void awaitReleases() {
     CompletableFuture<Void> done = new CompletableFuture<>();
     PageMemory.releaseLater(() -> done.complete(null));
