@@ -113,7 +113,7 @@ public final class MembershipAdapter {
         .answer(
             INVITATION,
             _ -> {
-              membership.thread.execute(membership::start);
+              membership.startNow();
               return completedFuture("");
             });
     CoordinatedShutdown.get(process)
@@ -127,9 +127,14 @@ public final class MembershipAdapter {
     subscriber = receiver;
   }
 
+  /** Makes this process join without waiting for an idle CPU. */
+  public void startNow() {
+    thread.execute(this::start);
+  }
+
   /** Makes this process and the one at the given address join without waiting for an idle CPU. */
   public void invite(Endpoint control) {
-    thread.execute(this::start);
+    startNow();
     wire.queries().ask(control, INVITATION, "");
   }
 
@@ -241,6 +246,9 @@ public final class MembershipAdapter {
       subscriber.accept(
           new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
       member.ifPresent(local -> local.downWhenUnreachable(control, uid));
+    } else {
+      // The other process has started its membership, and can join only through a sentinel.
+      startNow();
     }
     return member
         .map(local -> local.contains(control, uid) ? Answer.INCLUDED : Answer.EXCLUDED)
