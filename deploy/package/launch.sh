@@ -159,7 +159,7 @@ run() {
     # them within a second under load.
     jvm+=(-XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=15000
       -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=300000
-      -XX:Tier4BackEdgeThreshold=400000)
+      -XX:Tier4BackEdgeThreshold=400000 "-XX:CompileCommandFile=${BASH_SOURCE[0]%/*}/jit-commands")
     # Memory that buffers and compilers have used and freed would otherwise stay with the process.
     export MALLOC_ARENA_MAX=2
     jvm+=(-XX:TrimNativeHeapInterval=5000)
@@ -167,7 +167,11 @@ run() {
   case $role in
     server | node | proxy)
       # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
-      jvm+=(-Xss8m -XX:-DontCompileHugeMethods "-XX:CompileCommandFile=${BASH_SOURCE[0]%/*}/jit-commands")
+      jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
+      # A round of the warm-up is expensive in a cluster, so its code must reach the C2 compiler after fewer calls.
+      if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
+        jvm+=(-XX:Tier4InvocationThreshold=2500 -XX:Tier4MinInvocationThreshold=600)
+      fi
       # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.
       jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
