@@ -381,6 +381,7 @@
             <!-- Some tests match operating system messages, which depend on the locale. -->
             <LC_ALL>C.UTF-8</LC_ALL>
             <LANGUAGE>en</LANGUAGE>
+            <VEDETTE_WARM_UP>never</VEDETTE_WARM_UP>
           </environmentVariables>
           <!-- No test may contact a metadata service. -->
           <excludedEnvironmentVariables>VEDETTE_S3_ROLE</excludedEnvironmentVariables>

@@ -107,6 +107,6 @@ test_class_path() {
 # [OPTION...] CLASS [ARGUMENT...]: runs a main class of the testkit, whose worker JVMs inherit its options.
 run_testkit() {
   # Some tests match operating system messages, which depend on the locale. No test may contact a metadata service.
-  LC_ALL=C.UTF-8 LANGUAGE=en env -u VEDETTE_S3_ROLE "$java_home/bin/java" @deploy/testkit/target/classes/jvm.args -ea \
-    -cp "$(test_class_path)" "$@" 9>&-
+  LC_ALL=C.UTF-8 LANGUAGE=en VEDETTE_WARM_UP=never env -u VEDETTE_S3_ROLE "$java_home/bin/java" \
+    @deploy/testkit/target/classes/jvm.args -ea -cp "$(test_class_path)" "$@" 9>&-
 }

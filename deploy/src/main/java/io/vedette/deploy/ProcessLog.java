@@ -7,15 +7,19 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.status.NopStatusListener;
+import io.vedette.runtime.process.WarmUpThreads;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import org.slf4j.Marker;
 
 /**
  * Configures logging for nodes, proxies, sentinels and tools: one line per event on standard
@@ -45,6 +49,7 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
 
   @Override
   public ExecutionStatus configure(LoggerContext log) {
+    log.addTurboFilter(new WarmUpFilter());
     if (System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
@@ -61,6 +66,20 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     root.addAppender(out);
     LIBRARIES.forEach((name, level) -> log.getLogger(name).setLevel(level));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /** Drops the events of the warm-up's scratch copies. */
+  private static final class WarmUpFilter extends TurboFilter {
+    @Override
+    public FilterReply decide(
+        Marker marker,
+        Logger logger,
+        Level level,
+        String format,
+        Object[] arguments,
+        Throwable cause) {
+      return WarmUpThreads.isCurrent() ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
   }
 
   /**

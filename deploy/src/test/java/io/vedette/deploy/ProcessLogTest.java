@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.vedette.runtime.process.WarmUpThreads;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class ProcessLogTest {
@@ -16,6 +18,16 @@ class ProcessLogTest {
             "", new LoggerContext().getLogger("a.b.Proxy"), level, "{}%", cause, new Object[] {7});
     event.setInstant(Instant.parse("2026-11-22T02:09:47.012Z"));
     return new ProcessLog.Line(ZoneOffset.UTC).doLayout(event);
+  }
+
+  @Test
+  void onlyTheThreadsOfTheWarmUpAreSilent() throws Exception {
+    LoggerContext log = new LoggerContext();
+    new ProcessLog().configure(log);
+    FutureTask<Boolean> isEnabled = new FutureTask<>(log.getLogger("Server")::isErrorEnabled);
+    Thread.ofPlatform().name(WarmUpThreads.NAME + "-1").start(isEnabled);
+    assertThat(isEnabled.get()).isFalse();
+    assertThat(log.getLogger("Server").isErrorEnabled()).isTrue();
   }
 
   @Test

@@ -5,7 +5,9 @@ import io.vedette.node.machine.CompilerPriority;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
+import io.vedette.node.process.StartedProcess;
 import io.vedette.node.proxy.ProxyGuardian;
+import io.vedette.node.warmup.WarmUp;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
 import io.vedette.runtime.process.NegativeDnsCache;
@@ -39,16 +41,20 @@ public final class NodeMain {
       return;
     }
     try {
-      switch (role) {
-        case "server" -> ServerProcess.start(rest);
-        case "node" -> NodeProcess.start(rest);
-        case "proxy" -> {
-          ProxyGuardian.start(rest, DatabaseSettings::nameOf);
-          SoftHeapLimit.begin();
-        }
-        default -> throw new ConfigException("usage: server|node|proxy ...");
-      }
+      StartedProcess process =
+          switch (role) {
+            case "server" -> ServerProcess.start(rest);
+            case "node" -> NodeProcess.start(rest);
+            case "proxy" -> {
+              ProxyGuardian.Started proxy = ProxyGuardian.start(rest, DatabaseSettings::nameOf);
+              SoftHeapLimit.begin();
+              yield new StartedProcess(
+                  Optional.empty(), Optional.of(proxy.port()), Optional.of(proxy.membership()));
+            }
+            default -> throw new ConfigException("usage: server|node|proxy ...");
+          };
       CompilerPriority.lower();
+      WarmUp.start(process);
     } catch (Exception | Error e) {
       StartupFailure.exit(role, e);
     }

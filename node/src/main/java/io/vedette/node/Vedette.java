@@ -1,9 +1,11 @@
 package io.vedette.node;
 
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.process.GracefulShutdown;
 import io.vedette.node.process.NodeHttpRoutes;
+import io.vedette.node.process.RunningCopies;
 import io.vedette.node.process.ShardCopyLauncher;
 import io.vedette.node.process.StandaloneCopy;
 import io.vedette.node.settings.ServerDirectives;
@@ -41,17 +43,6 @@ import org.slf4j.LoggerFactory;
 public final class Vedette implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Vedette.class);
 
-  /** Keeps Akka from logging, and from delaying or forcing the JVM's exit. */
-  private static final String QUIET =
-      """
-      akka.loggers = []
-      akka.use-slf4j = off
-      akka.loglevel = OFF
-      akka.stdout-loglevel = OFF
-      akka.daemonic = on
-      akka.jvm-exit-on-fatal-error = off
-      """;
-
   /** The delay before the actor system starts. Many tests finish without needing it. */
   private static final long ACTORS_AFTER_MS = 1_000;
 
@@ -84,8 +75,10 @@ public final class Vedette implements AutoCloseable {
                   Optional.empty(),
                   MemorySubsystem.ofEmbeddedServer(),
                   end,
-                  new NodeHttpRoutes()),
-              QUIET,
+                  new NodeHttpRoutes(),
+                  CopyAdapters.REAL,
+                  new RunningCopies()),
+              StandaloneCopy.QUIET,
               (port, _) -> EphemeralPortBinder.open(config, port),
               () -> serves.complete(null)));
       loops.later(0, ACTORS_AFTER_MS, copy.join()::startActor);

@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.transaction.peer.PeerConnector;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -33,14 +34,23 @@ public record CopyAdapters(
     Optional<LoadingState.Port> loader,
     Optional<CrashRecord> crashRecord) {
   /** Selects the real adapter for everything. */
-  public static final CopyAdapters REAL =
-      new CopyAdapters(
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+  public static final CopyAdapters REAL = real(Optional.empty());
+
+  /** Selects the real adapters, but a crash record that does not outlast the process. */
+  public static CopyAdapters withoutCrashRecordFile() {
+    return real(
+        Optional.of(new CrashRecord(ByteBuffer.allocateDirect(CrashRecord.BYTES), () -> {})));
+  }
+
+  private static CopyAdapters real(Optional<CrashRecord> crashRecord) {
+    return new CopyAdapters(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        crashRecord);
+  }
 }

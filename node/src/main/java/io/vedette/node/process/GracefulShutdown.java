@@ -64,6 +64,8 @@ public final class GracefulShutdown implements ShutdownCoordinator {
   /** Tries to hand the masters over to other nodes, then runs the given callback. */
   private volatile Consumer<Runnable> handover = Runnable::run;
 
+  private volatile Runnable cleanup = () -> {};
+
   public GracefulShutdown(Exit exit) {
     this.exit = exit;
   }
@@ -77,6 +79,11 @@ public final class GracefulShutdown implements ShutdownCoordinator {
       // The process is about to exit, so this copy must not start to serve.
       shard.tell(ShardMessage.Retire.INSTANCE);
     }
+  }
+
+  /** Sets a short action that runs just before the process exits. */
+  public void setCleanup(Runnable action) {
+    cleanup = action;
   }
 
   void setHandover(Consumer<Runnable> way) {
@@ -97,6 +104,7 @@ public final class GracefulShutdown implements ShutdownCoordinator {
                 () -> {
                   retireAll();
                   last.run();
+                  cleanup.run();
                   Runtime.getRuntime().halt(0);
                 },
                 "end"));

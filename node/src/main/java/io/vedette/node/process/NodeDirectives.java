@@ -77,7 +77,7 @@ public final class NodeDirectives {
   }
 
   /** Returns the rules for authenticating control plane peers. */
-  static PeerAuthentication peerAuthentication(ConfigSet config) throws ConfigException {
+  public static PeerAuthentication peerAuthentication(ConfigSet config) throws ConfigException {
     return PeerAuthentication.of(
             config.get(ControlDirectives.SECRET_FILE),
             config.get(ControlDirectives.OPEN),

@@ -86,7 +86,7 @@ public final class NodeProcess {
    * @throws Exception if the configuration, the data directory or a port is refused; the message is
    *     for the operator
    */
-  public static void start(List<String> arguments) throws Exception {
+  public static StartedProcess start(List<String> arguments) throws Exception {
     ConfigSet config = new ConfigSet(CopyDirectives.with(NodeDirectives.all()));
     CommandLine line = commandLine(arguments);
     config.load(line.read(System.in));
@@ -162,13 +162,14 @@ public final class NodeProcess {
                             .withFallback(END)
                             .withFallback(ControlPlane.COARSE_TIMERS)))
                 .and(dispatchers));
-    MembershipAdapter.join(
-        system,
-        controlTransport,
-        identity.name(),
-        proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
-        identity.zone(),
-        sentinels);
+    MembershipAdapter membership =
+        MembershipAdapter.join(
+            system,
+            controlTransport,
+            identity.name(),
+            proxy.isPresent() ? List.of(Role.NODE, Role.PROXY) : List.of(Role.NODE),
+            identity.zone(),
+            sentinels);
     Runnable gate =
         ShutdownGate.onSigterm(config, identity.control(), controlTransport.queries(), sentinels);
     end.installHooks(
@@ -185,6 +186,8 @@ public final class NodeProcess {
         });
     Watchdog.ofProcess().watch(threads, config.get(Watchdog.EXIT));
     Systemd.notifyReady(System.getenv(), threads);
+    return new StartedProcess(
+        Optional.of(host), proxy.map(NodeProxy::port), Optional.of(membership));
   }
 
   /**

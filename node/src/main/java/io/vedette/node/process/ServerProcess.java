@@ -43,7 +43,7 @@ public final class ServerProcess {
    * @throws Exception if the configuration, a file or the port is refused; the message is for the
    *     operator
    */
-  public static void start(List<String> arguments) throws Exception {
+  public static StartedProcess start(List<String> arguments) throws Exception {
     // Must come first: the directives' classes have loggers, and the backend that is installed when
     // the first logger is created serves all of them.
     ServerLog.install();
@@ -82,12 +82,11 @@ public final class ServerProcess {
             loops.executors(),
             Optional.empty(),
             gracefulShutdown);
+    ShardCopyLauncher.Host host =
+        new ShardCopyLauncher.Host(loops, config, file, gracefulShutdown, web);
     StandaloneCopy copy =
         new StandaloneCopy(
-            new ShardCopyLauncher.Host(loops, config, file, gracefulShutdown, web),
-            LOGGING,
-            (port, _) -> ServerAddresses.open(config, port),
-            serves::countDown);
+            host, LOGGING, (port, _) -> ServerAddresses.open(config, port), serves::countDown);
     copy.startActor();
     environment.onListening();
     gracefulShutdown.installHooks(
@@ -103,5 +102,6 @@ public final class ServerProcess {
     Watchdog.ofProcess().watch(loops.executors(), config.get(Watchdog.EXIT));
     environment.service.onReady(loops.executors());
     copy.awaitActors();
+    return new StartedProcess(Optional.of(host), Optional.empty(), Optional.empty());
   }
 }

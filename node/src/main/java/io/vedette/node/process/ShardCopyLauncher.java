@@ -54,14 +54,24 @@ public final class ShardCopyLauncher {
       Optional<ConfigFile> file,
       MemoryShare memory,
       GracefulShutdown gracefulShutdown,
-      NodeHttpRoutes web) {
+      NodeHttpRoutes web,
+      CopyAdapters adapters,
+      RunningCopies copies) {
     public Host(
         EventLoops loops,
         ConfigSet config,
         Optional<ConfigFile> file,
         GracefulShutdown gracefulShutdown,
         NodeHttpRoutes web) {
-      this(loops, config, file, MemorySubsystem.ofThisProcess(), gracefulShutdown, web);
+      this(
+          loops,
+          config,
+          file,
+          MemorySubsystem.ofThisProcess(),
+          gracefulShutdown,
+          web,
+          CopyAdapters.REAL,
+          new RunningCopies());
     }
   }
 
@@ -181,7 +191,8 @@ public final class ShardCopyLauncher {
             host.gracefulShutdown(),
             host.file(),
             membership);
-    CopyAssembly assembly = new CopyAssembly(copy, environment, CopyAdapters.REAL);
+    CopyAssembly assembly = new CopyAssembly(copy, environment, host.adapters());
+    host.copies().add(copy, assembly);
     host.web()
         .addCopy(
             membership.map(CopyMembership::shard).orElse(""),

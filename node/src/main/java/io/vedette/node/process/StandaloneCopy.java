@@ -36,6 +36,17 @@ public final class StandaloneCopy {
       akka.java-flight-recorder.enabled = off
       """;
 
+  /** Keeps Akka from logging, and from delaying or forcing the JVM's exit. */
+  public static final String QUIET =
+      """
+      akka.loggers = []
+      akka.use-slf4j = off
+      akka.loglevel = OFF
+      akka.stdout-loglevel = OFF
+      akka.daemonic = on
+      akka.jvm-exit-on-fatal-error = off
+      """;
+
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long TERMINATION_SECONDS = 10;
 
@@ -87,11 +98,7 @@ public final class StandaloneCopy {
     }
     try {
       LoopDispatchers dispatchers = new LoopDispatchers(host.loops().all());
-      Config config =
-          dispatchers
-              .config()
-              .withFallback(ConfigFactory.parseString(AKKA + akka))
-              .withFallback(ControlPlane.COARSE_TIMERS);
+      Config config = akkaConfig(dispatchers, akka);
       actors.complete(
           ActorSystem.create(
               Behaviors.setup(
@@ -106,6 +113,14 @@ public final class StandaloneCopy {
       host.gracefulShutdown().fail(new IllegalStateException("cannot start the actor system", e));
       actors.completeExceptionally(e);
     }
+  }
+
+  /** Returns the configuration of an actor system that runs only shard copies. */
+  public static Config akkaConfig(LoopDispatchers dispatchers, String additions) {
+    return dispatchers
+        .config()
+        .withFallback(ConfigFactory.parseString(AKKA + additions))
+        .withFallback(ControlPlane.COARSE_TIMERS);
   }
 
   /** Waits until the actor system is running; its threads keep the JVM alive. */

@@ -58,6 +58,9 @@ public final class ProxyGuardian {
               + 2 * ProxyPort.HANDOFF_TIMEOUT_MS
               + "ms");
 
+  /** A running proxy process. */
+  public record Started(ProxyPort port, MembershipAdapter membership) {}
+
   private ProxyGuardian() {}
 
   /**
@@ -67,8 +70,7 @@ public final class ProxyGuardian {
    * @throws ConfigException if the configuration is invalid, with file, line and reason
    * @throws IOException if a port cannot be bound
    */
-  public static ActorSystem<Void> start(
-      List<String> arguments, DatabaseDirectives databaseDirectives)
+  public static Started start(List<String> arguments, DatabaseDirectives databaseDirectives)
       throws ConfigException, IOException {
     ConfigSet values = ProxyDirectives.parse(arguments);
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
@@ -104,13 +106,14 @@ public final class ProxyGuardian {
     } else if (takesOver) {
       listen(config, port, web, wire);
     }
-    MembershipAdapter.join(
-        system,
-        wire,
-        config.name(),
-        List.of(Role.PROXY),
-        values.get(ControlDirectives.ZONE),
-        config.sentinels());
+    MembershipAdapter membership =
+        MembershipAdapter.join(
+            system,
+            wire,
+            config.name(),
+            List.of(Role.PROXY),
+            values.get(ControlDirectives.ZONE),
+            config.sentinels());
     wire.allowTakeover(
         takeoverListener -> {
           port.share(takeoverListener);
@@ -128,7 +131,7 @@ public final class ProxyGuardian {
     threads.add(wire.thread());
     Watchdog.ofProcess().watch(threads, values.get(Watchdog.EXIT));
     Systemd.notifyReady(System.getenv(), threads);
-    return system;
+    return new Started(port, membership);
   }
 
   private static void listen(

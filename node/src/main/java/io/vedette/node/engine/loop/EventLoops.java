@@ -26,7 +26,11 @@ public final class EventLoops {
 
   /** Starts the given number of loops on the given processors, if possible with that transport. */
   public EventLoops(Transport preferred, int count, CpuList processors) {
-    Transport.Loops started = preferred.startEventLoops(count, "loop", processors);
+    this(preferred.startEventLoops(count, "loop", processors), count);
+  }
+
+  /** Takes over loops that have been started. */
+  public EventLoops(Transport.Loops started, int count) {
     this.transport = started.transport();
     this.group = started.group();
     for (int i = 0; i < count; i++) {

@@ -72,6 +72,11 @@ public final class SettingsReplication {
     this.dependents = dependents;
   }
 
+  /** Returns an instance that has no entries and no peers, and ignores all changes. */
+  public static SettingsReplication isolated() {
+    return new SettingsReplication(0, _ -> {}, (_, _) -> {}, List::of);
+  }
+
   /**
    * Loads the stored entries and starts to replicate. Thread-safe.
    *

@@ -1,5 +1,6 @@
 package io.vedette.runtime.logging;
 
+import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -169,6 +170,7 @@ public final class ServerLog implements SLF4JServiceProvider {
 
     private boolean isEnabled(Level at) {
       return level.isEnabled(at)
+          && !WarmUpThreads.isCurrent()
           && (!library || at.toInt() >= Level.WARN.toInt() || level == LogLevel.DEBUG);
     }
 

@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -107,7 +108,7 @@ public final class Tls {
 
   /** Returns {@code tls-port}; 0 if it is disabled. */
   public int port() {
-    return contexts == null ? 0 : config.get(TlsDirectives.PORT);
+    return isOff() ? 0 : config.get(TlsDirectives.PORT);
   }
 
   /** Returns the days until a certificate or its CA expires; empty if the process uses no TLS. */
@@ -115,6 +116,11 @@ public final class Tls {
     return contexts == null
         ? OptionalDouble.empty()
         : OptionalDouble.of(fresh().expiry().daysLeft(Instant.now()));
+  }
+
+  /** The warm-up has its own ports and event loops, and its client has no certificate. */
+  private boolean isOff() {
+    return contexts == null || WarmUpThreads.isCurrent();
   }
 
   private TlsContexts fresh() {
@@ -159,7 +165,7 @@ public final class Tls {
    * @param entry what the port accepts while the process has a certificate
    */
   public void accept(Channel accepted, Entry entry, Runnable plain) {
-    switch (contexts == null ? Entry.PLAIN : entry) {
+    switch (isOff() ? Entry.PLAIN : entry) {
       case PLAIN -> plain.run();
       case TLS -> accepted.pipeline().addFirst(pace(accepted), failures);
       case EITHER -> accepted.pipeline().addFirst(new FirstByte(plain));
@@ -197,7 +203,7 @@ public final class Tls {
    * @param plain called if the connection stays plaintext
    */
   public void dial(Channel connecting, Runnable plain) {
-    if (contexts == null || contexts.client() == null) {
+    if (isOff() || contexts.client() == null) {
       plain.run();
     } else {
       connecting.pipeline().addFirst(handler(connecting, fresh().client()), failures);

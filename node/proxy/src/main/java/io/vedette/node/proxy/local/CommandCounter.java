@@ -17,7 +17,7 @@ public final class CommandCounter {
   }
 
   /** Returns the count since startup or the last reset. */
-  long sum() {
+  public long sum() {
     return all.sum() - before;
   }
 

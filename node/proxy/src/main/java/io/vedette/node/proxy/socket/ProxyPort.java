@@ -24,6 +24,7 @@ import io.vedette.node.proxy.local.ProxyMetrics;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SharedPort;
@@ -97,8 +98,9 @@ public final class ProxyPort implements AutoCloseable {
   private ProxyPort(ProxyConfig config) {
     this.config = config;
     this.number = config.port();
+    String threadName = WarmUpThreads.isCurrent() ? WarmUpThreads.NAME : "proxy";
     Transport.Loops started =
-        Transport.best().startEventLoops(config.eventLoops(), "proxy", config.processors());
+        Transport.best().startEventLoops(config.eventLoops(), threadName, config.processors());
     this.transport = started.transport();
     this.group = started.group();
   }
@@ -261,6 +263,11 @@ public final class ProxyPort implements AutoCloseable {
 
   public int port() {
     return number;
+  }
+
+  /** Returns the number of commands that clients have sent. Thread-safe. */
+  public long commandCount() {
+    return processInfo.commands().sum();
   }
 
   Collection<ProxyClientInfo> clients() {

@@ -1,0 +1,138 @@
+package io.vedette.node.warmup;
+
+import io.vedette.control.MembershipAdapter;
+import io.vedette.node.process.RunningCopies;
+import io.vedette.node.process.RunningCopies.RunningCopy;
+import io.vedette.node.process.ShardCopyLauncher;
+import io.vedette.node.process.StartedProcess;
+import io.vedette.node.proxy.socket.ProxyPort;
+import io.vedette.node.warmup.WarmUpPolicy.Decision;
+import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.process.CpuTimes;
+import io.vedette.runtime.process.WarmUpThreads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.LoggerFactory;
+
+/** Runs the synthetic load in the background, for as long as the {@link WarmUpPolicy} allows. */
+public final class WarmUp {
+  /**
+   * The rounds of each pass. Each pass has a new target, so that the compiler's profile includes
+   * the first commands and the shutdown of one. These would otherwise invalidate the compiled code.
+   */
+  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 5_000);
+
+  /** The launcher gives a standalone server higher thresholds for the C2 compiler. */
+  private static final List<Integer> SERVER_PASS_ROUNDS = List.of(500, 2_000, 25_000);
+
+  private static final int ROUNDS_PER_BURST = 8;
+  private static final long POLL_MS = 100;
+
+  private final StartedProcess process;
+  private final WarmUpPolicy policy = new WarmUpPolicy(nowMs());
+
+  private WarmUp(StartedProcess process) {
+    this.process = process;
+  }
+
+  /** Returns at once. Does nothing if {@code VEDETTE_WARM_UP} is {@code never}. */
+  public static void start(StartedProcess process) {
+    if (!"never".equals(System.getenv("VEDETTE_WARM_UP"))) {
+      Thread.ofPlatform().daemon().name(WarmUpThreads.NAME).start(new WarmUp(process)::run);
+    }
+  }
+
+  private void run() {
+    try {
+      for (int rounds : process.membership().isPresent() ? PASS_ROUNDS : SERVER_PASS_ROUNDS) {
+        for (ScratchTarget target : createTargets()) {
+          if (!awaitPermission() || !exercise(target, rounds)) {
+            return;
+          }
+        }
+      }
+    } catch (Exception | Error e) {
+      // Under its former name, this thread cannot log.
+      Thread.currentThread().setName("failed-" + WarmUpThreads.NAME);
+      LoggerFactory.getLogger("Server")
+          .info("The warm-up ended early, so the first commands may be slower: {}", e.toString());
+    } finally {
+      // The action would keep the last scratch copies in memory.
+      process.host().ifPresent(host -> host.gracefulShutdown().setCleanup(() -> {}));
+    }
+  }
+
+  private List<ScratchTarget> createTargets() {
+    List<ScratchTarget> targets = new ArrayList<>();
+    if (process.host().isPresent()) {
+      ShardCopyLauncher.Host host = process.host().get();
+      ScratchShardAdapter shard = new ScratchShardAdapter(host.config(), host.loops().transport());
+      host.gracefulShutdown().setCleanup(shard::onProcessExit);
+      targets.add(shard);
+    }
+    process.proxy().ifPresent(_ -> targets.add(new ScratchProxy()));
+    return targets;
+  }
+
+  /** Returns false if the policy has stopped the load. */
+  private boolean exercise(ScratchTarget target, int rounds) throws Exception {
+    // The membership waits for an idle CPU, so the load would delay it until clients are there.
+    process.membership().ifPresent(MembershipAdapter::startNow);
+    String password = UUID.randomUUID().toString();
+    try (SyntheticLoad load =
+        new SyntheticLoad(target.start(password), password, target.isBehindProxy())) {
+      while (load.rounds() < rounds) {
+        if (!awaitPermission()) {
+          return false;
+        }
+        target.maintain();
+        for (long untilMs = nowMs() + POLL_MS; nowMs() < untilMs; ) {
+          long startNs = System.nanoTime();
+          load.run(ROUNDS_PER_BURST);
+          // Leaves CPU time to the compilers, which have a lower priority.
+          LockSupport.parkNanos(System.nanoTime() - startNs);
+        }
+      }
+      return true;
+    } finally {
+      target.stop();
+    }
+  }
+
+  private boolean awaitPermission() throws Exception {
+    Decision decision;
+    while ((decision = policy.decide(sample(), nowMs())) == Decision.WAIT) {
+      Thread.sleep(POLL_MS);
+    }
+    return decision == Decision.RUN;
+  }
+
+  private WarmUpPolicy.Sample sample() throws Exception {
+    long operations = 0;
+    boolean isSettled = true;
+    if (process.host().isPresent()) {
+      RunningCopies copies = process.host().get().copies();
+      for (long accesses : copies.query(RunningCopy::keyAccesses)) {
+        operations += accesses;
+      }
+      List<Boolean> settled = copies.query(RunningCopy::isSettled);
+      isSettled = !settled.isEmpty() && !settled.contains(false);
+    }
+    if (process.proxy().isPresent()) {
+      ProxyPort proxy = process.proxy().get();
+      operations += proxy.commandCount();
+      isSettled &= proxy.readinessProblems().isEmpty() && proxy.unreachableShards().isEmpty();
+    }
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    long freeBytes = ledger.budgets().heap().liveBytes() - ledger.storedBytes();
+    return new WarmUpPolicy.Sample(
+        operations, isSettled, process.isShuttingDown(), freeBytes, CpuTimes.machineIdleMs());
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}

@@ -1,0 +1,79 @@
+package io.vedette.node.warmup;
+
+/** Decides when the synthetic load runs. Does no I/O; all times come from one monotonic clock. */
+final class WarmUpPolicy {
+  /**
+   * The time after the start of the process at which the warm-up ends, even if it is incomplete.
+   */
+  static final long MAX_DURATION_MS = 180_000;
+
+  /** How long the process must be settled and idle before the load starts or resumes. */
+  static final long QUIET_MS = 2_000;
+
+  /** More operations within a second are real load. Fewer may come from health checks. */
+  static final long MAX_IDLE_OPERATIONS = 50;
+
+  /** The heap that must be free of data, so that the scratch copies never cause an eviction. */
+  static final long MIN_FREE_BYTES = 128L << 20;
+
+  /** How long the start waits for an idle CPU, so that other new processes can finish starting. */
+  static final long MAX_CPU_WAIT_MS = 15_000;
+
+  private static final long MIN_IDLE_PERCENT = 25;
+  private static final long WINDOW_MS = 1_000;
+
+  enum Decision {
+    WAIT,
+    RUN,
+    STOP
+  }
+
+  /**
+   * The state of the real process.
+   *
+   * @param operations the operations of clients so far
+   * @param isSettled false while it loads data, syncs, or lacks a master
+   * @param idleMs the total idle time of all CPUs so far
+   */
+  record Sample(
+      long operations, boolean isSettled, boolean isShuttingDown, long freeBytes, long idleMs) {}
+
+  private final long deadlineMs;
+  private long quietSinceMs;
+  private long windowStartMs;
+  private Sample windowStart;
+  private boolean hasIdleCpu;
+  private boolean hasRun;
+
+  WarmUpPolicy(long nowMs) {
+    deadlineMs = nowMs + MAX_DURATION_MS;
+    quietSinceMs = nowMs;
+    windowStartMs = nowMs;
+  }
+
+  /** Real load postpones a warm-up that has not started, and ends one that has. */
+  Decision decide(Sample sample, long nowMs) {
+    windowStart = windowStart == null ? sample : windowStart;
+    boolean hasLoad = sample.operations - windowStart.operations > MAX_IDLE_OPERATIONS;
+    if (nowMs - windowStartMs >= WINDOW_MS) {
+      hasIdleCpu =
+          (sample.idleMs - windowStart.idleMs) * 100 >= (nowMs - windowStartMs) * MIN_IDLE_PERCENT;
+      windowStartMs = nowMs;
+      windowStart = sample;
+    }
+    if (hasLoad && hasRun
+        || sample.isShuttingDown
+        || sample.freeBytes < MIN_FREE_BYTES
+        || nowMs >= deadlineMs) {
+      return Decision.STOP;
+    }
+    if (hasLoad || !sample.isSettled) {
+      quietSinceMs = nowMs;
+    }
+    if (nowMs - quietSinceMs < (hasRun || hasIdleCpu ? QUIET_MS : MAX_CPU_WAIT_MS)) {
+      return Decision.WAIT;
+    }
+    hasRun = true;
+    return Decision.RUN;
+  }
+}

@@ -1,0 +1,84 @@
+package io.vedette.node.warmup;
+
+import static io.vedette.node.warmup.WarmUpPolicy.Decision.RUN;
+import static io.vedette.node.warmup.WarmUpPolicy.Decision.STOP;
+import static io.vedette.node.warmup.WarmUpPolicy.Decision.WAIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WarmUpPolicyTest {
+  private static final long STEP_MS = 100;
+
+  private final WarmUpPolicy policy = new WarmUpPolicy(0);
+  private long nowMs;
+  private long operations;
+  private long idleMs;
+  private boolean hasIdleCpu = true;
+  private boolean isSettled = true;
+  private boolean isShuttingDown;
+  private long freeBytes = WarmUpPolicy.MIN_FREE_BYTES;
+
+  private List<WarmUpPolicy.Decision> pass(long durationMs, long operationsPerStep) {
+    List<WarmUpPolicy.Decision> decisions = new ArrayList<>();
+    for (long passedMs = 0; passedMs < durationMs; passedMs += STEP_MS) {
+      nowMs += STEP_MS;
+      idleMs += hasIdleCpu ? STEP_MS : 0;
+      operations += operationsPerStep;
+      decisions.add(
+          policy.decide(
+              new WarmUpPolicy.Sample(operations, isSettled, isShuttingDown, freeBytes, idleMs),
+              nowMs));
+    }
+    return decisions.stream().distinct().toList();
+  }
+
+  @Test
+  void runsDespiteHealthChecksAndStopsForRealLoad() {
+    assertThat(pass(20_000, 2)).containsExactly(WAIT, RUN);
+    assertThat(pass(STEP_MS, 100)).containsExactly(STOP);
+  }
+
+  @Test
+  void loadPostponesTheStart() {
+    assertThat(pass(20_000, 10)).containsExactly(WAIT);
+    assertThat(pass(3_000, 0)).containsExactly(WAIT, RUN);
+  }
+
+  @Test
+  void pausesDuringAFailover() {
+    assertThat(pass(3_000, 0)).endsWith(RUN);
+    isSettled = false;
+    assertThat(pass(3_000, 0)).containsExactly(WAIT);
+    isSettled = true;
+    assertThat(pass(3_000, 0)).containsExactly(WAIT, RUN);
+  }
+
+  @Test
+  void waitsALimitedTimeForAnIdleCpu() {
+    hasIdleCpu = false;
+    assertThat(pass(WarmUpPolicy.MAX_CPU_WAIT_MS - STEP_MS, 0)).containsExactly(WAIT);
+    assertThat(pass(3_000, 0)).containsExactly(RUN);
+  }
+
+  @Test
+  void neverStartsWithLittleFreeMemory() {
+    freeBytes--;
+    assertThat(pass(3_000, 0)).containsExactly(STOP);
+  }
+
+  @Test
+  void stopsAtShutdown() {
+    assertThat(pass(3_000, 0)).endsWith(RUN);
+    isShuttingDown = true;
+    assertThat(pass(STEP_MS, 0)).containsExactly(STOP);
+  }
+
+  @Test
+  void givesUpAtTheDeadline() {
+    isSettled = false;
+    assertThat(pass(WarmUpPolicy.MAX_DURATION_MS, 0)).containsExactly(WAIT, STOP);
+  }
+}

@@ -1,0 +1,17 @@
+package io.vedette.runtime.process;
+
+/**
+ * Identifies the threads that run the synthetic load after a start. They log nothing and use no
+ * TLS. The mark is the thread's name, because a shared thread that one of them starts must not
+ * inherit it.
+ */
+public final class WarmUpThreads {
+  /** The prefix of their names. */
+  public static final String NAME = "warm-up";
+
+  private WarmUpThreads() {}
+
+  public static boolean isCurrent() {
+    return Thread.currentThread().getName().startsWith(NAME);
+  }
+}
