@@ -168,9 +168,10 @@ run() {
     server | node | proxy)
       # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
-      # A round of the warm-up is expensive in a cluster, so its code must reach the C2 compiler after fewer calls.
+      # A round of the warm-up is expensive in a cluster, so the command path must reach the C2 compiler after fewer calls.
       if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
-        jvm+=(-XX:Tier4InvocationThreshold=2500 -XX:Tier4MinInvocationThreshold=600)
+        jvm+=(-XX:CompileCommand=quiet
+          "-XX:CompileCommand=CompileThresholdScaling,"{io.vedette.{node,store,protocol,transport},io.netty,akka.dispatch}".*::*,0.15")
       fi
       # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.
