@@ -1,8 +1,14 @@
 package io.vedette.cluster;
 
+import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -22,6 +28,30 @@ public final class Directories {
         }
       }
     }
+  }
+
+  /**
+   * Lists the files under a directory in which processes may be running. Skips the files of a
+   * warm-up, and files that disappear during the search.
+   */
+  public static List<Path> dataFiles(Path directory, int maxDepth) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+      for (Path entry : entries) {
+        if (Files.isRegularFile(entry)) {
+          files.add(entry);
+        } else if (maxDepth > 1
+            && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+            && !entry.getFileName().toString().startsWith(WarmUpThreads.DIRECTORY_PREFIX)) {
+          files.addAll(dataFiles(entry, maxDepth - 1));
+        }
+      }
+    } catch (NoSuchFileException _) {
+      // A process has just deleted the directory.
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
+    }
+    return files;
   }
 
   /** Returns the total size of all files under a directory. */

@@ -1,5 +1,6 @@
 package io.vedette.node.warmup;
 
+import io.vedette.runtime.process.WarmUpThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -17,7 +18,7 @@ import java.util.List;
  * that nothing remains if the process crashes later.
  */
 final class ScratchDirectory implements Closeable {
-  private static final String PREFIX = "temp-warm-up-";
+  private static final String PREFIX = WarmUpThreads.DIRECTORY_PREFIX;
   private static final long PID = ProcessHandle.current().pid();
 
   private final Path path;

@@ -1,6 +1,7 @@
 package io.vedette.cli.lostwrites;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Directories;
 import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofReader;
@@ -10,7 +11,6 @@ import io.vedette.protocol.aof.LostWritesHeader;
 import io.vedette.protocol.resp.CommandBatch;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A file with the writes that one shard copy lost on one occasion. */
 public record LostWritesFile(Path path, LostWritesHeader head) {
@@ -30,13 +29,13 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> found = Files.walk(directory, DEPTH)) {
-      return found
+    try {
+      return Directories.dataFiles(directory, DEPTH).stream()
           .filter(LostWritesFile::isLostWritesFile)
           .map(LostWritesFile::read)
           .sorted(Comparator.comparing((LostWritesFile file) -> file.head.at()))
           .toList();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       throw new ClusterException("cannot list " + directory + ": " + e.getMessage(), e);
     }
   }

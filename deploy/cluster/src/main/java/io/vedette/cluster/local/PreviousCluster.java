@@ -3,6 +3,7 @@ package io.vedette.cluster.local;
 import static java.util.stream.Collectors.joining;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.runtime.config.ConfigTokenizer;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Describes the cluster that last ran in a directory: its size and ports, read from the
@@ -200,9 +200,7 @@ public record PreviousCluster(
     if (!Files.isDirectory(directory)) {
       return false;
     }
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files.anyMatch(
-          file -> directory.relativize(file).getNameCount() > 2 && Files.isRegularFile(file));
-    }
+    return Directories.dataFiles(directory, Integer.MAX_VALUE).stream()
+        .anyMatch(file -> directory.relativize(file).getNameCount() > 2);
   }
 }

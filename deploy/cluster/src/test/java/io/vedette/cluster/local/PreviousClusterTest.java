@@ -10,12 +10,15 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +45,17 @@ class PreviousClusterTest {
           Map.of("port", "6380", "control-port", "13300"),
           "notes",
           Map.of("port", "1"));
+
+  @ParameterizedTest
+  @CsvSource({"shard-0, true", "temp-warm-up-7, false"})
+  void theFilesOfAWarmUpAreNotData(String name, boolean isData, @TempDir Path dir)
+      throws IOException {
+    Files.write(
+        Files.createDirectory(dir.resolve("config")).resolve("sentinel-1.conf"),
+        List.of("port 26379", "control-port 13200", "nodes 2", "shards 1", "replicas 1"));
+    Files.createFile(Files.createDirectories(dir.resolve("data/node-1/" + name)).resolve("a.rdb"));
+    assertThat(PreviousCluster.in(dir).orElseThrow().hasData()).isEqualTo(isData);
+  }
 
   @Test
   void readsTheLayoutAndPortsFromConfigurationFiles() {

@@ -9,6 +9,9 @@ public final class WarmUpThreads {
   /** The prefix of their names. */
   public static final String NAME = "warm-up";
 
+  /** The name of the directory that holds their files, without the process ID at its end. */
+  public static final String DIRECTORY_PREFIX = "temp-warm-up-";
+
   private WarmUpThreads() {}
 
   public static boolean isCurrent() {
