@@ -18,15 +18,22 @@ import java.util.function.Function;
 public final class RunningCopies {
   /** A copy, which may be used only on its own thread. */
   public record RunningCopy(ShardCopyContext context, CopyAssembly assembly) {
-    /** Returns the keys read or changed so far. Health checks and monitoring access none. */
-    public long keyAccesses() {
+    /** Counts key accesses and published messages, but not health checks or monitoring. */
+    public long operations() {
       KeyspaceStats reads = context.keyspace().stats();
-      return reads.hits() + reads.misses() + context.stats().changes();
+      long messages = calls("publish") + calls("spublish");
+      return reads.hits() + reads.misses() + context.stats().changes() + messages;
     }
 
-    /** Whether it is a master with a lease, or a replica whose link is up. */
+    private long calls(String command) {
+      return context.stats().calls(context.commands().table().find(command));
+    }
+
+    /** Whether it is a master with a lease, or a replica whose link is up, and takes no snapshot. */
     public boolean isSettled() {
       return !context.state().isLoading()
+          && !assembly.snapshots().isOpen()
+          && !assembly.snapshots().isBusyWithReplica()
           && assembly
               .replication()
               .master()

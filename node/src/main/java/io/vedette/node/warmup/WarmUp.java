@@ -115,8 +115,8 @@ public final class WarmUp {
     boolean isSettled = true;
     if (process.host().isPresent()) {
       RunningCopies copies = process.host().get().copies();
-      for (long accesses : copies.query(RunningCopy::keyAccesses)) {
-        operations += accesses;
+      for (long count : copies.query(RunningCopy::operations)) {
+        operations += count;
       }
       List<Boolean> settled = copies.query(RunningCopy::isSettled);
       isSettled = !settled.isEmpty() && !settled.contains(false);

@@ -32,7 +32,7 @@ final class WarmUpPolicy {
    * The state of the real process.
    *
    * @param operations the operations of clients so far
-   * @param isSettled false while it loads data, syncs, or lacks a master
+   * @param isSettled false while it loads or saves data, syncs, or lacks a master
    * @param idleMs the total idle time of all CPUs so far
    */
   record Sample(
