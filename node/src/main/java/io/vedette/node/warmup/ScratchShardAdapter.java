@@ -69,6 +69,7 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
 
   private static final int LEASE_MS = 5_000;
   private static final long TIMEOUT_MS = 30_000;
+  private static final long CLEANUP_TIMEOUT_MS = 1_000;
   private static final long POLL_MS = 20;
 
   private final ConfigSet real;
@@ -94,8 +95,20 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
             isClustered ? Path.of(real.get(NodeDirectives.DIR)) : real.get(ServerDirectives.DIR));
   }
 
-  /** Deletes the directory of a start that is in progress. Thread-safe. */
+  /** Deletes the directory of a start that is in progress, unless the disk hangs. Thread-safe. */
   void onProcessExit() {
+    try {
+      Thread.ofPlatform()
+          .daemon()
+          .name(WarmUpThreads.NAME + "-cleanup")
+          .start(this::deleteDirectory)
+          .join(CLEANUP_TIMEOUT_MS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void deleteDirectory() {
     try {
       directory.delete();
     } catch (IOException | DirectoryIteratorException _) {
