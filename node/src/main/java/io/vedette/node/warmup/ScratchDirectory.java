@@ -21,6 +21,9 @@ final class ScratchDirectory implements Closeable {
   private static final String PREFIX = WarmUpThreads.DIRECTORY_PREFIX;
   private static final long PID = ProcessHandle.current().pid();
 
+  /** The disk space that must be free, so that the scratch files never make a real write fail. */
+  private static final long MIN_FREE_BYTES = 64L << 20;
+
   private final Path path;
   private final List<FileChannel> unlinked = new ArrayList<>();
 
@@ -38,6 +41,9 @@ final class ScratchDirectory implements Closeable {
           delete(other);
         }
       }
+    }
+    if (path.getParent().toFile().getUsableSpace() < MIN_FREE_BYTES) {
+      throw new IOException("the disk of " + path.getParent() + " is almost full");
     }
     return Files.createDirectory(path);
   }
