@@ -29,7 +29,7 @@ public final class RunningCopies {
       return context.stats().calls(context.commands().table().find(command));
     }
 
-    /** Whether it is a master with a lease, or a replica whose link is up, and takes no snapshot. */
+    /** Whether it has its lease or its link to the master, and neither loads nor saves data. */
     public boolean isSettled() {
       return !context.state().isLoading()
           && !assembly.snapshots().isOpen()
