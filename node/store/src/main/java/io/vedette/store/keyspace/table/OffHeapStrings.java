@@ -6,8 +6,8 @@ import io.vedette.store.keyspace.value.StringValue;
 
 /** Decides which strings of one {@link EntryTable} go into slabs, and frees its off-heap memory. */
 public final class OffHeapStrings {
-  /** In a smaller table, partly empty blocks would take several times the size of the data. */
-  static final long MIN_TABLE_BYTES = 1 << 20;
+  /** Each slab has a partly empty block. This limits those blocks to a sixteenth of the table. */
+  static final long TABLE_BYTES_PER_SLAB = 1 << 20;
 
   private final EntryTable table;
 
@@ -22,9 +22,13 @@ public final class OffHeapStrings {
   }
 
   private boolean belongsInSlab(int length) {
-    return length >= StringSlabs.MIN_BYTES
-        && table.memoryBytes() >= MIN_TABLE_BYTES
-        && StringSlabs.accepts(length);
+    if (length < StringSlabs.MIN_BYTES) {
+      return false;
+    }
+    long maxSlabs = table.memoryBytes() / TABLE_BYTES_PER_SLAB;
+    return maxSlabs > 0
+        && StringSlabs.accepts(length)
+        && (slabs == null || slabs.hasSlabFor(length, maxSlabs));
   }
 
   /** Creates the entry of a string, which the caller must put into the table at once. */

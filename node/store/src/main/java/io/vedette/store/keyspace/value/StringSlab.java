@@ -38,6 +38,10 @@ final class StringSlab {
     this.cellBytes = cellBytes;
   }
 
+  boolean hasBlocks() {
+    return blockCount > 0;
+  }
+
   long spareBytes() {
     return (long) blockCount * PageBlock.BYTES - contentBytes;
   }
@@ -63,6 +67,7 @@ final class StringSlab {
     if (position(end + 1) > (long) blockCount * PageBlock.BYTES) {
       blocks = blocks.fittedTo(blockCount + 1);
       blocks.set(blockCount, new PageBlock());
+      parent.usedSlabs += hasBlocks() ? 0 : 1;
       blockCount++;
     }
     return end++;
@@ -133,6 +138,7 @@ final class StringSlab {
     while (blockCount > first) {
       blocks.get(--blockCount).release();
       blocks.set(blockCount, null);
+      parent.usedSlabs -= hasBlocks() ? 0 : 1;
     }
   }
 }

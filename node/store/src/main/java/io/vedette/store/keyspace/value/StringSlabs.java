@@ -17,6 +17,9 @@ public final class StringSlabs {
   final byte[] buffer = new byte[PageBlock.BYTES];
   private final StringSlab[] slabs = new StringSlab[sizeClass(PageBlock.BYTES) + 1];
 
+  /** The number of slabs that hold a block. */
+  int usedSlabs;
+
   /** Whether a string of this length can be stored in a slab. */
   public static boolean accepts(int length) {
     return length >= MIN_BYTES && length <= PageBlock.BYTES && PageBlock.isReturnable();
@@ -32,6 +35,12 @@ public final class StringSlabs {
 
   static int cellBytes(int length) {
     return (length - 1 | (1 << stepBits(length)) - 1) + 1;
+  }
+
+  /** Whether the slab for this length is in use, or the limit allows one more slab. */
+  public boolean hasSlabFor(int length, long maxSlabs) {
+    StringSlab slab = slabs[sizeClass(length)];
+    return usedSlabs < maxSlabs || slab != null && slab.hasBlocks();
   }
 
   /** Copies a string into a new cell. The value must be stored in the table of these slabs. */

@@ -48,7 +48,7 @@ class OffHeapStringsTest {
   }
 
   private static void pad(Database of) {
-    Keys.set(of, "padding", "p".repeat((int) OffHeapStrings.MIN_TABLE_BYTES));
+    Keys.set(of, "padding", "p".repeat(6 * (int) OffHeapStrings.TABLE_BYTES_PER_SLAB));
   }
 
   private static String text(int id, int length) {
@@ -129,6 +129,15 @@ class OffHeapStringsTest {
       }
       assertOnlyTheBufferIsLeft();
     }
+  }
+
+  @Test
+  void manySizesLeaveLittleSpareMemoryInASmallTable() {
+    Database small = redis.keyspace().database(1);
+    for (int i = 0; small.memoryBytes() < 4 << 20; i++) {
+      Keys.set(small, "k" + i, text(i, random.nextInt(StringSlabs.MIN_BYTES, 30_000)));
+    }
+    assertThat(small.table().strings.spareBytes()).isBetween(1L, small.memoryBytes() / 8);
   }
 
   @Test
