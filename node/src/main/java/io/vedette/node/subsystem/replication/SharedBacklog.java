@@ -25,6 +25,9 @@ public final class SharedBacklog implements Subsystem {
    */
   static final long SHRINK_EVERY_MS = 5_000;
 
+  /** The unacknowledged bytes from which a master requests an acknowledgment. */
+  private static final long ACK_REQUEST_BYTES = 256 * 1024;
+
   private static final long KEEP_ALL = Long.MIN_VALUE;
 
   private final ShardCopyContext copy;
@@ -46,6 +49,9 @@ public final class SharedBacklog implements Subsystem {
 
   /** The next value of {@link #replicatedOffset}, once the replicas have acknowledged it. */
   private long awaitedOffset;
+
+  /** Whether the replicas have been asked to acknowledge {@link #awaitedOffset}. */
+  private boolean isAckRequested;
 
   private long tickedOffset;
   private long shrinkAtMs = Long.MIN_VALUE;
@@ -77,6 +83,7 @@ public final class SharedBacklog implements Subsystem {
   public void onMasterChanged(Optional<Endpoint> master) {
     replicatedOffset = 0;
     awaitedOffset = 0;
+    isAckRequested = false;
     if (master.isEmpty()) {
       awaitReconnects();
     }
@@ -94,7 +101,9 @@ public final class SharedBacklog implements Subsystem {
     if (!replication.isReplica() && acknowledgedOffset() >= awaitedOffset) {
       replicatedOffset = awaitedOffset;
       awaitedOffset = log.offset();
+      isAckRequested = false;
     }
+    requestAckIfNeeded();
     // Shrink the log only if its offset has advanced; pings are enough for that. When the master
     // fails, its replicas thus keep their backlogs for each other, however much the node's other
     // copies write meanwhile.
@@ -106,10 +115,30 @@ public final class SharedBacklog implements Subsystem {
     tickedOffset = log.offset();
   }
 
+  /**
+   * Without a request, a replica acknowledges once per second. The master would then keep up to two
+   * seconds of writes regardless of the budget, and a cache would evict keys to make room for them.
+   */
+  private void requestAckIfNeeded() {
+    if (!isAckRequested
+        && !replication.isReplica()
+        && log.offset() - replicatedOffset >= ACK_REQUEST_BYTES
+        && isShared()
+        && acknowledgedOffset() >= 0
+        && acknowledgedOffset() < awaitedOffset) {
+      isAckRequested = true;
+      replication.replicas().requestAcks();
+    }
+  }
+
+  private boolean isShared() {
+    return copy.settings().config().get(ReplicationDirectives.REPL_BACKLOG_SHARED)
+        && !copy.settings().config().isExplicitlySet(ReplicationDirectives.REPL_BACKLOG_SIZE);
+  }
+
   /** Returns the offset from which the budget must not drop any bytes. */
   private long neededOffset() {
-    if (!copy.settings().config().get(ReplicationDirectives.REPL_BACKLOG_SHARED)
-        || copy.settings().config().isExplicitlySet(ReplicationDirectives.REPL_BACKLOG_SIZE)) {
+    if (!isShared()) {
       return KEEP_ALL;
     }
     if (!budget.allowsExceptions()) {

@@ -51,6 +51,17 @@ class SharedBacklogSimTest {
   }
 
   @Test
+  void aBusyMasterDoesNotKeepWritesThatItsReplicasHaveApplied() {
+    start();
+    for (int i = 0; i < 24; i++) {
+      write(COLD, 1);
+      write(HOT, 1);
+      scheduler.runFor(100);
+      assertThat(backlogBytes(master(HOT), HOT)).isLessThan(10 * MIB);
+    }
+  }
+
+  @Test
   void anExplicitSizeAppliesToEachCopy() {
     start("repl-backlog-size", "16mb");
     write(COLD, 4);
