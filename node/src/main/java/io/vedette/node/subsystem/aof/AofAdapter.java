@@ -6,6 +6,8 @@ import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -43,6 +45,7 @@ public final class AofAdapter implements AofDisk {
   private final Runnable wake;
   private final Worker syncs = new Worker("append-only-file");
   private final Worker writes = new Worker("append-only-file-writes");
+  private Future<?> timer = CompletableFuture.completedFuture(null);
 
   /**
    * Creates the disk adapter for one AOF directory.
@@ -77,7 +80,8 @@ public final class AofAdapter implements AofDisk {
     if (delayNs <= 0) {
       wake.run();
     } else {
-      loop.schedule(wake, delayNs, TimeUnit.NANOSECONDS);
+      timer.cancel(false);
+      timer = loop.schedule(wake, delayNs, TimeUnit.NANOSECONDS);
     }
   }
 }

@@ -21,7 +21,7 @@ public interface AofDisk {
 
   /**
    * Schedules one call of {@link AppendOnlyFile#onWakeUp}. With a delay of 0, it runs after the
-   * commands already received.
+   * commands already received. Any other delay may replace an earlier call's timer.
    */
   void wakeAfter(long delayNs);
 }

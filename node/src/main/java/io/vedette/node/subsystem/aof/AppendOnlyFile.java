@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * command or transaction, because a block may end at that point.
  */
 public final class AppendOnlyFile implements Durability {
-  private static final long SOON = 0;
+  
   private static final Refusal HUNG =
       Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
@@ -26,7 +26,7 @@ public final class AppendOnlyFile implements Durability {
   private final ReplicationLog log;
   private final AofContext context;
   private final BaseSnapshots bases;
-  private final AofDisk disk;
+  
   private final AofListener listener;
   private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
@@ -36,7 +36,7 @@ public final class AppendOnlyFile implements Durability {
   private final RetryThrottle writeWaits = new RetryThrottle();
   private final DiskMonitor monitor = new DiskMonitor();
   private final DiskMonitor writeMonitor = new DiskMonitor();
-  private long wakeAtNs = FsyncScheduler.NEVER;
+  private final AofWakeUps wakeUps;
   private boolean needsReconcile;
 
   /** Creates an append-only file that is off until {@link #start} or {@link #resume} is called. */
@@ -51,7 +51,7 @@ public final class AppendOnlyFile implements Durability {
     this.log = log;
     this.context = context;
     this.bases = bases;
-    this.disk = disk;
+    this.wakeUps = new AofWakeUps(disk::wakeAfter);
     this.listener = listener;
     this.lifecycle = new AofLifecycle(settings, log, context, bases, listener, this::pump);
     this.tasks = new AofTaskScheduler(lifecycle, disk, listener);
@@ -92,12 +92,9 @@ public final class AppendOnlyFile implements Durability {
   /** Called after each message that the shard handles. Cheap if nothing was written. */
   public void afterBatch() {
     fsyncWaitPolicy.handled();
-    if (writer.pollGrowth() && tasks.canWrite()) {
-      grown();
-    }
-    if (holdsReplies() && !awaitsFsync()) {
-      requestWrite(context.awaitedOffset());
-    }
+    boolean hasGrown = writer.pollGrowth();
+if (holdsReplies() && !awaitsFsync()) { requestWrite(context.awaitedOffset()); }
+if (hasGrown && tasks.canWrite()) { grown(); }
     if (needsReconcile) {
       needsReconcile = false;
       reconcile(context.nowNs());
@@ -108,26 +105,18 @@ public final class AppendOnlyFile implements Durability {
   private void grown() {
     if (settings.policy == FsyncPolicy.ALWAYS) {
       if (!groupCommitWindow.isOn() || groupCommitWindow.isComplete(context.heldReplies())) {
-        wake(0, SOON);
+        wakeUps.requestNow();
       }
     } else if (writer.fsyncScheduler().untakenBytes() >= FsyncScheduler.COALESCE_BYTES) {
       pump();
-    } else if (wakeAtNs == FsyncScheduler.NEVER) {
-      wake(context.nowNs(), FsyncScheduler.COALESCE_NS);
-    }
-  }
-
-  private void wake(long nowNs, long delayNs) {
-    long atNs = delayNs == SOON ? SOON : nowNs + delayNs;
-    if (wakeAtNs > atNs) {
-      wakeAtNs = atNs;
-      disk.wakeAfter(delayNs);
+    } else if (!wakeUps.isPending()) {
+      wakeUps.requestAfter(context.nowNs(), FsyncScheduler.COALESCE_NS);
     }
   }
 
   /** Called when a requested timer expires, and whenever the disk may have work to do. */
   public void onWakeUp() {
-    wakeAtNs = FsyncScheduler.NEVER;
+    wakeUps.onWakeUp();
     needsReconcile |= !lifecycle.isOn();
     pump();
   }
@@ -193,7 +182,7 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     if (!writer.fsyncScheduler().isWanted()
         && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
-      wake(nowNs, groupCommitWindow.recheckDelayNs(nowNs));
+      wakeUps.requestAfter(nowNs, groupCommitWindow.recheckDelayNs(nowNs));
       return;
     }
     boolean timed = isTimed();
@@ -205,7 +194,7 @@ public final class AppendOnlyFile implements Durability {
     }
     long atNs = writer.nextTimeNs(timed);
     if (atNs != FsyncScheduler.NEVER) {
-      wake(nowNs, Math.max(1, atNs - nowNs));
+      wakeUps.requestAfter(nowNs, Math.max(1, atNs - nowNs));
     }
   }
 
@@ -257,7 +246,7 @@ public final class AppendOnlyFile implements Durability {
   public void requestSync(long offset) {
     writer.fsyncScheduler().requestSync(Math.min(offset, log.offset()));
     if (!tasks.isBusy() && writer.isOpen()) {
-      wake(0, SOON);
+      wakeUps.requestNow();
     }
   }
 
@@ -266,7 +255,7 @@ public final class AppendOnlyFile implements Durability {
     if (writer.fsyncScheduler().requestWrite(Math.min(offset, log.offset()))
         && tasks.canWrite()
         && lifecycle.isOn()) {
-      wake(0, SOON);
+      wakeUps.requestNow();
     }
   }
 

@@ -6,15 +6,15 @@ package io.vedette.node.subsystem.aof;
  *
  * <p>With {@code always}, it writes and fsyncs as soon as the disk is free, and all pending writes
  * share one fsync (group commit). With {@code everysec}, it writes at once what an acknowledgment
- * waits for, buffers the rest for a millisecond or {@link #COALESCE_BYTES}, and fsyncs early enough
- * that a fast disk has every write within a second. Under every policy, an explicit request for an
- * offset triggers an immediate fsync. Does no I/O; times are monotonic nanoseconds.
+ * waits for, buffers the rest until the next tick or {@link #COALESCE_BYTES}, and fsyncs early
+ * enough that a fast disk has every write within a second. Under every policy, an explicit request
+ * for an offset triggers an immediate fsync. Does no I/O; times are monotonic nanoseconds.
  */
 final class FsyncScheduler {
   /** The number of buffered bytes that triggers a write. */
   static final long COALESCE_BYTES = 64 * 1024;
 
-  /** The maximum time that bytes are buffered before a write. */
+  /** The age from which buffered bytes are written at the next wake-up or tick. */
   static final long COALESCE_NS = 1_000_000;
 
   /** The buffering time during an fsync, after which one write can take all the bytes. */

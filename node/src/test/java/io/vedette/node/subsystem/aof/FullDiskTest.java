@@ -18,6 +18,7 @@ class FullDiskTest {
   private final AppendOnlyFile aof =
       new AppendOnlyFile(settings, log, around, around, around, around);
   private FakeAofDisk.Fate fate = FakeAofDisk.Fate.SUCCEEDS;
+  private int timers;
 
   private void begin(FsyncPolicy policy) {
     settings.enabled = true;
@@ -46,6 +47,22 @@ class FullDiskTest {
     assertThat(aof.holdsClients()).isFalse();
     assertThat(aof.pausesReplication()).isFalse();
     assertThat(aof.durableOffset()).isEqualTo(log.offset());
+  }
+
+  @Test
+  void allWritesBeforeAnFsyncShareOneTimer() {
+    begin(FsyncPolicy.EVERYSEC);
+    aof.onWakeUp();
+    timers = 0;
+    for (int i = 0; i < 100; i++) {
+      log.appendRaw(new byte[10], 0, 10);
+      aof.requestWrite(log.offset());
+      aof.afterBatch();
+      aof.onWakeUp();
+      around.answer();
+      assertThat(aof.storedOffset()).isEqualTo(log.offset());
+    }
+    assertThat(timers).isEqualTo(1);
   }
 
   @Test
@@ -212,7 +229,7 @@ class FullDiskTest {
 
     @Override
     public void wakeAfter(long delayNs) {
-      // Ticks are enough here.
+      timers += delayNs > 0 ? 1 : 0;
     }
 
     @Override

@@ -12,6 +12,7 @@ final class SimAofDisk implements AofDisk {
 
   private final SimCopy copy;
   private final AofFilesAccess files;
+  private long timers;
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
@@ -67,6 +68,13 @@ final class SimAofDisk implements AofDisk {
 
   @Override
   public void wakeAfter(long delayNs) {
-    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.parts().appendOnly().onWakeUp());
+    long timer = delayNs > 0 ? ++timers : 0;
+    copy.after(
+        Math.ceilDiv(delayNs, 1000),
+        () -> {
+          if (timer == 0 || timer == timers) {
+            copy.parts().appendOnly().onWakeUp();
+          }
+        });
   }
 }
