@@ -54,9 +54,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   private record Received(ToSentinel message) implements Input {}
 
-  private enum Tick implements Input {
-    INSTANCE
-  }
+  private record Tick(long dueMs) implements Input {}
 
   /** A member event. It is not repeated, so it is kept until the ledger has been recovered. */
   record MembershipChanged(MembershipEvent event) implements Input {}
@@ -110,6 +108,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     /** Executes one effect, which is never a {@code Persist}. */
     void perform(Effect effect);
 
+/** Replaces the timer. It fires on the actor's thread, after that thread has read its sockets. */
+void setTimer(long delayMs, Runnable action);
+
     /** Closes the liveness connection to a copy, if there is one, and reconnects. */
     void reconnect(Endpoint copy);
 
@@ -124,7 +125,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private final RandomGenerator random;
   private final LongSupplier clockMs;
   private final World world;
-  private final TimerScheduler<Command> timers;
+  
   private final ActorRef<LedgerActor.Write> ledger;
   private final List<MembershipChanged> earlyEvents = new ArrayList<>();
   private SentinelCore core;
@@ -134,13 +135,12 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   private SentinelActor(
       ActorContext<Command> context,
-      TimerScheduler<Command> timers,
       SentinelConfig config,
       RandomGenerator random,
       LongSupplier clockMs,
       World world) {
     super(context);
-    this.timers = timers;
+    
     this.config = config;
     this.random = random;
     this.clockMs = clockMs;
@@ -169,15 +169,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     Behavior<Command> behavior =
         Behaviors.setup(
             context ->
-                Behaviors.withTimers(
-                    timers ->
-                        new SentinelActor(
-                            context,
-                            timers,
-                            config,
-                            random,
-                            clockMs,
-                            world.apply(context.getSelf()))));
+                new SentinelActor(context, config, random, clockMs, world.apply(context.getSelf())));
     return Behaviors.transformMessages(
         ToSentinel.class, behavior, match -> match.match(ToSentinel.class, Received::new));
   }
@@ -211,9 +203,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     switch (input) {
       case Received(ToSentinel message) -> perform(core.onMessage(message, nowMs));
       case MembershipChanged(MembershipEvent event) -> perform(core.onMembership(event, nowMs));
-      case Tick _ -> {
-        tickAtMs = Long.MAX_VALUE;
-        perform(core.tick(nowMs));
+      case Tick(long dueMs) -> {
+// A timer may have fired just before an earlier one replaced it.
+if (dueMs == tickAtMs) { tickAtMs = Long.MAX_VALUE; perform(core.tick(nowMs)); }
       }
       case LivenessConnectionOpened(Endpoint copy) ->
           perform(core.onLivenessConnectionOpened(copy, nowMs));
@@ -272,7 +264,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     if (core.tickDueMs() < tickAtMs) {
       tickAtMs = core.tickDueMs();
       long inMs = Math.max(0, tickAtMs - clockMs.getAsLong());
-      timers.startSingleTimer(Tick.INSTANCE, Duration.ofMillis(inMs));
+      ActorRef<Command> self = getContext().getSelf(); Tick tick = new Tick(tickAtMs); world.setTimer(inMs, () -> self.tell(tick));
     }
   }
 

@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final Consumer<SentinelEvent> events;
   private final CompletableFuture<LedgerState> recovery;
   private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
+  private Future<?> timer = CompletableFuture.completedFuture(null);
 
   /**
    * @param greeting the commands that a liveness connection sends after connecting
@@ -110,6 +113,12 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       case Effect.Persist persist ->
           throw new IllegalArgumentException("unexpected persistence effect: " + persist);
     }
+  }
+
+  @Override
+  public void setTimer(long delayMs, Runnable action) {
+    timer.cancel(false);
+    timer = wire.thread().schedule(action, delayMs, TimeUnit.MILLISECONDS);
   }
 
   private LivenessConnection openLivenessConnection(Endpoint copy) {

@@ -74,6 +74,12 @@ class SentinelActorTest {
     final List<Long> journalBytes = new CopyOnWriteArrayList<>();
     final CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
 
+    /** Never cancels a timer, like one that has fired before it is replaced. */
+    @Override
+    public void setTimer(long delayMs, Runnable action) {
+      CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(action);
+    }
+
     @Override
     public void perform(Effect effect) {
       journalBytes.add(journal().toFile().length());

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -397,7 +397,7 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /** Returns the transport's thread. Leases depend on it, so tasks must not block. */
-  public Executor thread() {
+  public ScheduledExecutorService thread() {
     return loop;
   }
 
