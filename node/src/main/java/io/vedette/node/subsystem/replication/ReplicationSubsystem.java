@@ -22,10 +22,12 @@ import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.command.Commands;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Connects {@link Replication} to a shard copy: applies its directives, registers its commands and
@@ -92,13 +94,18 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             ReplicationDirectives.REPL_BACKLOG_SIZE,
             bytes -> replication.log().resizeBacklog(own.backlogBytes));
     boolean managed = descriptor.isMember();
-    copy.commands()
-        .registerLazily(
-            CommandCategory.ADMIN,
-            all -> {
-              ReplicationCommands.register(all, replication, managed, copy);
-              WaitCommands.register(all, replication, copy);
-            });
+    Consumer<Commands> registration =
+        all -> {
+          ReplicationCommands.register(all, replication, managed, copy);
+          WaitCommands.register(all, replication, copy);
+        };
+    if (managed) {
+      // After a promotion, writes wait for a replica's handshake, which must not load every
+      // administrative command.
+      registration.accept(copy.commands());
+    } else {
+      copy.commands().registerLazily(CommandCategory.ADMIN, registration);
+    }
   }
 
   public Replication replication() {
