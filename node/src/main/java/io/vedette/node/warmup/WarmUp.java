@@ -80,7 +80,7 @@ public final class WarmUp {
   /** Returns false if the policy has stopped the load. */
   private boolean exercise(ScratchTarget target, int rounds) throws Exception {
     // The membership waits for an idle CPU, so the load would delay it until clients are there.
-    process.membership().ifPresent(MembershipAdapter::startNow);
+    process.membership().ifPresent(MembershipAdapter::startWithSentinels);
     String password = UUID.randomUUID().toString();
     try (SyntheticLoad load =
         new SyntheticLoad(target.start(password), password, target.isBehindProxy())) {

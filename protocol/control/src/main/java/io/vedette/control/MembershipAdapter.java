@@ -127,8 +127,12 @@ public final class MembershipAdapter {
     subscriber = receiver;
   }
 
-  /** Makes this process join without waiting for an idle CPU. */
-  public void startNow() {
+  /** Makes this process and the sentinels, through which it joins, start without an idle CPU. */
+  public void startWithSentinels() {
+    directory.voters().forEach(this::invite);
+  }
+
+  private void startNow() {
     thread.execute(this::start);
   }
 
@@ -246,9 +250,6 @@ public final class MembershipAdapter {
       subscriber.accept(
           new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
       member.ifPresent(local -> local.downWhenUnreachable(control, uid));
-    } else {
-      // The other process has started its membership, and can join only through a sentinel.
-      startNow();
     }
     return member
         .map(local -> local.contains(control, uid) ? Answer.INCLUDED : Answer.EXCLUDED)
