@@ -51,6 +51,13 @@ public final class BackupConfig {
     ConfigSet names = new ConfigSet(DIRECTIVES);
     Map<String, String> found = names.matching(patterns);
     found.replaceAll(this::value);
+    // The stored value may lack its unit for the sake of the warning, but replies always have one.
+    found.computeIfPresent(
+        BackupSettings.RETENTION.name(),
+        (_, text) ->
+            text.matches("[0-9]{1,4}")
+                ? BackupSettings.format(Duration.ofSeconds(Long.parseLong(text)))
+                : text);
     return found;
   }
 

@@ -52,6 +52,8 @@ class BackupConfigTest {
     assertThat(config.set(List.of("backup-retention", value))).isEqualTo("OK");
     assertThat(config.current().retention()).isEqualTo(Duration.ofSeconds(seconds));
     assertThat(config.warnings()).hasSize(warnings);
+    assertThat(config.get(List.of("backup-retention")).get("backup-retention"))
+        .matches("\\d+[smhd]");
   }
 
   @Test

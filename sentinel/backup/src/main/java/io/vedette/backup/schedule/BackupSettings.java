@@ -74,7 +74,7 @@ public record BackupSettings(
   }
 
   /** Formats a duration as {@code CONFIG GET} does. */
-  static String format(Duration duration) {
+  public static String format(Duration duration) {
     return new DurationType(false).format(duration).getFirst();
   }
 
