@@ -98,7 +98,9 @@ final class ReadinessCheck {
             "not ready after %d s, with no progress for %d s:\n  %s%s",
             (nowMs - startMs) / 1000, quietMs / 1000, String.join("\n  ", missing), endOfAllLogs());
       }
-      report(starting.isEmpty() ? missing.getFirst() : describeStartup(), nowMs);
+      // A copy that is still starting refuses connections. Only a timeout makes that a problem.
+      String first = missing.getFirst().replace(" (down: Connection refused)", "");
+      report(starting.isEmpty() ? first : describeStartup(), nowMs);
       PollSleep.ms(POLL_MS);
     }
   }
