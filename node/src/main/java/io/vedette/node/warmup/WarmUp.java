@@ -1,6 +1,5 @@
 package io.vedette.node.warmup;
 
-import io.vedette.control.MembershipAdapter;
 import io.vedette.node.process.RunningCopies;
 import io.vedette.node.process.RunningCopies.RunningCopy;
 import io.vedette.node.process.ShardCopyLauncher;
@@ -10,8 +9,10 @@ import io.vedette.node.warmup.WarmUpPolicy.Decision;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.WarmUpThreads;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,12 +31,16 @@ public final class WarmUp {
 
   private static final int ROUNDS_PER_BURST = 8;
   private static final long POLL_MS = 100;
+  private static final long MEMBER_START_INTERVAL_MS = 3_000;
 
   private final StartedProcess process;
   private final WarmUpPolicy policy = new WarmUpPolicy(nowMs());
+  private final Queue<Runnable> memberStarts = new ArrayDeque<>();
+  private long nextMemberStartMs = Long.MIN_VALUE;
 
   private WarmUp(StartedProcess process) {
     this.process = process;
+    process.membership().ifPresent(it -> memberStarts.addAll(it.startActions()));
   }
 
   /** Returns at once. Does nothing if {@code VEDETTE_WARM_UP} is {@code never}. */
@@ -79,8 +84,7 @@ public final class WarmUp {
 
   /** Returns false if the policy has stopped the load. */
   private boolean exercise(ScratchTarget target, int rounds) throws Exception {
-    // The membership waits for an idle CPU, so the load would delay it until clients are there.
-    process.membership().ifPresent(MembershipAdapter::startWithSentinels);
+
     String password = UUID.randomUUID().toString();
     try (SyntheticLoad load =
         new SyntheticLoad(target.start(password), password, target.isBehindProxy())) {
@@ -89,6 +93,7 @@ public final class WarmUp {
           return false;
         }
         target.maintain();
+        startNextMember();
         for (long untilMs = nowMs() + POLL_MS; nowMs() < untilMs; ) {
           long startNs = System.nanoTime();
           load.run(ROUNDS_PER_BURST);
@@ -99,6 +104,17 @@ public final class WarmUp {
       return true;
     } finally {
       target.stop();
+    }
+  }
+
+  /**
+   * The membership waits for an idle CPU, so the load would delay it until clients are there. Its
+   * start cannot be interrupted, and the starts of all processes together would slow a failover.
+   */
+  private void startNextMember() {
+    if (!memberStarts.isEmpty() && nowMs() >= nextMemberStartMs) {
+      nextMemberStartMs = nowMs() + MEMBER_START_INTERVAL_MS;
+      memberStarts.remove().run();
     }
   }
 

@@ -8,7 +8,7 @@ final class WarmUpPolicy {
   static final long MAX_DURATION_MS = 180_000;
 
   /** How long the process must be settled and idle before the load starts or resumes. */
-  static final long QUIET_MS = 2_000;
+  static final long QUIET_MS = 4_000;
 
   /** More operations within a second are real load. Fewer may come from health checks. */
   static final long MAX_IDLE_OPERATIONS = 50;

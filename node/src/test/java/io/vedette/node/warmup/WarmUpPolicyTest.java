@@ -44,34 +44,34 @@ class WarmUpPolicyTest {
   @Test
   void loadPostponesTheStart() {
     assertThat(pass(20_000, 10)).containsExactly(WAIT);
-    assertThat(pass(3_000, 0)).containsExactly(WAIT, RUN);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
   }
 
   @Test
   void pausesDuringAFailover() {
-    assertThat(pass(3_000, 0)).endsWith(RUN);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).endsWith(RUN);
     isSettled = false;
-    assertThat(pass(3_000, 0)).containsExactly(WAIT);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT);
     isSettled = true;
-    assertThat(pass(3_000, 0)).containsExactly(WAIT, RUN);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
   }
 
   @Test
   void waitsALimitedTimeForAnIdleCpu() {
     hasIdleCpu = false;
     assertThat(pass(WarmUpPolicy.MAX_CPU_WAIT_MS - STEP_MS, 0)).containsExactly(WAIT);
-    assertThat(pass(3_000, 0)).containsExactly(RUN);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(RUN);
   }
 
   @Test
   void neverStartsWithLittleFreeMemory() {
     freeBytes--;
-    assertThat(pass(3_000, 0)).containsExactly(STOP);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(STOP);
   }
 
   @Test
   void stopsAtShutdown() {
-    assertThat(pass(3_000, 0)).endsWith(RUN);
+    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).endsWith(RUN);
     isShuttingDown = true;
     assertThat(pass(STEP_MS, 0)).containsExactly(STOP);
   }

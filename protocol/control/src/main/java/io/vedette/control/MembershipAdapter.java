@@ -16,6 +16,7 @@ import io.vedette.runtime.process.CpuTimes;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -127,9 +128,17 @@ public final class MembershipAdapter {
     subscriber = receiver;
   }
 
-  /** Makes this process and the sentinels, through which it joins, start without an idle CPU. */
-  public void startWithSentinels() {
-    directory.voters().forEach(this::invite);
+  /**
+   * Returns the actions that make the sentinels, and this process, start without an idle CPU. All
+   * processes list the sentinels in the same order.
+   */
+  public List<Runnable> startActions() {
+    List<Runnable> actions = new ArrayList<>();
+    directory.voters().stream()
+        .sorted()
+        .forEach(sentinel -> actions.add(() -> wire.queries().ask(sentinel, INVITATION, "")));
+    actions.add(ThreadLocalRandom.current().nextInt(actions.size() + 1), this::startNow);
+    return actions;
   }
 
   private void startNow() {
