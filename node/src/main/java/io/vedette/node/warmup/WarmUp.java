@@ -52,22 +52,36 @@ public final class WarmUp {
 
   private void run() {
     try {
-      for (int rounds : process.membership().isPresent() ? PASS_ROUNDS : SERVER_PASS_ROUNDS) {
-        for (ScratchTarget target : createTargets()) {
-          if (!awaitPermission() || !exercise(target, rounds)) {
-            return;
-          }
-        }
+      if (awaitPermission()) {
+        log("Warming up with a synthetic load while idle (VEDETTE_WARM_UP=never turns this off)");
+        log(runPasses() ? "Warm-up complete" : "Warm-up stopped");
       }
     } catch (Exception | Error e) {
-      // Under its former name, this thread cannot log.
-      Thread.currentThread().setName("failed-" + WarmUpThreads.NAME);
-      LoggerFactory.getLogger("Server")
-          .info("The warm-up ended early, so the first commands may be slower: {}", e.toString());
+      log("The warm-up ended early, so the first commands may be slower: " + e);
     } finally {
       // The action would keep the last scratch copies in memory.
       process.host().ifPresent(host -> host.gracefulShutdown().setCleanup(() -> {}));
     }
+  }
+
+  /** Returns false if the policy has stopped the load. */
+  private boolean runPasses() throws Exception {
+    for (int rounds : process.membership().isPresent() ? PASS_ROUNDS : SERVER_PASS_ROUNDS) {
+      for (ScratchTarget target : createTargets()) {
+        if (!awaitPermission() || !exercise(target, rounds)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Logs from another thread, because the log ignores the threads of the warm-up. */
+  private static void log(String text) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("log")
+        .start(() -> LoggerFactory.getLogger("Server").info("{}", text));
   }
 
   private List<ScratchTarget> createTargets() {
@@ -128,11 +142,15 @@ public final class WarmUp {
 
   private WarmUpPolicy.Sample sample() throws Exception {
     long operations = 0;
+    long commandsPerSecond = 0;
     boolean isSettled = true;
     if (process.host().isPresent()) {
       RunningCopies copies = process.host().get().copies();
       for (long count : copies.query(RunningCopy::operations)) {
         operations += count;
+      }
+      for (long rate : copies.query(copy -> copy.context().stats().commandsPerSecond())) {
+        commandsPerSecond = Math.max(commandsPerSecond, rate);
       }
       List<Boolean> settled = copies.query(RunningCopy::isSettled);
       isSettled = !settled.isEmpty() && !settled.contains(false);
@@ -145,7 +163,12 @@ public final class WarmUp {
     MemoryLedger ledger = MemoryLedger.ofProcess();
     long freeBytes = ledger.budgets().heap().liveBytes() - ledger.storedBytes();
     return new WarmUpPolicy.Sample(
-        operations, isSettled, process.isShuttingDown(), freeBytes, CpuTimes.machineIdleMs());
+        operations,
+        commandsPerSecond,
+        isSettled,
+        process.isShuttingDown(),
+        freeBytes,
+        CpuTimes.machineIdleMs());
   }
 
   private static long nowMs() {

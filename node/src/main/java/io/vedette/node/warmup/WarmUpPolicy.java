@@ -13,6 +13,9 @@ final class WarmUpPolicy {
   /** More operations within a second are real load. Fewer may come from health checks. */
   static final long MAX_IDLE_OPERATIONS = 50;
 
+  /** This many real operations have warmed the process. Another kind of load would undo that. */
+  static final long WARM_OPERATIONS = 100_000;
+
   /** The heap that must be free of data, so that the scratch copies never cause an eviction. */
   static final long MIN_FREE_BYTES = 128L << 20;
 
@@ -32,11 +35,18 @@ final class WarmUpPolicy {
    * The state of the real process.
    *
    * @param operations the operations of clients so far
+   * @param commandsPerSecond the rate of the busiest copy, which includes commands without an
+   *     effect
    * @param isSettled false while it loads or saves data, syncs, or lacks a master
    * @param idleMs the total idle time of all CPUs so far
    */
   record Sample(
-      long operations, boolean isSettled, boolean isShuttingDown, long freeBytes, long idleMs) {}
+      long operations,
+      long commandsPerSecond,
+      boolean isSettled,
+      boolean isShuttingDown,
+      long freeBytes,
+      long idleMs) {}
 
   private final long deadlineMs;
   private long quietSinceMs;
@@ -44,6 +54,7 @@ final class WarmUpPolicy {
   private Sample windowStart;
   private boolean hasIdleCpu;
   private boolean hasRun;
+  private long servedOperations;
 
   WarmUpPolicy(long nowMs) {
     deadlineMs = nowMs + MAX_DURATION_MS;
@@ -54,14 +65,19 @@ final class WarmUpPolicy {
   /** Real load postpones a warm-up that has not started, and ends one that has. */
   Decision decide(Sample sample, long nowMs) {
     windowStart = windowStart == null ? sample : windowStart;
-    boolean hasLoad = sample.operations - windowStart.operations > MAX_IDLE_OPERATIONS;
+    boolean hasLoad =
+        sample.operations - windowStart.operations > MAX_IDLE_OPERATIONS
+            || sample.commandsPerSecond > MAX_IDLE_OPERATIONS;
     if (nowMs - windowStartMs >= WINDOW_MS) {
       hasIdleCpu =
           (sample.idleMs - windowStart.idleMs) * 100 >= (nowMs - windowStartMs) * MIN_IDLE_PERCENT;
+      servedOperations +=
+          windowStart.isSettled ? Math.max(0, sample.operations - windowStart.operations) : 0;
       windowStartMs = nowMs;
       windowStart = sample;
     }
     if (hasLoad && hasRun
+        || servedOperations >= WARM_OPERATIONS
         || sample.isShuttingDown
         || sample.freeBytes < MIN_FREE_BYTES
         || nowMs >= deadlineMs) {

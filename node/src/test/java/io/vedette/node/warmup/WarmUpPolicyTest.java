@@ -15,6 +15,7 @@ class WarmUpPolicyTest {
   private final WarmUpPolicy policy = new WarmUpPolicy(0);
   private long nowMs;
   private long operations;
+  private long commandsPerSecond;
   private long idleMs;
   private boolean hasIdleCpu = true;
   private boolean isSettled = true;
@@ -29,7 +30,8 @@ class WarmUpPolicyTest {
       operations += operationsPerStep;
       decisions.add(
           policy.decide(
-              new WarmUpPolicy.Sample(operations, isSettled, isShuttingDown, freeBytes, idleMs),
+              new WarmUpPolicy.Sample(
+                  operations, commandsPerSecond, isSettled, isShuttingDown, freeBytes, idleMs),
               nowMs));
     }
     return decisions.stream().distinct().toList();
@@ -45,6 +47,18 @@ class WarmUpPolicyTest {
   void loadPostponesTheStart() {
     assertThat(pass(20_000, 10)).containsExactly(WAIT);
     assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
+  }
+
+  @Test
+  void neverStartsAfterRealLoadHasWarmedTheProcess() {
+    assertThat(pass(20_000, 1_000)).containsExactly(WAIT, STOP);
+    assertThat(pass(20_000, 0)).containsExactly(STOP);
+  }
+
+  @Test
+  void commandsThatChangeNoKeyAreLoadToo() {
+    commandsPerSecond = 1_000;
+    assertThat(pass(20_000, 0)).containsExactly(WAIT);
   }
 
   @Test

@@ -98,7 +98,9 @@ record Installation(List<String> launcher, Path userHome) {
   /** Only the port range is inherited, so that other tests keep their ports. */
   private static List<String> environment(String path, String home) {
     List<String> command =
-        new ArrayList<>(List.of("env", "-i", "-C", home, "PATH=" + path, "HOME=" + home));
+        new ArrayList<>(
+            List.of(
+                "env", "-i", "-C", home, "PATH=" + path, "HOME=" + home, "VEDETTE_WARM_UP=never"));
     String ports = System.getenv("VEDETTE_PORTS");
     if (ports != null) {
       command.add("VEDETTE_PORTS=" + ports);

@@ -25,6 +25,7 @@ class WarmUpIT {
         RespClient client = server.connect()) {
       assertThat(Await.until(WAIT_TIMEOUT, () -> hasScratchFile(server))).as(server::log).isTrue();
       assertThat(threadNames(server)).contains(WarmUpThreads.NAME);
+      assertThat(Await.until(WAIT_TIMEOUT, () -> server.log().contains("Warming up"))).isTrue();
       long writtenBytes = writtenBytes(server);
       client.callAll(Collections.nCopies(200, List.of("GET", "key")));
       assertThat(Await.until(WAIT_TIMEOUT, () -> !threadNames(server).contains(WarmUpThreads.NAME)))
