@@ -6,7 +6,6 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.resp.Refusal;
@@ -23,7 +22,6 @@ import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +106,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     /** Executes one effect, which is never a {@code Persist}. */
     void perform(Effect effect);
 
-/** Replaces the timer. It fires on the actor's thread, after that thread has read its sockets. */
-void setTimer(long delayMs, Runnable action);
+    /**
+     * Replaces the timer. It fires on the actor's thread, after that thread has read its sockets.
+     */
+    void setTimer(long delayMs, Runnable action);
 
     /** Closes the liveness connection to a copy, if there is one, and reconnects. */
     void reconnect(Endpoint copy);
@@ -125,7 +125,7 @@ void setTimer(long delayMs, Runnable action);
   private final RandomGenerator random;
   private final LongSupplier clockMs;
   private final World world;
-  
+
   private final ActorRef<LedgerActor.Write> ledger;
   private final List<MembershipChanged> earlyEvents = new ArrayList<>();
   private SentinelCore core;
@@ -140,7 +140,7 @@ void setTimer(long delayMs, Runnable action);
       LongSupplier clockMs,
       World world) {
     super(context);
-    
+
     this.config = config;
     this.random = random;
     this.clockMs = clockMs;
@@ -169,7 +169,8 @@ void setTimer(long delayMs, Runnable action);
     Behavior<Command> behavior =
         Behaviors.setup(
             context ->
-                new SentinelActor(context, config, random, clockMs, world.apply(context.getSelf())));
+                new SentinelActor(
+                    context, config, random, clockMs, world.apply(context.getSelf())));
     return Behaviors.transformMessages(
         ToSentinel.class, behavior, match -> match.match(ToSentinel.class, Received::new));
   }
@@ -204,8 +205,11 @@ void setTimer(long delayMs, Runnable action);
       case Received(ToSentinel message) -> perform(core.onMessage(message, nowMs));
       case MembershipChanged(MembershipEvent event) -> perform(core.onMembership(event, nowMs));
       case Tick(long dueMs) -> {
-// A timer may have fired just before an earlier one replaced it.
-if (dueMs == tickAtMs) { tickAtMs = Long.MAX_VALUE; perform(core.tick(nowMs)); }
+        // A timer may have fired just before an earlier one replaced it.
+        if (dueMs == tickAtMs) {
+          tickAtMs = Long.MAX_VALUE;
+          perform(core.tick(nowMs));
+        }
       }
       case LivenessConnectionOpened(Endpoint copy) ->
           perform(core.onLivenessConnectionOpened(copy, nowMs));
@@ -264,7 +268,9 @@ if (dueMs == tickAtMs) { tickAtMs = Long.MAX_VALUE; perform(core.tick(nowMs)); }
     if (core.tickDueMs() < tickAtMs) {
       tickAtMs = core.tickDueMs();
       long inMs = Math.max(0, tickAtMs - clockMs.getAsLong());
-      ActorRef<Command> self = getContext().getSelf(); Tick tick = new Tick(tickAtMs); world.setTimer(inMs, () -> self.tell(tick));
+      ActorRef<Command> self = getContext().getSelf();
+      Tick tick = new Tick(tickAtMs);
+      world.setTimer(inMs, () -> self.tell(tick));
     }
   }
 

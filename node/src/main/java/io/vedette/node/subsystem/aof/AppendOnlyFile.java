@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * command or transaction, because a block may end at that point.
  */
 public final class AppendOnlyFile implements Durability {
-  
+
   private static final Refusal HUNG =
       Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
@@ -26,7 +26,7 @@ public final class AppendOnlyFile implements Durability {
   private final ReplicationLog log;
   private final AofContext context;
   private final BaseSnapshots bases;
-  
+
   private final AofListener listener;
   private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
@@ -93,8 +93,12 @@ public final class AppendOnlyFile implements Durability {
   public void afterBatch() {
     fsyncWaitPolicy.handled();
     boolean hasGrown = writer.pollGrowth();
-if (holdsReplies() && !awaitsFsync()) { requestWrite(context.awaitedOffset()); }
-if (hasGrown && tasks.canWrite()) { grown(); }
+    if (holdsReplies() && !awaitsFsync()) {
+      requestWrite(context.awaitedOffset());
+    }
+    if (hasGrown && tasks.canWrite()) {
+      grown();
+    }
     if (needsReconcile) {
       needsReconcile = false;
       reconcile(context.nowNs());
