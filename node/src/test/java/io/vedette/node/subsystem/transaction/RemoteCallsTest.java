@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.proxy.client.SessionSnapshot;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandText;
@@ -245,6 +246,23 @@ class RemoteCallsTest {
     assertThat(rig.proxies.getFirst().core.nowMs() - startMs).isBetween(60L, 75L);
     rig.deaf.clear();
     assertThat(rig.call(client, "WAIT 1 5000", "GET c")).isEqualTo(":1|$1|1");
+  }
+
+  @Test
+  void waitAfterAProxyTakeoverCountsNoCopyUntilACommitIsApplied() {
+    rig.call(client, "MSET b 0 c 0", "DEL b c");
+    rig.awaitRest();
+    client.send(eval("call('set','b',1) call('set','c',1)"));
+    rig.runUntil(() -> rig.shards.get(1).keyspace.locks().hasPreparedLock());
+    rig.deaf.add(1);
+    assertThat(replyOf(client)).isEqualTo("$-1");
+
+    SessionSnapshot.of(SessionSnapshot.capture(client.session).toBytes())
+        .restoreInto(other.session, client.session.info().account());
+
+    assertThat(rig.call(other, "WAIT 1 20")).isEqualTo(":0");
+    rig.deaf.clear();
+    assertThat(rig.call(other, "WAIT 1 5000")).isEqualTo(":1");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The session state that accompanies a client connection when it is handed off to a new proxy
@@ -20,6 +21,7 @@ import java.util.List;
  * @param ageMs the time since the client connected
  * @param confirmedBy the policy set with CLIENT CONFIRM; null for none
  * @param readFrom the mode set with CLIENT READ-FROM; null for none
+ * @param unapplied the shards that may not have applied a cross-shard write of the client
  */
 public record SessionSnapshot(
     long id,
@@ -37,7 +39,14 @@ public record SessionSnapshot(
     ConfirmPolicy confirmedBy,
     boolean maintenanceNoticesEnabled,
     ReadFrom readFrom,
-    boolean touchesKeys) {
+    boolean touchesKeys,
+    List<String> unapplied) {
+
+  public SessionSnapshot {
+    // Release 0.6 does not send this field.
+    unapplied = Objects.requireNonNullElse(unapplied, shards);
+  }
+
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
     ProxyCore core = session.core();
@@ -59,7 +68,10 @@ public record SessionSnapshot(
         info.confirmedBy(),
         info.wantsMaintenanceNotices(),
         info.readFrom,
-        info.touchesKeys);
+        info.touchesKeys,
+        session.crossShard.hasUnapplied()
+            ? List.copyOf(session.crossShard.unapplied())
+            : List.of());
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -81,7 +93,8 @@ public record SessionSnapshot(
         in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
         in.hasMore() && in.readBoolean(),
         in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null,
-        !in.hasMore() || in.readBoolean());
+        !in.hasMore() || in.readBoolean(),
+        in.hasMore() ? in.readList(WireReader::readString) : null);
   }
 
   public byte[] toBytes() {
@@ -102,6 +115,7 @@ public record SessionSnapshot(
     out.writeBoolean(maintenanceNoticesEnabled);
     out.writeString(readFrom == null ? "" : readFrom.word());
     out.writeBoolean(touchesKeys);
+    out.writeList(unapplied, WireWriter::writeString);
     return out.toByteArray();
   }
 
@@ -122,6 +136,7 @@ public record SessionSnapshot(
     session.hasUsedShards = true;
     session.onPolicyChanged();
     session.select(db);
+    unapplied.forEach(session.crossShard::addUnapplied);
     session
         .core()
         .shards()
