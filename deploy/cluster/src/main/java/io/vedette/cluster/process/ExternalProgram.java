@@ -1,6 +1,7 @@
 package io.vedette.cluster.process;
 
 import io.vedette.cluster.ClusterException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class ExternalProgram {
   private static final int END_OF_OUTPUT_SECONDS = 5;
+  private static final int MAX_TAIL_BYTES = 2_000;
 
   private ExternalProgram() {}
 
@@ -36,19 +38,22 @@ public final class ExternalProgram {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       process.getOutputStream().close();
-      FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+      ByteArrayOutputStream printed = new ByteArrayOutputStream();
+      FutureTask<Long> output =
+          new FutureTask<>(() -> process.getInputStream().transferTo(printed));
       Thread.ofPlatform().daemon().start(output);
       try {
         if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new ClusterException("command timed out: " + command);
+          throw new ClusterException(
+              "command timed out: " + command + "\n" + tail(printed.toByteArray()));
         }
       } finally {
         if (process.isAlive()) {
           process.destroyForcibly();
         }
       }
-      byte[] printed = output.get(END_OF_OUTPUT_SECONDS, TimeUnit.SECONDS);
-      return new Output(process.exitValue(), new String(printed, StandardCharsets.UTF_8));
+      output.get(END_OF_OUTPUT_SECONDS, TimeUnit.SECONDS);
+      return new Output(process.exitValue(), printed.toString(StandardCharsets.UTF_8));
     } catch (IOException | ExecutionException e) {
       throw new ClusterException("cannot run " + command + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
@@ -57,5 +62,10 @@ public final class ExternalProgram {
     } catch (InterruptedException e) {
       throw ClusterException.interrupted(e);
     }
+  }
+
+  private static String tail(byte[] printed) {
+    int length = Math.min(printed.length, MAX_TAIL_BYTES);
+    return new String(printed, printed.length - length, length, StandardCharsets.UTF_8);
   }
 }

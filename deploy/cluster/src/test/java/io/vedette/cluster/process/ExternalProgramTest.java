@@ -32,6 +32,13 @@ class ExternalProgramTest {
   }
 
   @Test
+  void aTimeoutShowsTheLastOutput() {
+    List<String> command = List.of("sh", "-c", "echo step $((40 + 2)); exec sleep 60");
+    assertThatThrownBy(() -> ExternalProgram.run(command, Duration.ofSeconds(3)))
+        .hasMessageContaining("step 42");
+  }
+
+  @Test
   void reportsAProgramThatCannotBeStarted() {
     assertThatThrownBy(() -> ExternalProgram.run(List.of("/no/such/program"), LONG))
         .isInstanceOf(ClusterException.class)
