@@ -23,10 +23,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the files of earlier releases in {@code resources/released} load completely. */
+@Isolated("the released clusters have fixed ports, which lie in the ranges of other workers")
 class EarlierFilesIT {
   /** Copies a release's files, because starting a server modifies them. */
   private static Path copy(String released) throws IOException {
