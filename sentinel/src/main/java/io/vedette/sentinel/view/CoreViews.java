@@ -343,16 +343,24 @@ public final class CoreViews implements SentinelViews {
     // The target may still be persisting the keys while the source deletes them.
     String problemReason =
         progress
-            .filter(freshAnnounce -> !freshAnnounce.problemReason().isEmpty())
+            .filter(it -> !it.problemReason().isEmpty())
             .or(() -> reconciler.resharding().progress(topology(), move, move.to()))
             .map(SlotMoveProgress::problemReason)
+            .or(() -> targetNodeProblem(move))
             .orElse("");
     return progress
-        .map(
-            freshAnnounce ->
-                new MoveView(
-                    move, freshAnnounce.keys(), freshAnnounce.expectedKeys(), problemReason))
+        .map(it -> new MoveView(move, it.keys(), it.expectedKeys(), problemReason))
         .orElse(new MoveView(move, 0, 0, problemReason));
+  }
+
+  /** A migration starts only when enough copies of its target are running. */
+  private Optional<String> targetNodeProblem(SlotMove move) {
+    return topology().shard(move.to()).stream()
+        .flatMap(shard -> shard.copies().stream())
+        .flatMap(copy -> monitor.members().node(copy.node()).stream())
+        .map(Members.Member::announce)
+        .flatMap(node -> node.problem().map(it -> node.name() + ": " + it.reason()).stream())
+        .findFirst();
   }
 
   @Override

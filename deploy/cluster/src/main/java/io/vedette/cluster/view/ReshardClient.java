@@ -157,8 +157,12 @@ public final class ReshardClient {
   private static String text(List<Move> moves) {
     List<String> lines = new ArrayList<>();
     moves.stream().filter(m -> !m.phase().equals("planned")).forEach(m -> lines.add(m.text()));
-    long planned = moves.stream().filter(m -> m.phase().equals("planned")).count();
-    if (planned > 0 && !lines.isEmpty()) {
+    if (lines.isEmpty() && !moves.isEmpty()) {
+      // The first planned migration shows what prevents its start.
+      lines.add(moves.getFirst().text());
+    }
+    int planned = moves.size() - lines.size();
+    if (planned > 0) {
       lines.add(planned + " more planned");
     }
     return String.join("; ", lines);

@@ -7,17 +7,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -221,5 +227,29 @@ class ReshardIT {
         assertThat(client.call("EVALSHA", sha, "1", "old:" + i)).isEqualTo(new Reply.Text("v" + i));
       }
     }
+  }
+
+  @Test
+  @Order(4)
+  void aReshardReportsAPortInUseAndContinuesWhenItIsFree() throws Exception {
+    List<String> progress = new CopyOnWriteArrayList<>();
+    ReshardClient reshard = new ReshardClient(cluster.state().inventory(), progress::add);
+    int shards = ClusterView.look(cluster.state().inventory()).shards().size();
+    List<Integer> ports =
+        cluster.state().members(ProcessRole.NODE).stream()
+            .map(node -> node.member().port() + shards)
+            .toList();
+    CompletableFuture<Void> finished;
+    try (var _ = new ServerSocket(ports.get(0), 1, InetAddress.getLoopbackAddress());
+        var _ = new ServerSocket(ports.get(1), 1, InetAddress.getLoopbackAddress())) {
+      reshard.begin(shards + 1);
+      finished = CompletableFuture.runAsync(() -> reshard.await(shards + 1));
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .untilAsserted(
+              () -> assertThat(progress).anyMatch(it -> it.contains("Address already in use")));
+    }
+    assertThat(finished).succeedsWithin(WAIT_TIMEOUT);
+    assertThatTheOldKeysAreThere();
   }
 }
