@@ -27,9 +27,6 @@ import java.util.stream.IntStream;
 record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String DATABASE = "vedette";
 
-  /** The ports reserved per node, so that shards can be added at runtime. */
-  static final int COPIES_OF_A_NODE = 16;
-
   static final int DEFAULT_SENTINEL_PORT = 26379;
 
   private static final int SENTINEL_PORTS_PER_CLUSTER = 10;
@@ -57,11 +54,12 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
       ClusterMember before = last.get(name);
       sentinelPort = ports.near(before == null ? sentinelPort : before.port());
       members.add(member(ports, ProcessRole.SENTINEL, name, sentinelPort, before));
+      sentinelPort++;
     }
     for (String name : names(ProcessRole.NODE, options.nodes(), last)) {
       ClusterMember before = last.get(name);
       int port = before == null ? 0 : before.port();
-      int copies = Math.max(options.shards(), COPIES_OF_A_NODE);
+      int copies = Math.max(options.shards(), FreePorts.PORTS_PER_NODE);
       if (port == 0 || !ports.take(port, copies) && !ports.take(port, options.shards())) {
         port = ports.block(copies);
       }

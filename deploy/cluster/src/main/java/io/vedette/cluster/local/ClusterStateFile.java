@@ -7,6 +7,7 @@ import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
+import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterInventory.Condition;
@@ -107,7 +108,7 @@ public record ClusterStateFile(
             node ->
                 copy.port() >= node.member().port()
                     && copy.port()
-                        < node.member().port() + Math.max(shards, ClusterLayout.COPIES_OF_A_NODE))
+                        < node.member().port() + Math.max(shards, FreePorts.PORTS_PER_NODE))
         .max(Comparator.comparingInt(node -> node.member().port()));
   }
 

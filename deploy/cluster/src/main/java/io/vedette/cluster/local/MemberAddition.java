@@ -33,8 +33,8 @@ record MemberAddition(Path dir, ClusterStateFile state) {
             role,
             role.command() + "-" + (number(last) + 1),
             role == ProcessRole.NODE
-                ? ports.block(Math.max(state.shards(), ClusterLayout.COPIES_OF_A_NODE))
-                : ports.near(last.port()),
+                ? ports.block(Math.max(state.shards(), FreePorts.PORTS_PER_NODE))
+                : ports.near(last.port() + 1),
             ports.block(1),
             ports.block(1));
     Files.createDirectories(added.dataDir(dir));

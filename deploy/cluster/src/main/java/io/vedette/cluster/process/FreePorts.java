@@ -4,7 +4,7 @@ import io.vedette.cluster.ClusterException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
  * range.
  */
 public final class FreePorts {
+  /** The client ports of a node, one per shard, so that shards can be added at runtime. */
+  public static final int PORTS_PER_NODE = 16;
+
   private static final String RANGE_VARIABLE = "VEDETTE_PORTS";
   private static final int DEFAULT_FROM = 12_000;
   private static final int DEFAULT_TO = 31_999;
@@ -67,10 +70,10 @@ public final class FreePorts {
     return new FreePorts(from, to, start, claim);
   }
 
-  /** Allocates the first free port at or above the preferred one. */
+  /** Allocates the preferred port, or else the next free one that no running node may need. */
   public int near(int preferredPort) {
     for (int port = preferredPort; port <= 65535; port++) {
-      if (take(port)) {
+      if ((port == preferredPort || !mayBelongToNode(port)) && take(port)) {
         return port;
       }
     }
@@ -105,7 +108,7 @@ public final class FreePorts {
     for (int tried = 0; tried <= to - from; tried++) {
       int first = next + count - 1 > to ? from : next;
       next = first + 1;
-      if (take(first, count)) {
+      if (!mayBelongToNode(first + count - 1) && take(first, count)) {
         next = first + count;
         return first;
       }
@@ -120,13 +123,23 @@ public final class FreePorts {
             + "; set VEDETTE_PORTS to another range");
   }
 
+  /**
+   * Whether a running node may need this port for a new shard. Such a port is unbound, but the
+   * node's control port follows its client ports.
+   */
+  private boolean mayBelongToNode(int port) {
+    return IntStream.rangeClosed(port + 1, Math.min(port + PORTS_PER_NODE, 65535))
+        .anyMatch(above -> !given.contains(above) && !isSilent(above));
+  }
+
   private boolean isFree(int port) {
     // Reserve before probing: another owner releases its reservation only once it is listening.
     return !given.contains(port) && claim.test(port) && isSilent(port);
   }
 
   private static boolean isSilent(int port) {
-    try (ServerSocket probe = new ServerSocket()) {
+    // The probe does not listen, so it cannot make another process fail to bind the port.
+    try (Socket probe = new Socket()) {
       probe.setReuseAddress(true);
       probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       return true;

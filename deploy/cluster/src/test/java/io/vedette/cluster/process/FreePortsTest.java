@@ -2,6 +2,9 @@ package io.vedette.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
 class FreePortsTest {
@@ -11,6 +14,17 @@ class FreePortsTest {
     int first = ports.block(3);
     assertThat(ports.take(first + 2)).isFalse();
     assertThat(ports.near(first)).isGreaterThan(first + 2);
+  }
+
+  /** A running node does not listen on the ports of the shards that a reshard will add. */
+  @Test
+  void aSearchSkipsTheUnusedPortsOfARunningNode() throws IOException {
+    int base = FreePorts.search().block(17);
+    try (var _ = new ServerSocket(base, 1, InetAddress.getLoopbackAddress());
+        var control = new ServerSocket(base + 16, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(FreePorts.search().block(1)).matches(it -> it < base || it > base + 16);
+      assertThat(FreePorts.search().near(base)).isGreaterThan(control.getLocalPort());
+    }
   }
 
   /** Probing is not enough, because the ports stay unbound until the processes start. */
