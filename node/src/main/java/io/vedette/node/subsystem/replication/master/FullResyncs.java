@@ -240,9 +240,14 @@ final class FullResyncs {
     for (ConnectedReplica member : transfer.recipients()) {
       complete(member, member.progress.understandsMark(), nowMs);
     }
+    endTransfer();
+  }
+
+  /** Lets the next snapshot begin at once for the peers that arrived during the transfer. */
+  private void endTransfer() {
     transfer = null;
     if (members.values().stream().anyMatch(FullResyncs::isWaiting)) {
-      dueMs = nowMs;
+      dueMs = Long.MIN_VALUE;
       port.requestTick(0);
     }
   }
@@ -279,7 +284,7 @@ final class FullResyncs {
   void abort() {
     if (transfer != null) {
       SnapshotTransfer ended = transfer;
-      transfer = null;
+      endTransfer();
       ended.abort();
       ended.recipients().forEach(ConnectedReplica::close);
     }

@@ -144,6 +144,19 @@ class BackupConnectionTest {
   }
 
   @Test
+  void aWaitingReplicaGetsItsSnapshotAfterAnotherTransferIsAborted() {
+    writeValues();
+    requestSnapshot();
+    pass(1_000);
+    rig.connect().send("PSYNC ? -1");
+
+    replicas.abortTransferForMemory();
+    pass(1_000);
+
+    assertThat(replicas.progress(3).state()).isNotEqualTo(ReplicaProgress.State.WAITING);
+  }
+
+  @Test
   void anArchiverThatMissedTheBacklogGetsNoSnapshot() {
     rig.log.resizeBacklog(1 << 20);
     writeValues();
