@@ -58,9 +58,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     }
     for (String name : names(ProcessRole.NODE, options.nodes(), last)) {
       ClusterMember before = last.get(name);
-      int port = before == null ? 0 : before.port();
+      if (before == null) {
+        members.add(newNode(ports, name, options.shards()));
+        continue;
+      }
+      int port = before.port();
       int copies = Math.max(options.shards(), FreePorts.PORTS_PER_NODE);
-      if (port == 0 || !ports.take(port, copies) && !ports.take(port, options.shards())) {
+      if (!ports.take(port, copies) && !ports.take(port, options.shards())) {
         port = ports.block(copies);
       }
       members.add(member(ports, ProcessRole.NODE, name, port, before));
@@ -96,6 +100,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return before.size() == count
         ? before
         : IntStream.rangeClosed(1, count).mapToObj(i -> role.command() + "-" + i).toList();
+  }
+
+  /** Puts the control port directly after the client ports, which shows that they are taken. */
+  static ClusterMember newNode(FreePorts ports, String name, int shards) {
+    int copies = Math.max(shards, FreePorts.PORTS_PER_NODE);
+    int port = ports.block(copies + 1);
+    return new ClusterMember(ProcessRole.NODE, name, port, port + copies, ports.block(1));
   }
 
   private static ClusterMember member(

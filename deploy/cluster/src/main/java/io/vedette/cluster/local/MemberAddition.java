@@ -28,15 +28,12 @@ record MemberAddition(Path dir, ClusterStateFile state) {
                         "the cluster has no "
                             + role.command()
                             + " to copy the configuration from"));
+    String name = role.command() + "-" + (number(last) + 1);
     ClusterMember added =
-        new ClusterMember(
-            role,
-            role.command() + "-" + (number(last) + 1),
-            role == ProcessRole.NODE
-                ? ports.block(Math.max(state.shards(), FreePorts.PORTS_PER_NODE))
-                : ports.near(last.port() + 1),
-            ports.block(1),
-            ports.block(1));
+        role == ProcessRole.NODE
+            ? ClusterLayout.newNode(ports, name, state.shards())
+            : new ClusterMember(
+                role, name, ports.near(last.port() + 1), ports.block(1), ports.block(1));
     Files.createDirectories(added.dataDir(dir));
     int zones = PreviousCluster.in(dir).map(PreviousCluster::zones).orElse(0);
     List<String> lines = new ArrayList<>();

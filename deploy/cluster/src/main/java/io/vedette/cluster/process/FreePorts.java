@@ -128,8 +128,9 @@ public final class FreePorts {
    * node's control port follows its client ports.
    */
   private boolean mayBelongToNode(int port) {
-    return IntStream.rangeClosed(port + 1, Math.min(port + PORTS_PER_NODE, 65535))
-        .anyMatch(above -> !given.contains(above) && !isSilent(above));
+    return port >= from
+        && IntStream.rangeClosed(port + 1, Math.min(port + PORTS_PER_NODE, to))
+            .anyMatch(above -> !given.contains(above) && !isSilent(above));
   }
 
   private boolean isFree(int port) {
