@@ -302,8 +302,8 @@ final class StatusReport {
         at.toString(),
         node,
         role,
-        Long.toString(copy.offsetBytes()),
-        lag,
+        copy.reachable() ? Long.toString(copy.offsetBytes()) : "-",
+        copy.reachable() ? lag : "-",
         data,
         load);
   }

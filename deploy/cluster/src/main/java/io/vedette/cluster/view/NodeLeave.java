@@ -87,7 +87,7 @@ public final class NodeLeave {
         progress.accept(
             left.isEmpty()
                 ? node + " has no shard copies left and is stopping"
-                : node + " still has copies of " + String.join(", ", left));
+                : "waiting until other nodes replace " + node + " in " + String.join(", ", left));
         lastReported = left;
         movedMs = nowMs();
       }

@@ -24,6 +24,9 @@ public record UpgradeView(
     List<String> waitingFor,
     Map<String, String> missingDefaults) {
 
+  private static final List<String> NO_UPGRADED_SENTINEL =
+      List.of("no sentinel that responds is upgraded");
+
   /** Reads the field {@code upgrade} of {@code SENTINEL TOPOLOGY}, which release 0.6 lacks. */
   static Optional<UpgradeView> of(Reply reply) {
     if (reply == null) {
@@ -59,7 +62,7 @@ public record UpgradeView(
                             FeatureLevel.SUPPORTED,
                             false,
                             0,
-                            List.of("no sentinel that responds is upgraded"),
+                            NO_UPGRADED_SENTINEL,
                             Map.of())));
   }
 
@@ -69,6 +72,9 @@ public record UpgradeView(
   }
 
   public String summary() {
+    if (waitingFor.equals(NO_UPGRADED_SENTINEL)) {
+      return "feature level " + level + "; sentinels of 0.6 cannot show a hold";
+    }
     return "feature level "
         + level
         + (isHeld ? ", held until 'vedette upgrade finish'" : "")

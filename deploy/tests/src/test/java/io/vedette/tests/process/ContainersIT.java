@@ -240,6 +240,8 @@ class ContainersIT {
             List.of("db1", "db2", "db3"),
             name -> SystemdMachine.start(host, name, "hosts", RealTools.requireDebianPackage()));
     inParallel(machines, machine -> machine.run("apt-get install -y " + FORMER_PACKAGE));
+    // Thirteen warm-ups on shared CPUs take minutes. The other tests of this class cover them.
+    machines.forEach(SystemdMachine::disableWarmUp);
     SystemdMachine first = machines.getFirst();
     first.run("vedette init --hosts db1,db2,db3 --dir /srv/prod");
     host.run("podman cp db1:/srv/prod .");

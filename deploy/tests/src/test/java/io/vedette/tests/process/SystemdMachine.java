@@ -89,6 +89,11 @@ record SystemdMachine(ContainerHost host, String name) {
                     .doesNotContain(formerPid));
   }
 
+  /** Turns off the warm-up of services that start from now on. */
+  void disableWarmUp() {
+    run("systemctl set-environment VEDETTE_WARM_UP=never");
+  }
+
   /** Shortens the watchdog timeout of a service from its next start on. */
   void setWatchdog(String role, int seconds) {
     String directory = "/run/systemd/system/vedette-" + role + ".service.d";
