@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 
 /**
  * Implements {@link SentinelViews} on the live state of a sentinel core. Valid until the core's
@@ -346,21 +347,20 @@ public final class CoreViews implements SentinelViews {
             .filter(it -> !it.problemReason().isEmpty())
             .or(() -> reconciler.resharding().progress(topology(), move, move.to()))
             .map(SlotMoveProgress::problemReason)
-            .or(() -> targetNodeProblem(move))
-            .orElse("");
+            .orElseGet(() -> describeTargetProblems(move));
     return progress
         .map(it -> new MoveView(move, it.keys(), it.expectedKeys(), problemReason))
         .orElse(new MoveView(move, 0, 0, problemReason));
   }
 
   /** A migration starts only when enough copies of its target are running. */
-  private Optional<String> targetNodeProblem(SlotMove move) {
+  private String describeTargetProblems(SlotMove move) {
     return topology().shard(move.to()).stream()
         .flatMap(shard -> shard.copies().stream())
         .flatMap(copy -> monitor.members().node(copy.node()).stream())
         .map(Members.Member::announce)
         .flatMap(node -> node.problem().map(it -> node.name() + ": " + it.reason()).stream())
-        .findFirst();
+        .collect(Collectors.joining("; "));
   }
 
   @Override
