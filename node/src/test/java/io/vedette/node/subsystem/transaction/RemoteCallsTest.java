@@ -231,14 +231,18 @@ class RemoteCallsTest {
     assertThat(replyOf(client)).isEqualTo(":1");
   }
 
-  @Test
-  void waitKeepsItsTimeoutAndCountsNoCopyUntilACommitIsApplied() {
+  private void commitWhileAParticipantIsUnreachable() {
     rig.call(client, "MSET b 0 c 0", "DEL b c");
     rig.awaitRest();
     client.send(eval("call('set','b',1) call('set','c',1)"));
     rig.runUntil(() -> rig.shards.get(1).keyspace.locks().hasPreparedLock());
     rig.deaf.add(1);
     assertThat(replyOf(client)).isEqualTo("$-1");
+  }
+
+  @Test
+  void waitKeepsItsTimeoutAndCountsNoCopyUntilACommitIsApplied() {
+    commitWhileAParticipantIsUnreachable();
 
     long startMs = rig.proxies.getFirst().core.nowMs();
     assertThat(rig.call(client, "WAIT 1 20", "WAITAOF 0 1 20", "WAIT 1 20"))
@@ -250,12 +254,7 @@ class RemoteCallsTest {
 
   @Test
   void waitAfterAProxyTakeoverCountsNoCopyUntilACommitIsApplied() {
-    rig.call(client, "MSET b 0 c 0", "DEL b c");
-    rig.awaitRest();
-    client.send(eval("call('set','b',1) call('set','c',1)"));
-    rig.runUntil(() -> rig.shards.get(1).keyspace.locks().hasPreparedLock());
-    rig.deaf.add(1);
-    assertThat(replyOf(client)).isEqualTo("$-1");
+    commitWhileAParticipantIsUnreachable();
 
     SessionSnapshot.of(SessionSnapshot.capture(client.session).toBytes())
         .restoreInto(other.session, client.session.info().account());
