@@ -20,6 +20,9 @@ public record FeatureLevel(int number) {
   /** The highest level that this release supports. */
   public static final FeatureLevel SUPPORTED = RELEASE_0_7;
 
+  /** The highest level that the previous release supports. */
+  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_7;
+
   public boolean isAtLeast(FeatureLevel other) {
     return number >= other.number;
   }

@@ -64,7 +64,7 @@ final class UpgradeCommand implements Runnable {
       UpgradeView view = client(cluster.inventory()).hold();
       System.out.println(view.summary());
       System.out.println(
-          (view.isRollbackPossible() ? "The level stays" : "The next upgrade keeps this level")
+          (view.isRaisePending() ? "The level stays" : "The next upgrade keeps this level")
               + " until you run 'vedette upgrade finish'.");
     }
   }
@@ -80,7 +80,7 @@ final class UpgradeCommand implements Runnable {
     public void run() {
       UpgradeView view = client(cluster.inventory()).finish();
       System.out.println(view.summary());
-      if (view.isRollbackPossible()) {
+      if (view.isRaisePending()) {
         throw new ClusterException(
             "the hold has ended, and the sentinels raise the level as soon as they can. They are waiting because "
                 + (view.waitingFor().isEmpty()

@@ -54,7 +54,7 @@ public final class UpgradeClient {
   public UpgradeView finish() {
     UpgradeView view = commit("FINISH", it -> !it.isHeld());
     long startMs = nowMs();
-    while (view.isRollbackPossible()
+    while (view.isRaisePending()
         && !timeout.hasExpired(nowMs() - startMs, 0)
         && (view.waitingFor().isEmpty() || nowMs() - startMs < REPORTED_MS)) {
       PollSleep.ms(POLL_MS);

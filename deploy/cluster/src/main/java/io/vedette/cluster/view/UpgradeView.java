@@ -66,8 +66,13 @@ public record UpgradeView(
                             Map.of())));
   }
 
-  /** Returns whether a process can go back to the previous release, once the level is held. */
+  /** Returns whether the previous release can run at this level. */
   public boolean isRollbackPossible() {
+    return FeatureLevel.PREVIOUS_RELEASE.isAtLeast(level);
+  }
+
+  /** Returns whether the sentinels have a higher level to raise this one to. */
+  public boolean isRaisePending() {
     return !level.isAtLeast(supportedLevel);
   }
 
@@ -81,7 +86,9 @@ public record UpgradeView(
         + (isRollbackPossible()
             ? "; a rollback to "
                 + level.oldestRelease()
-                + (isHeld ? " is possible" : " needs 'vedette upgrade hold' first")
+                + (isHeld || !isRaisePending()
+                    ? " is possible"
+                    : " needs 'vedette upgrade hold' first")
             : "; a rollback to a release before " + level.oldestRelease() + " is not possible");
   }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the files of earlier releases in {@code resources/released} load completely. */
 @Isolated("the released clusters have fixed ports, which lie in the ranges of other workers")
@@ -108,7 +109,7 @@ class EarlierFilesIT {
             () ->
                 ClusterView.look(inventory)
                     .upgrade()
-                    .filter(it -> !it.isRollbackPossible())
+                    .filter(it -> !it.isRaisePending())
                     .isPresent());
     assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
         .contains(
@@ -118,10 +119,11 @@ class EarlierFilesIT {
     assertThat(ClusterView.look(inventory).upgrade().orElseThrow().missingDefaults()).isEmpty();
   }
 
-  @Test
-  void aKilledClusterOfThePreviousReleaseKeepsItsData() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"b4d55876", "b5e60f3a3"})
+  void aKilledClusterOfARecentReleaseKeepsItsData(String commit) throws IOException {
     withCluster(
-        "b4d55876/cluster",
+        commit + "/cluster",
         (_, proxy) -> {
           assertThat(Servers.call(proxy, "DBSIZE")).isEqualTo(new Reply.Number(506));
           assertThat(Servers.call(proxy, "MGET", "a", "b", "{a}n", "{b}n", "late").items())

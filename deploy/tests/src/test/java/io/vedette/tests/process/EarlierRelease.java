@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Provides the launcher and jars of 0.6, the release from which a rolling upgrade must work. It is
+ * Provides the launcher and jars of 0.7, the release from which a rolling upgrade must work. It is
  * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
-  static final String VERSION = "0.6.0";
+  static final String VERSION = "0.7.0";
 
-  private static final String COMMIT = "b4d558768c2e802be9575747f47c4395e74f5688";
+  private static final String COMMIT = "b5e60f3a3e03f44cafb71d3cd1108b791ed4877f";
 
   /** Another clone may have built the release while this one waited for the lock. */
   private static final String BUILD =

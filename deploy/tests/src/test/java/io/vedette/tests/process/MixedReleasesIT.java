@@ -50,17 +50,22 @@ class MixedReleasesIT {
     try {
       awaitRelease(EarlierRelease.VERSION);
       write("earlier release alone");
-      assertThat(upgrade(1, "hold")).contains("upgrade one sentinel first");
 
       replace(sentinel(0), current);
-      assertThat(upgrade(0, "hold"))
+      assertThat(upgrade("hold"))
           .contains(
-              "feature level 1, held until 'vedette upgrade finish'; a rollback to 0.6 is possible");
+              "feature level 2, held until 'vedette upgrade finish'; a rollback to 0.7 is possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":1,\"upgradeHeld\":true,\"rollbackPossible\":true");
+          .contains("\"featureLevel\":2,\"upgradeHeld\":true,\"rollbackPossible\":true");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
+
+      // Both releases have the same feature level, so the end of the hold prevents no rollback.
+      assertThat(upgrade("finish")).contains("feature level 2; a rollback to 0.7 is possible");
+      assertThat(statusJson())
+          .contains("\"featureLevel\":2,\"upgradeHeld\":false,\"rollbackPossible\":true");
+      assertThat(upgrade("defaults")).contains("No default is missing");
 
       List<Running> oneOfEachRole = List.of(sentinel(0), cluster.nodeOfMaster(0), proxy());
       oneOfEachRole.forEach(process -> replace(process, earlier));
@@ -71,11 +76,6 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
-      assertThat(upgrade(0, "finish")).contains("feature level 2;", "not possible");
-      assertThat(statusJson())
-          .contains("\"featureLevel\":2,\"upgradeHeld\":false,\"rollbackPossible\":false");
-      assertThat(upgrade(0, "defaults")).contains("No default is missing");
-      assertEarlierReleaseIsRefused();
       writer.interrupt();
       writer.join();
       assertThat(continuous).hasSizeGreaterThan(WRITES);
@@ -109,47 +109,17 @@ class MixedReleasesIT {
     write("everything replaced");
   }
 
-  /** A sentinel cannot open its journal, and a node gets no topology. Both keep their files. */
-  private void assertEarlierReleaseIsRefused() {
-    Running sentinel = sentinel(2);
-    Running node = otherNode(cluster.nodeOfMaster(0));
-    for (Running process : List.of(sentinel, node)) {
-      stop(process);
-      cluster.restart(process, earlier);
-    }
-    await()
-        .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(sentinel(2).id().isAlive()).isFalse();
-              assertThat(log(sentinel)).content().contains("unsupported ledger record version 2");
-              assertThat(log(node)).content().contains("unsupported control message version 2");
-              assertThat(cluster.view().missing())
-                  .anyMatch(
-                      line ->
-                          line.startsWith(
-                              node.member().name()
-                                  + " runs release 0.6.0, which does not support"));
-            });
-    cluster.restart(sentinel, current);
-    replace(node, current);
-  }
-
-  private Path log(Running process) {
-    return process.member().logFile(cluster.cluster().dir());
-  }
-
   private String statusJson() {
     return current
         .run(WAIT_TIMEOUT, List.of("status", "--json", "--dir", cluster.cluster().dir().toString()))
         .text();
   }
 
-  private String upgrade(int expectedStatus, String step) {
+  private String upgrade(String step) {
     ExternalProgram.Output output =
         current.run(
             WAIT_TIMEOUT, List.of("upgrade", step, "--dir", cluster.cluster().dir().toString()));
-    assertThat(output.status()).as(output.text()).isEqualTo(expectedStatus);
+    assertThat(output.status()).as(output.text()).isZero();
     return output.text();
   }
 

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores backups and RDB files into real clusters and servers. */
 class RestoreIT {
@@ -167,9 +169,10 @@ class RestoreIT {
     assertThat(log).anyMatch(line -> line.contains("such as 'both'"));
   }
 
-  @Test
-  void restoresABackupOfThePreviousRelease() throws Exception {
-    restore(input(RESOURCES.resolve("released/b4d55876/backup")));
+  @ParameterizedTest
+  @ValueSource(strings = {"b4d55876", "b5e60f3a3"})
+  void restoresABackupOfARecentRelease(String commit) throws Exception {
+    restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
     assertThat(client.call("FCALL", "twice", "0", "21").text()).isEqualTo("42");
   }
