@@ -2,6 +2,7 @@ package io.vedette.sentinel;
 
 import io.netty.channel.EventLoop;
 import io.vedette.control.MembershipAdapter;
+import io.vedette.control.lease.LivenessClientName;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
@@ -81,8 +82,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     if (!password.isEmpty()) {
       out.writeBytes(CommandText.of("AUTH", password));
     }
-    String name = "sentinel-" + id.substring(0, 8) + "-tripwire";
-    out.writeBytes(CommandText.of("CLIENT", "SETNAME", name));
+
+    out.writeBytes(CommandText.of("CLIENT", "SETNAME", LivenessClientName.of(id)));
     return out.toByteArray();
   }
 

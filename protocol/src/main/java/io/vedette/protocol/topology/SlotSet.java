@@ -58,6 +58,11 @@ public final class SlotSet {
     return slots.get(slot);
   }
 
+  /** Returns the first slot of this set that is not below {@code from}; -1 if there is none. */
+  public int next(int from) {
+    return slots.nextSetBit(from);
+  }
+
   public boolean isEmpty() {
     return slots.isEmpty();
   }

@@ -60,7 +60,7 @@ class ReferencePagesTest {
     Set<String> published =
         find("\"" + event + "\"", String.join("", sources("io/vedette/sentinel").values()));
     // Suffixes of connection names, and a word in configuration files.
-    published.removeAll(Set.of("-cmd", "-pubsub", "-tripwire", "-replica", "-failover"));
+    published.removeAll(Set.of("-cmd", "-pubsub", "-replica", "-failover"));
     assertThat(find("`" + event + "`", Files.readString(PAGES.resolve("EVENTS.md"))))
         .isEqualTo(published);
   }

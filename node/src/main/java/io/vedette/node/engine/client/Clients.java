@@ -285,8 +285,16 @@ public final class Clients {
    * @param redirectsClients whether clients stay connected because they follow redirections
    */
   public void disconnectAll(boolean redirectsClients) {
+    disconnectAllExcept(_ -> false, redirectsClients);
+  }
+
+  /** Disconnects clients as {@link #disconnectAll} does, but keeps those that match. */
+  public void disconnectAllExcept(Predicate<Session> isKept, boolean redirectsClients) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
+      if (isKept.test(session)) {
+        continue;
+      }
       if (session.kind() == ClientKind.NORMAL && session.proxy() != null) {
         session.proxy().onDemoted();
         leaving.accept(session);

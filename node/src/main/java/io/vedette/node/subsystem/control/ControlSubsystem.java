@@ -304,8 +304,7 @@ public final class ControlSubsystem implements Subsystem {
         boolean includesWeight =
             HealthCheck.requestsWeight(check.seq()) || clock.monotonicMs() < reportWeightUntilMs;
         outbox.send(
-            check.from(),
-            publish(report, includesWeight ? Optional.of(slots.weight()) : Optional.empty()));
+            check.from(), publish(report, includesWeight ? slots.weight() : Optional.empty()));
         releaseWrites();
       }
       case Fence fence -> onFence(fence);
@@ -343,7 +342,10 @@ public final class ControlSubsystem implements Subsystem {
           reportWeightUntilMs = clock.monotonicMs() + WEIGHT_REPORT_WINDOW_MS;
         }
         if (changed) {
-          copy.clients().disconnectAll(slotGuard.get().redirectsClients());
+          copy.clients()
+              .disconnectAllExcept(
+                  session -> isMaster && PromotionConnections.isKept(session, clock.wallMs()),
+                  slotGuard.get().redirectsClients());
         } else if (control.epoch() != epoch) {
           copy.clients().onReappointed();
         }

@@ -5,6 +5,7 @@ import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Topology;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The slot migration operations that sentinels request from a copy of the source or target shard.
@@ -33,8 +34,8 @@ public interface SlotMigrationControl {
         }
 
         @Override
-        public CopyWeight weight() {
-          return new CopyWeight(0, 0, List.of());
+        public Optional<CopyWeight> weight() {
+          return Optional.empty();
         }
       };
 
@@ -50,6 +51,9 @@ public interface SlotMigrationControl {
   /** Returns the progress of this master's slot migrations. */
   List<SlotMoveProgress> progress();
 
-  /** Returns the copy's memory use and, on a master, the size and load of its slots. */
-  CopyWeight weight();
+  /**
+   * Returns the copy's memory use and, on a master, the size and load of its slots. Does not visit
+   * the slots, so it is empty just after they have changed.
+   */
+  Optional<CopyWeight> weight();
 }

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotBand;
 import io.vedette.control.message.SlotBands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
@@ -8,13 +9,17 @@ import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.slot.SlotMemoryEstimator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Estimates the memory use and command rate of each slot for rebalancing, with a small amount of
- * work per tick. Confined to the shard's thread.
+ * work per tick. A background job groups the estimates into bands. It also runs on a replica, so
+ * that a new master can report them without any work. Confined to the shard's thread.
  */
 final class SlotWeightSampler {
   private static final long PAUSE_MS = 10_000;
+  private static final long REGROUP_INTERVAL_MS = 3_000;
 
   /** After this many scans of unchanged data, earlier results have decayed to less than 1%. */
   private static final int SCANS_AFTER_CHANGE = 4;
@@ -24,6 +29,7 @@ final class SlotWeightSampler {
   private final MaxMemoryEnforcer memory;
   private final SlotMemoryEstimator bytes;
   private final SlotLoad load;
+  private final BackgroundScheduler.Job groupingJob;
   private long walksAtMs;
   private boolean isScanning;
   private int scansLeft;
@@ -32,18 +38,49 @@ final class SlotWeightSampler {
   private long scannedBytes;
   private long scannedChanges;
 
+  private SlotSet slots = SlotSet.NONE;
+
+  /** The last result; empty until there is one for the current slots. */
+  private Optional<List<SlotBand>> bands = Optional.of(List.of());
+
+  /** The computation in progress, or null. */
+  private SlotBands grouping;
+
+  private long regroupAtMs;
+
   SlotWeightSampler(ShardCopyContext copy, CommandRecorder recorder, MaxMemoryEnforcer memory) {
     this.copy = copy;
     this.recorder = recorder;
     this.memory = memory;
     this.bytes = new SlotMemoryEstimator(copy.keyspace());
     this.load = new SlotLoad(copy.clock().monotonicMs());
+    this.groupingJob =
+        copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::continueGrouping);
+  }
+
+  /** Sets the slots of the copy's shard. */
+  void setSlots(SlotSet current) {
+    if (!current.equals(slots)) {
+      slots = current;
+      bands = Optional.empty();
+      startGrouping();
+    }
   }
 
   void tick() {
     long nowMs = copy.clock().monotonicMs();
     load.tick(nowMs);
     recorder.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
+    // A scan would change the sizes between the two passes of the grouping.
+    if (grouping == null) {
+      scan(nowMs);
+      if (nowMs >= regroupAtMs) {
+        startGrouping();
+      }
+    }
+  }
+
+  private void scan(long nowMs) {
     if (!isScanning && nowMs >= walksAtMs) {
       long nowBytes = copy.keyspace().memoryBytes();
       long nowChanges = copy.stats().changes();
@@ -66,18 +103,35 @@ final class SlotWeightSampler {
     return !isScanning || scansLeft < SCANS_AFTER_CHANGE;
   }
 
-  /**
-   * Returns the copy's current weight.
-   *
-   * @param slots the slots whose weights to include
-   */
-  CopyWeight weight(SlotSet slots) {
+  private void startGrouping() {
     // The total may include keys of slots that are arriving or have left.
     double seen = bytes.total();
     double each = seen == 0 ? 0 : copy.keyspace().memoryBytes() / seen;
-    return new CopyWeight(
-        memory.usedBytes(),
-        memory.evicts() ? CopyWeight.EVICTS : memory.limitBytes(),
-        SlotBands.of(slots, slot -> bytes.of(slot) * each, load::perMinute));
+    grouping = new SlotBands(slots, slot -> bytes.of(slot) * each, load::perMinute);
+    groupingJob.request();
+  }
+
+  private void continueGrouping() {
+    long deadlineNs = copy.clock().monotonicNs() + BackgroundScheduler.SLICE_NS;
+    do {
+      grouping.step();
+    } while (!grouping.isComplete() && copy.clock().monotonicNs() - deadlineNs < 0);
+    if (grouping.isComplete()) {
+      bands = Optional.of(grouping.result());
+      grouping = null;
+      regroupAtMs = copy.clock().monotonicMs() + REGROUP_INTERVAL_MS;
+    } else {
+      groupingJob.request();
+    }
+  }
+
+  /**
+   * Returns the current memory use and, for a master, the last bands; empty until they exist for
+   * its slots.
+   */
+  Optional<CopyWeight> weight(boolean isMaster) {
+    long maxBytes = memory.evicts() ? CopyWeight.EVICTS : memory.limitBytes();
+    return bands.map(
+        last -> new CopyWeight(memory.usedBytes(), maxBytes, isMaster ? last : List.of()));
   }
 }

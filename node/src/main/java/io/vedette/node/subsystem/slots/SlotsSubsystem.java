@@ -240,6 +240,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     own.onTopology();
     hidden.onTopology();
     durability.onTopology();
+    weightSampler.setSlots(migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE));
     commandPath.setLeaving(migrationState.leaving());
     boolean isLocal =
         migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
@@ -359,10 +360,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   }
 
   @Override
-  public CopyWeight weight() {
-    SlotSet own = migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    return weightSampler.weight(
-        replication.isReplica() && !replication.isRelay() ? SlotSet.NONE : own);
+  public Optional<CopyWeight> weight() {
+    return weightSampler.weight(!replication.isReplica() || replication.isRelay());
   }
 
   @Override

@@ -17,11 +17,20 @@ class SlotWeightSamplerTest {
     for (int i = 0; i < seconds; i++) {
       rig.nowMs += 1_000;
       sampler.tick();
+      runBackgroundJobs();
+    }
+  }
+
+  private void runBackgroundJobs() {
+    while (rig.copy.background().hasWork()) {
+      rig.fireTimers();
     }
   }
 
   private long bytesIn(String slots) {
-    return sampler.weight(SlotSet.parse(slots)).bands().stream().mapToLong(SlotBand::bytes).sum();
+    sampler.setSlots(SlotSet.parse(slots));
+    runBackgroundJobs();
+    return sampler.weight(true).orElseThrow().dataBytes();
   }
 
   @Test
@@ -36,5 +45,24 @@ class SlotWeightSamplerTest {
     tickFor(100);
     assertThat(bytesIn("0-8191")).isLessThan(bytes / 50);
     assertThat(sampler.isIdle()).isTrue();
+  }
+
+  @Test
+  void aReportCarriesTheLastResultButNeverOneForOtherSlots() {
+    ShardRig.Connection client = rig.connect();
+    client.send("SET b value");
+    tickFor(1);
+    long bytes = bytesIn("0-16383");
+
+    client.send("SET b " + "x".repeat(500));
+    assertThat(bytesIn("0-16383")).isEqualTo(bytes);
+    tickFor(3);
+    assertThat(bytesIn("0-16383")).isGreaterThan(bytes);
+    assertThat(sampler.weight(false).orElseThrow().bands()).isEmpty();
+
+    sampler.setSlots(SlotSet.parse("0-99"));
+    assertThat(sampler.weight(true)).isEmpty();
+    runBackgroundJobs();
+    assertThat(sampler.weight(true).orElseThrow().bands()).map(SlotBand::last).containsExactly(99);
   }
 }

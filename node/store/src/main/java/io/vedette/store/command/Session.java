@@ -148,6 +148,11 @@ public final class Session extends ClientState {
     caller = client;
   }
 
+  /** Returns the last command; null before the first. */
+  public CommandSpec lastCommand() {
+    return lastCommand;
+  }
+
   public void onCommandStart(CommandSpec command, long atMs) {
     lastCommand = command;
     markActive(atMs);

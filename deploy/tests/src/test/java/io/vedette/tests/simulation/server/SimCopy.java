@@ -109,7 +109,7 @@ final class SimCopy implements ShardClock, CopyHost {
             Optional.of(new SimLoader(this)),
             Optional.of(node.crashRecord(shard)));
     this.parts = new CopyAssembly(copy, environment, adapters);
-    parts.control().slots(new CachedWeight(parts.slots()));
+
     this.duties = parts.start();
     node.every(TICK_MS, () -> ShardMessageHandlerAccess.onTickDue(duties));
   }

@@ -171,7 +171,7 @@ public final class ReplicaRole {
       disconnect();
     }
     log.keepBacklog();
-    retries.reset();
+    retries.onNewMaster();
     memory.resetBackoff();
     errorLogFilter.forget();
     copy.setMaster(master);
@@ -463,7 +463,7 @@ public final class ReplicaRole {
   private void linkUp(LinkEvent.Origin origin, long nowMs) {
     copy.setHasHistory(true);
     catchUp.start(origin.epoch());
-    retries.reset();
+    retries.onLinkUp();
     memory.resetBackoff();
     errorLogFilter.forget();
     master().upstream(origin.upstream());
