@@ -66,6 +66,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   /** Requests a snapshot of the views, limited to one master if a name is given. */
   record GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) implements Input {}
 
+  record GetMasterAddress(String master, ActorRef<Optional<Endpoint>> replyTo) implements Input {}
+
   /** Asks which nodes would be leaving if this one were removed, or why it cannot be removed. */
   record PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) implements Input {}
 
@@ -223,6 +225,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
           replyTo.tell(
               ViewSnapshot.of(
                   core.views(nowMs), master.map(List::of).orElseGet(this::masterNames)));
+      case GetMasterAddress(String master, ActorRef<Optional<Endpoint>> replyTo) ->
+          replyTo.tell(core.views(nowMs).masterAddress(master));
       case PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) ->
           replyTo.tell(
               new RemovalPlan(

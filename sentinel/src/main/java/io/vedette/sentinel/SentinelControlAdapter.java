@@ -123,6 +123,11 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
+  public void masterAddress(String master, Consumer<Optional<Endpoint>> answer) {
+    ask(replyTo -> new SentinelActor.GetMasterAddress(master, replyTo), answer);
+  }
+
+  @Override
   public void planRemoval(String node, Consumer<RemovalPlan> answer) {
     ask(replyTo -> new SentinelActor.PlanRemoval(node, replyTo), answer);
   }

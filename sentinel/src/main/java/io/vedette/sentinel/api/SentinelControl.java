@@ -34,6 +34,11 @@ public interface SentinelControl {
   void snapshot(Optional<String> master, Consumer<SentinelViews> answer);
 
   /**
+   * Looks up a master's address without a snapshot, because clients poll for it during a failover.
+   */
+  void masterAddress(String master, Consumer<Optional<Endpoint>> answer);
+
+  /**
    * @param refusal why the node cannot be removed; empty if it can
    * @param leaving the leaving nodes, including this one
    */

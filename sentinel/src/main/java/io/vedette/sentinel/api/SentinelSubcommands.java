@@ -94,19 +94,19 @@ final class SentinelSubcommands {
   }
 
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(
-        session,
+    control.masterAddress(
         args[2],
-        (views, out) -> {
-          Optional<Endpoint> address = views.masterAddress(args[2]);
-          if (address.isEmpty()) {
-            out.nullArray();
-            return;
-          }
-          out.array(2);
-          out.bulk(address.get().host());
-          out.bulkLong(address.get().port());
-        });
+        ViewReply.defer(
+            session,
+            (address, out) -> {
+              if (address.isEmpty()) {
+                out.nullArray();
+                return;
+              }
+              out.array(2);
+              out.bulk(address.get().host());
+              out.bulkLong(address.get().port());
+            }));
   }
 
   private void masters(SentinelSession session, String[] args, ReplyBuffer ignored) {

@@ -5,6 +5,8 @@ import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Builds a reply from a snapshot of the sentinel's state. */
 final class ViewReply {
@@ -26,16 +28,19 @@ final class ViewReply {
   /** Sends a reply from a snapshot that is limited to one master, if a name is given. */
   static void send(
       SentinelControl control, SentinelSession session, Optional<String> master, Writer writer) {
+    control.snapshot(master, defer(session, writer::write));
+  }
+
+  /** Defers the client's reply, and returns the callback that writes and sends it. */
+  static <T> Consumer<T> defer(SentinelSession session, BiConsumer<T, ReplyBuffer> writer) {
     int protocol = session.protocol();
     session.defer();
-    control.snapshot(
-        master,
-        views -> {
-          ReplyBuffer out = new ReplyBuffer();
-          out.protocol(protocol);
-          writer.write(views, out);
-          session.wire.answer(out.toByteArray());
-        });
+    return result -> {
+      ReplyBuffer out = new ReplyBuffer();
+      out.protocol(protocol);
+      writer.accept(result, out);
+      session.wire.answer(out.toByteArray());
+    };
   }
 
   /** Writes an instance's fields as bulk strings: a map in RESP3, a flat array in RESP2. */

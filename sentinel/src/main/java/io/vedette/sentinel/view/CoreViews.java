@@ -77,7 +77,9 @@ public final class CoreViews implements SentinelViews {
     return ledger.committed();
   }
 
-  @Override
+  /**
+   * Returns the address of a shard's master, or of the advertised proxy for the database's name.
+   */
   public Optional<Endpoint> masterAddress(String name) {
     return isDatabase(name)
         ? monitor.advertisedProxy().map(proxy -> endpoint(proxy.announce()))

@@ -1,7 +1,6 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.CopyWeight;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -19,9 +18,6 @@ import java.util.SequencedMap;
 public interface SentinelViews {
   /** The newest topology known to be committed. */
   Topology topology();
-
-  /** Where clients of this name should connect; empty for an unknown name. */
-  Optional<Endpoint> masterAddress(String name);
 
   List<SequencedMap<String, String>> masters();
 

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -31,7 +30,6 @@ public record ViewSnapshot(
 
   /** The views of one shard, or of the proxy that represents the database. */
   public record MasterView(
-      Optional<Endpoint> address,
       Optional<SequencedMap<String, String>> state,
       Optional<List<SequencedMap<String, String>>> replicas,
       Optional<List<SequencedMap<String, String>>> sentinels,
@@ -45,7 +43,6 @@ public record ViewSnapshot(
       byName.put(
           name,
           new MasterView(
-              live.masterAddress(name),
               live.master(name),
               live.replicas(name),
               live.sentinels(name),
@@ -70,11 +67,6 @@ public record ViewSnapshot(
 
   private Optional<MasterView> named(String name) {
     return Optional.ofNullable(byName.get(name));
-  }
-
-  @Override
-  public Optional<Endpoint> masterAddress(String name) {
-    return named(name).flatMap(MasterView::address);
   }
 
   @Override

@@ -61,6 +61,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
+  public void masterAddress(String name, Consumer<Optional<Endpoint>> answer) {
+    thread.execute(() -> answer.accept(masterAddress(name)));
+  }
+
+  @Override
   public void failover(String shard, Consumer<FailoverResult> answer) {
     failedOver = shard;
     thread.execute(() -> answer.accept(failoverAnswer));
@@ -186,8 +191,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
         List.of(new Shard("shard-0", SlotSet.even(0, 1), 3, "node-1", 1L, List.of(one, two))));
   }
 
-  @Override
-  public Optional<Endpoint> masterAddress(String name) {
+  private Optional<Endpoint> masterAddress(String name) {
     return switch (name) {
       case "shard-0" -> Optional.of(master);
       case "vedette" -> Optional.of(PROXY);

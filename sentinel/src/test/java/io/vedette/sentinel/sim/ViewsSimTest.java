@@ -7,6 +7,7 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.Release;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
@@ -24,7 +25,7 @@ class ViewsSimTest {
     return cluster.sentinels.values().iterator().next();
   }
 
-  private SentinelViews views() {
+  private CoreViews views() {
     return sentinel().core.views(sentinel().clockMs());
   }
 
