@@ -27,6 +27,7 @@ import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ProcessSignals;
 import io.vedette.runtime.process.StartupFailure;
 import io.vedette.runtime.process.Systemd;
+import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
@@ -179,6 +180,7 @@ public final class SentinelMain {
     List<Executor> threads = List.of(api, system.executionContext(), wire.thread());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
     Systemd.notifyReady(System.getenv(), threads);
+    WarmUpThreads.startIfEnabled(() -> new ElectionWarmUp().run());
     return system;
   }
 

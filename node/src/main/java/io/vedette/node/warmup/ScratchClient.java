@@ -56,13 +56,21 @@ final class ScratchClient implements Closeable {
     while (unanswered > 0) {
       int end = readFrame();
       switch (input[from]) {
-        case '-' -> throw new IOException(RespArrayBuilder.text(input, from, end - from).strip());
+        case '-' -> throw failure(end);
         case '>' -> hasPush = true;
         default -> unanswered--;
       }
       from = end;
     }
     return hasPush;
+  }
+
+  /**
+   * Keeps only the error's prefix. In the log, its text would read as a problem of the real data.
+   */
+  private IOException failure(int end) {
+    String error = RespArrayBuilder.text(input, from, end - from).strip();
+    return new IOException("a synthetic command got the reply " + error.split(" ", 2)[0]);
   }
 
   private int readFrame() throws IOException {

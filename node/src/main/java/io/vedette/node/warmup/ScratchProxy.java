@@ -35,7 +35,7 @@ final class ScratchProxy implements ScratchTarget {
             values, ProxyDirectives.peerAuthentication(values), DatabaseSettings::nameOf);
     master = new StubMaster(password);
     proxy = ProxyGuardian.open(config, Map.of());
-    proxy.onTopology(ScratchTopology.of(List.of(master.port())));
+    proxy.onTopology(ScratchTopology.of(List.of(master.port()), ScratchTopology.EPOCH));
     return proxy.port();
   }
 

@@ -5,7 +5,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.LoopDispatchers;
+import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.ToMember;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.node.copy.CopyAdapters;
@@ -13,6 +15,7 @@ import io.vedette.node.engine.dispatch.ShardActor;
 import io.vedette.node.engine.dispatch.ShardRunner;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.process.GracefulShutdown;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.process.NodeHttpRoutes;
@@ -48,6 +51,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -68,6 +73,7 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
           "notify-keyspace-events");
 
   private static final int LEASE_MS = 5_000;
+  private static final long RENEWAL_INTERVAL_MS = 200;
   private static final long TIMEOUT_MS = 30_000;
   private static final long CLEANUP_TIMEOUT_MS = 1_000;
   private static final long POLL_MS = 20;
@@ -79,6 +85,9 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
   private final RunningCopies copies = new RunningCopies();
   private final List<HeartbeatResponders> responders = new ArrayList<>();
   private final List<Integer> ports = new ArrayList<>();
+  private final List<ShardPort> listeners = new ArrayList<>();
+  private final List<ShardRunner> runners = new ArrayList<>();
+  private Future<?> renewal = CompletableFuture.completedFuture(null);
   private EventLoops loops;
   private ActorSystem<ShardRunner> actors;
   private volatile Throwable failure;
@@ -118,6 +127,34 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
 
   @Override
   public int start(String password) throws Exception {
+    startCopies(password);
+    return appointFirstCopy();
+  }
+
+  /**
+   * Starts the copies of a node with reversed roles, promotes the replica, and returns its port.
+   */
+  int startAndFailOver(String password) throws Exception {
+    startCopies(password);
+    assignRoles(ports.reversed(), ScratchTopology.EPOCH - 1);
+    sendToCopies(
+        new Fence(
+            ScratchTopology.CONTROL,
+            ScratchTopology.SHARD,
+            ScratchTopology.EPOCH,
+            false,
+            false,
+            Optional.empty()));
+    return appointFirstCopy();
+  }
+
+  private int appointFirstCopy() throws Exception {
+    assignRoles(ports, ScratchTopology.EPOCH);
+    directory.unlink();
+    return ports.getFirst();
+  }
+
+  private void startCopies(String password) throws IOException, ConfigException {
     loops =
         new EventLoops(
             new Transport.Loops(transport, transport.newEventLoops(1, WarmUpThreads.NAME)), 1);
@@ -132,8 +169,26 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
               Files.createDirectory(parent.resolve(ScratchTopology.nodeName(port))),
               password));
     }
+  }
+
+  /** Makes the copy on the first port the master, and waits until all copies are ready. */
+  private void assignRoles(List<Integer> order, long epoch) throws Exception {
+    if (isClustered) {
+      sendToCopies(new TopologyUpdate(ScratchTopology.CONTROL, ScratchTopology.of(order, epoch)));
+      sendToCopies(leaseGrant(epoch));
+      // On the copies' own thread, so that the lease outlasts a pause of the load.
+      renewal.cancel(false);
+      renewal =
+          loops
+              .loop(0)
+              .scheduleWithFixedDelay(
+                  () -> renewLease(epoch),
+                  RENEWAL_INTERVAL_MS,
+                  RENEWAL_INTERVAL_MS,
+                  TimeUnit.MILLISECONDS);
+    }
     for (long waitedMs = 0;
-        Collections.frequency(copies.query(ScratchShardAdapter::isReady), true) < ports.size();
+        Collections.frequency(copies.query(copy -> isReady(copy, epoch)), true) < ports.size();
         waitedMs += POLL_MS) {
       if (waitedMs > TIMEOUT_MS) {
         throw new TimeoutException("the scratch copies did not start");
@@ -141,13 +196,33 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
       maintain();
       Thread.sleep(POLL_MS);
     }
-    directory.unlink();
-    return ports.getFirst();
   }
 
-  private static boolean isReady(RunningCopy copy) {
+  private void sendToCopies(ToMember message) {
+    runners.forEach(copy -> copy.tell(new CopyControlMessage.Received(message)));
+  }
+
+  /** Renews the master's lease as a sentinel's heartbeat would. */
+  private void renewLease(long epoch) {
+    HealthCheck grant = leaseGrant(epoch);
+    responders.forEach(responder -> responder.tryAnswer(grant, grant.leaseEchoMs()));
+  }
+
+  private static HealthCheck leaseGrant(long epoch) {
+    return new HealthCheck(
+        ScratchTopology.CONTROL,
+        ScratchTopology.SHARD,
+        0,
+        epoch,
+        ShardClock.SYSTEM.leaseMs(),
+        LEASE_MS);
+  }
+
+  private boolean isReady(RunningCopy copy, long epoch) {
     AppendOnlyFile file = copy.assembly().appendOnly();
-    return copy.isSettled() && (!file.isEnabled() || file.isManifestCommitted());
+    return (!isClustered || copy.assembly().replication().epoch() == epoch)
+        && copy.isSettled()
+        && (!file.isEnabled() || file.isManifestCommitted());
   }
 
   private void startActors() {
@@ -220,17 +295,16 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
         ShardCopyLauncher.start(
             host,
             0,
-            (listener, _) -> listener.listen(BindAddress.parse(List.of(HOST)), port),
+            (listener, _) -> {
+              listeners.add(listener);
+              listener.listen(BindAddress.parse(List.of(HOST)), port);
+            },
             port,
             isClustered ? Optional.of(createMembership(port, config)) : Optional.empty(),
             () -> {},
             () -> {});
     actors.tell(copy);
-    if (isClustered) {
-      copy.tell(
-          new CopyControlMessage.Received(
-              new TopologyUpdate(ScratchTopology.CONTROL, ScratchTopology.of(ports))));
-    }
+    runners.add(copy);
   }
 
   /** Creates a membership that drops all messages to sentinels and other nodes. */
@@ -261,28 +335,20 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
     return isClustered;
   }
 
-  /** Renews the master's lease as a sentinel would, and frees the disk space. */
+  /** Frees the disk space. */
   @Override
   public void maintain() throws IOException {
     if (failure != null) {
       throw new IOException(failure);
     }
-    long nowMs = ShardClock.SYSTEM.leaseMs();
-    HealthCheck grant =
-        new HealthCheck(
-            ScratchTopology.CONTROL,
-            ScratchTopology.SHARD,
-            0,
-            ScratchTopology.EPOCH,
-            nowMs,
-            LEASE_MS);
-    responders.forEach(responder -> responder.tryAnswer(grant, nowMs));
     directory.truncate();
   }
 
   @Override
   public void stop() throws Exception {
     try (directory) {
+      // With io_uring, a loop can exit before it has closed its sockets.
+      listeners.forEach(ShardPort::close);
       if (actors != null) {
         actors.terminate();
         actors.getWhenTerminated().toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);

@@ -13,7 +13,10 @@ import java.util.List;
 /** Builds the topology of a scratch shard, which no sentinel knows. */
 final class ScratchTopology {
   static final String SHARD = "scratch";
-  static final long EPOCH = 1;
+
+  /** The epoch in which the load runs. A scratch failover starts in the one before. */
+  static final long EPOCH = 2;
+
   static final long INCARNATION = 1;
 
   /** Stands for every control address. Nothing connects to it. */
@@ -22,7 +25,7 @@ final class ScratchTopology {
   private ScratchTopology() {}
 
   /** Returns a topology with a copy on each port. The first is the master. */
-  static Topology of(List<Integer> ports) {
+  static Topology of(List<Integer> ports, long epoch) {
     List<CopyLocation> copies =
         ports.stream()
             .map(
@@ -31,8 +34,8 @@ final class ScratchTopology {
                         nodeName(port), new Endpoint(ScratchTarget.HOST, port), CONTROL))
             .toList();
     Shard shard =
-        new Shard(SHARD, SlotSet.even(0, 1), EPOCH, copies.getFirst().node(), INCARNATION, copies);
-    return new Topology(new TopologyVersion(EPOCH, 0), List.of(shard))
+        new Shard(SHARD, SlotSet.even(0, 1), epoch, copies.getFirst().node(), INCARNATION, copies);
+    return new Topology(new TopologyVersion(epoch, 0), List.of(shard))
         .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.SUPPORTED));
   }
 

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import org.slf4j.LoggerFactory;
 
 /** Runs the synthetic load in the background, for as long as the {@link WarmUpPolicy} allows. */
@@ -36,7 +37,7 @@ public final class WarmUp {
   private final StartedProcess process;
   private final WarmUpPolicy policy = new WarmUpPolicy(nowMs());
   private final Queue<Runnable> memberStarts = new ArrayDeque<>();
-  private long nextMemberStartMs = Long.MIN_VALUE;
+  private long nextMemberStartMs;
 
   private WarmUp(StartedProcess process) {
     this.process = process;
@@ -45,15 +46,17 @@ public final class WarmUp {
 
   /** Returns at once. Does nothing if {@code VEDETTE_WARM_UP} is {@code never}. */
   public static void start(StartedProcess process) {
-    if (!"never".equals(System.getenv("VEDETTE_WARM_UP"))) {
-      Thread.ofPlatform().daemon().name(WarmUpThreads.NAME).start(new WarmUp(process)::run);
-    }
+    WarmUpThreads.startIfEnabled(() -> new WarmUp(process).run());
   }
 
   private void run() {
     try {
+      if (process.host().isPresent() && process.membership().isPresent()) {
+        loadFailoverCode(process.host().get());
+      }
       if (awaitPermission()) {
         log("Warming up with a synthetic load while idle (VEDETTE_WARM_UP=never turns this off)");
+        nextMemberStartMs = nowMs() + MEMBER_START_INTERVAL_MS;
         log(runPasses() ? "Warm-up complete" : "Warm-up stopped");
       }
     } catch (Exception | Error e) {
@@ -62,6 +65,29 @@ public final class WarmUp {
       // The action would keep the last scratch copies in memory.
       process.host().ifPresent(host -> host.gracefulShutdown().setCleanup(() -> {}));
     }
+  }
+
+  /**
+   * Fails a scratch shard over. A replica has never run a master's code, and would load it while
+   * writes wait.
+   */
+  private void loadFailoverCode(ShardCopyLauncher.Host host) throws Exception {
+    if (!await(policy::decideFailover)) {
+      return;
+    }
+    ScratchShardAdapter shard = createShard(host);
+    String password = UUID.randomUUID().toString();
+    try (SyntheticLoad load = new SyntheticLoad(shard.startAndFailOver(password), password, true)) {
+      load.run(ROUNDS_PER_BURST);
+    } finally {
+      shard.stop();
+    }
+  }
+
+  private static ScratchShardAdapter createShard(ShardCopyLauncher.Host host) {
+    ScratchShardAdapter shard = new ScratchShardAdapter(host.config(), host.loops().transport());
+    host.gracefulShutdown().setCleanup(shard::onProcessExit);
+    return shard;
   }
 
   /** Returns false if the policy has stopped the load. */
@@ -86,12 +112,7 @@ public final class WarmUp {
 
   private List<ScratchTarget> createTargets() {
     List<ScratchTarget> targets = new ArrayList<>();
-    if (process.host().isPresent()) {
-      ShardCopyLauncher.Host host = process.host().get();
-      ScratchShardAdapter shard = new ScratchShardAdapter(host.config(), host.loops().transport());
-      host.gracefulShutdown().setCleanup(shard::onProcessExit);
-      targets.add(shard);
-    }
+    process.host().ifPresent(host -> targets.add(createShard(host)));
     process.proxy().ifPresent(_ -> targets.add(new ScratchProxy()));
     return targets;
   }
@@ -133,8 +154,12 @@ public final class WarmUp {
   }
 
   private boolean awaitPermission() throws Exception {
+    return await(policy::decide);
+  }
+
+  private boolean await(BiFunction<WarmUpPolicy.Sample, Long, Decision> rule) throws Exception {
     Decision decision;
-    while ((decision = policy.decide(sample(), nowMs())) == Decision.WAIT) {
+    while ((decision = rule.apply(sample(), nowMs())) == Decision.WAIT) {
       Thread.sleep(POLL_MS);
     }
     return decision == Decision.RUN;

@@ -62,6 +62,22 @@ final class WarmUpPolicy {
     windowStartMs = nowMs;
   }
 
+  /**
+   * The scratch failover is short, and a busy node needs it too, so it does not wait for an idle
+   * period.
+   */
+  Decision decideFailover(Sample sample, long nowMs) {
+    if (mustStop(sample, nowMs)) {
+      return Decision.STOP;
+    }
+    quietSinceMs = nowMs;
+    return sample.isSettled ? Decision.RUN : Decision.WAIT;
+  }
+
+  private boolean mustStop(Sample sample, long nowMs) {
+    return sample.isShuttingDown || sample.freeBytes < MIN_FREE_BYTES || nowMs >= deadlineMs;
+  }
+
   /** Real load postpones a warm-up that has not started, and ends one that has. */
   Decision decide(Sample sample, long nowMs) {
     windowStart = windowStart == null ? sample : windowStart;
@@ -76,11 +92,7 @@ final class WarmUpPolicy {
       windowStartMs = nowMs;
       windowStart = sample;
     }
-    if (hasLoad && hasRun
-        || servedOperations >= WARM_OPERATIONS
-        || sample.isShuttingDown
-        || sample.freeBytes < MIN_FREE_BYTES
-        || nowMs >= deadlineMs) {
+    if (hasLoad && hasRun || servedOperations >= WARM_OPERATIONS || mustStop(sample, nowMs)) {
       return Decision.STOP;
     }
     if (hasLoad || !sample.isSettled) {

@@ -13,10 +13,12 @@ import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,12 +37,23 @@ class ScratchTargetTest {
   })
   void aScratchShardServesTheLoad(boolean isNode, String appendOnly, String directive)
       throws Exception {
+    exercise(createShard(isNode, appendOnly, directive));
+  }
+
+  @Test
+  void aPromotedScratchReplicaServesTheLoad() throws Exception {
+    ScratchShardAdapter shard = createShard(true, "yes", "confirm-writes in-sync");
+    exercise(shard, () -> shard.startAndFailOver("secret"));
+  }
+
+  private ScratchShardAdapter createShard(boolean isNode, String appendOnly, String directive)
+      throws Exception {
     ConfigSet real =
         new ConfigSet(CopyDirectives.with(isNode ? NodeDirectives.all() : ServerDirectives.all()));
     List<String> arguments =
         List.of("--dir", directory.toString(), "--appendonly", appendOnly, "--" + directive);
     real.load(CommandLine.parse(arguments).read(InputStream.nullInputStream()));
-    exercise(new ScratchShardAdapter(real, Transport.best()));
+    return new ScratchShardAdapter(real, Transport.best());
   }
 
   @Test
@@ -65,8 +78,13 @@ class ScratchTargetTest {
   }
 
   private void exercise(ScratchTarget target) throws Exception {
+    exercise(target, () -> target.start("secret"));
+  }
+
+  private void exercise(ScratchTarget target, Callable<Integer> start) throws Exception {
+    int port;
     try {
-      int port = target.start("secret");
+      port = start.call();
       assertThat(directory).isEmptyDirectory();
       try (SyntheticLoad load = new SyntheticLoad(port, "secret", target.isBehindProxy());
           Socket stranger = new Socket(ScratchTarget.HOST, port)) {
@@ -80,11 +98,20 @@ class ScratchTargetTest {
     } finally {
       target.stop();
     }
+    await("the port is closed").until(() -> !isListening(port));
     assertThat(directory).isEmptyDirectory();
     await()
         .until(
             () ->
                 Thread.getAllStackTraces().keySet().stream()
                     .noneMatch(thread -> thread.getName().startsWith(WarmUpThreads.NAME)));
+  }
+
+  private static boolean isListening(int port) throws IOException {
+    try (Socket _ = new Socket(ScratchTarget.HOST, port)) {
+      return true;
+    } catch (ConnectException _) {
+      return false;
+    }
   }
 }

@@ -95,4 +95,16 @@ class WarmUpPolicyTest {
     isSettled = false;
     assertThat(pass(WarmUpPolicy.MAX_DURATION_MS, 0)).containsExactly(WAIT, STOP);
   }
+
+  @Test
+  void theScratchFailoverRunsUnderLoadButNeedsASettledNodeWithFreeMemory() {
+    assertThat(decideFailoverUnderLoad(false, freeBytes)).isEqualTo(WAIT);
+    assertThat(decideFailoverUnderLoad(true, freeBytes)).isEqualTo(RUN);
+    assertThat(decideFailoverUnderLoad(true, freeBytes - 1)).isEqualTo(STOP);
+  }
+
+  private WarmUpPolicy.Decision decideFailoverUnderLoad(boolean settled, long free) {
+    return policy.decideFailover(
+        new WarmUpPolicy.Sample(1_000_000, 1_000, settled, false, free, 0), 0);
+  }
 }

@@ -9,10 +9,13 @@ package io.vedette.control;
 final class DeferredStart {
   static final int MAX_DELAY_MS = 60_000;
 
+  /** An idle CPU before this time is usually only the gap before the first clients arrive. */
+  static final int MIN_DELAY_MS = 30_000;
+
   /** The required idle time since the last poll, in percent of one CPU. */
   private static final int MIN_IDLE_PERCENT = 75;
 
-  private final long deadlineMs;
+  private final long startMs;
   private long polledMs;
   private long idleMs;
 
@@ -20,7 +23,7 @@ final class DeferredStart {
    * @param idleMs the total idle time of all CPUs so far
    */
   DeferredStart(long idleMs, long nowMs) {
-    this.deadlineMs = nowMs + MAX_DELAY_MS;
+    this.startMs = nowMs;
     this.polledMs = nowMs;
     this.idleMs = idleMs;
   }
@@ -30,6 +33,6 @@ final class DeferredStart {
     boolean isIdle = (idleNowMs - idleMs) * 100 >= (nowMs - polledMs) * MIN_IDLE_PERCENT;
     polledMs = nowMs;
     idleMs = idleNowMs;
-    return isIdle || nowMs >= deadlineMs;
+    return nowMs - startMs >= (isIdle ? MIN_DELAY_MS : MAX_DELAY_MS);
   }
 }

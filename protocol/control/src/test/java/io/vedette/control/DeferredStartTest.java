@@ -9,14 +9,20 @@ class DeferredStartTest {
 
   @Test
   void measuresIdleTimeOnlySinceTheLastPoll() {
-    assertThat(moment.poll(501_000, 11_000)).isFalse();
-    assertThat(moment.poll(501_700, 12_000)).isFalse();
-    assertThat(moment.poll(502_500, 13_000)).isTrue();
+    assertThat(moment.poll(501_000, 41_000)).isFalse();
+    assertThat(moment.poll(501_700, 42_000)).isFalse();
+    assertThat(moment.poll(502_500, 43_000)).isTrue();
   }
 
   @Test
   void startsAfterTheMaximumDelayOnABusyMachine() {
     assertThat(moment.poll(500_000, DeferredStart.MAX_DELAY_MS)).isFalse();
     assertThat(moment.poll(500_000, 1_000 + DeferredStart.MAX_DELAY_MS)).isTrue();
+  }
+
+  @Test
+  void waitsForTheMinimumDelayOnAnIdleMachine() {
+    assertThat(moment.poll(600_000, DeferredStart.MIN_DELAY_MS)).isFalse();
+    assertThat(moment.poll(700_000, 1_000 + DeferredStart.MIN_DELAY_MS)).isTrue();
   }
 }

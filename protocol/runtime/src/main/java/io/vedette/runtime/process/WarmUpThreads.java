@@ -14,6 +14,13 @@ public final class WarmUpThreads {
 
   private WarmUpThreads() {}
 
+  /** Runs a task on a new such thread, unless {@code VEDETTE_WARM_UP} is {@code never}. */
+  public static void startIfEnabled(Runnable task) {
+    if (!"never".equals(System.getenv("VEDETTE_WARM_UP"))) {
+      Thread.ofPlatform().daemon().name(NAME).start(task);
+    }
+  }
+
   public static boolean isCurrent() {
     return Thread.currentThread().getName().startsWith(NAME);
   }
