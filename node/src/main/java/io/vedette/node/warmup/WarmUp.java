@@ -9,12 +9,14 @@ import io.vedette.node.warmup.WarmUpPolicy.Decision;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.WarmUpThreads;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import org.slf4j.LoggerFactory;
@@ -79,6 +81,10 @@ public final class WarmUp {
     String password = UUID.randomUUID().toString();
     try (SyntheticLoad load = new SyntheticLoad(shard.startAndFailOver(password), password, true)) {
       load.run(ROUNDS_PER_BURST);
+    } catch (IOException | TimeoutException e) {
+      log(
+          "The warm-up could not load the failover code, so the first failover may be slower: "
+              + e);
     } finally {
       shard.stop();
     }

@@ -34,7 +34,9 @@ import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -88,6 +90,9 @@ public final class ControlSubsystem implements Subsystem {
 
   /** The time until which every health report includes the copy's memory and load statistics. */
   private long reportWeightUntilMs;
+
+  /** The number of each sentinel's last check that asked for a weight before it was computed. */
+  private final Map<Endpoint, Long> checksAwaitingWeight = new LinkedHashMap<>();
 
   /**
    * Creates the subsystem.
@@ -203,6 +208,7 @@ public final class ControlSubsystem implements Subsystem {
   @Override
   public void tick() {
     publish(control.report(0, clock.leaseMs()), Optional.empty());
+    reportLateWeight();
     releaseWrites();
     // A proxy sends nothing on a socket that it drains after a handover.
     if (proxiesSendKeepalives
@@ -210,6 +216,20 @@ public final class ControlSubsystem implements Subsystem {
         && !control.isHandingOver()
         && !isDataInconsistent()) {
       silentProxies.tick(clock.monotonicMs());
+    }
+  }
+
+  /**
+   * Answers again, because a reshard needs the weight and the next request can be ten seconds away.
+   */
+  private void reportLateWeight() {
+    Optional<CopyWeight> weight =
+        checksAwaitingWeight.isEmpty() ? Optional.empty() : slots.weight();
+    if (weight.isPresent()) {
+      checksAwaitingWeight.forEach(
+          (sentinel, seq) ->
+              outbox.send(sentinel, publish(control.report(seq, clock.leaseMs()), weight)));
+      checksAwaitingWeight.clear();
     }
   }
 
@@ -303,8 +323,11 @@ public final class ControlSubsystem implements Subsystem {
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
         boolean includesWeight =
             HealthCheck.requestsWeight(check.seq()) || clock.monotonicMs() < reportWeightUntilMs;
-        outbox.send(
-            check.from(), publish(report, includesWeight ? slots.weight() : Optional.empty()));
+        Optional<CopyWeight> weight = includesWeight ? slots.weight() : Optional.empty();
+        if (includesWeight && weight.isEmpty()) {
+          checksAwaitingWeight.put(check.from(), check.seq());
+        }
+        outbox.send(check.from(), publish(report, weight));
         releaseWrites();
       }
       case Fence fence -> onFence(fence);
