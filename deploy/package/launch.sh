@@ -198,7 +198,7 @@ run() {
       esac
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
       case ${1:-} in
-        check-aof | check-rdb | backup | restore | lost-writes | import) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
+        check-aof | check-rdb | backup | restore | lost-writes | import | cli) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
         *) jvm+=(-Xmx512m) ;;
       esac
       ;;
@@ -244,6 +244,10 @@ take_over() {
 # Executes the command. Except for ping, this replaces the shell with a JVM.
 launch() {
   case ${1:-} in
+    help)
+      case ${2:-} in server | node | proxy | sentinel) launch "$2" --help ;; esac
+      run deploy io.vedette.deploy.DeployMain "$@"
+      ;;
     ping) ping "${@:2}" ;;
     take-over) take_over "${2:?take-over needs the PID of a proxy}" ;;
     server | node | proxy) run "$1" io.vedette.node.NodeMain "$@" ;;

@@ -31,4 +31,10 @@ public sealed class ClusterException extends RuntimeException permits NoSentinel
       throw new ClusterException(message);
     }
   }
+
+  /** Prints the message to standard error, and returns the exit status of a failed command. */
+  public int report() {
+    System.err.println("vedette: " + getMessage());
+    return 1;
+  }
 }

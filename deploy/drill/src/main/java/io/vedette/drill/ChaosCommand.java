@@ -1,5 +1,6 @@
 package io.vedette.drill;
 
+import io.vedette.cluster.StopSignal;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.ChaosTarget;
@@ -91,7 +92,7 @@ final class ChaosCommand implements Callable<Integer> {
         new ChaosDrill(
             new ChaosTarget(cluster::inventory, cluster.local()), options(), System.err::println);
     output.requireWritable();
-    return DrillSubcommands.runUntilSignal(
+    return StopSignal.run(
         () -> {
           ChaosReport report = drill.run();
           output.write(

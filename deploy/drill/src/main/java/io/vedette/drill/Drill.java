@@ -20,8 +20,8 @@ import io.vedette.drill.load.LoadThreads;
 import io.vedette.drill.load.PinnedClient;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.ShardKeys;
-import io.vedette.drill.load.Write;
 import io.vedette.drill.load.WriteLog;
+import io.vedette.drill.load.WrittenKeys;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.protocol.topology.SlotSet;
@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -42,8 +43,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs one drill on a running cluster: starts the load, injects the fault, waits for recovery and
- * reads back the writes. Blocking and not thread-safe.
+ * Runs one drill on a running cluster: starts the load, injects the fault, waits for recovery,
+ * reads back the writes and deletes them. Blocking; only {@link #stop} is thread-safe.
  */
 public final class Drill {
   private static final String CONFIRM_WRITES = "confirm-writes";
@@ -61,13 +62,13 @@ public final class Drill {
 
   private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(120);
   private static final int POLL_MS = 50;
-  private static final int READ_BACK_BATCH = 500;
-  private static final int READ_BACK_TIMEOUT_MS = 10_000;
+  private static final int CONFIG_TIMEOUT_MS = 10_000;
 
   private final Supplier<ClusterInventory> cluster;
   private final FaultInjector.Hand injectorFactory;
   private final DrillOptions options;
   private final Consumer<String> progress;
+  private final CountDownLatch stopRequested;
 
   /** Sets this drill's keys apart from those of other drills on the same database. */
   private final String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
@@ -97,6 +98,16 @@ public final class Drill {
       FaultInjector.Hand injectorFactory,
       DrillOptions options,
       Consumer<String> progress) {
+    this(cluster, injectorFactory, options, progress, new CountDownLatch(1));
+  }
+
+  private Drill(
+      Supplier<ClusterInventory> cluster,
+      FaultInjector.Hand injectorFactory,
+      DrillOptions options,
+      Consumer<String> progress,
+      CountDownLatch stopRequested) {
+    this.stopRequested = stopRequested;
     this.cluster = cluster;
     this.injectorFactory = injectorFactory;
     this.options = options;
@@ -105,6 +116,12 @@ public final class Drill {
 
   /** Below this shard count, a new shard takes at least 1% of each shard's slots. */
   private static final int MAX_SHARDS = 100;
+
+  /** Ends the drill early. {@link #run} undoes the fault, deletes the keys, and then throws. */
+  public void stop() {
+    progress.accept("stopping: undoing the fault and deleting the drill's keys");
+    stopRequested.countDown();
+  }
 
   /** Runs the drill. Throws {@link ClusterException} if the cluster is not ready. */
   public DrillReport run() {
@@ -136,11 +153,11 @@ public final class Drill {
       throws IOException, InterruptedException {
     ClientAccess access = before.inventory().access();
     String former;
-    try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
+    try (RespClient client = RespClient.connect(proxy, CONFIG_TIMEOUT_MS, access)) {
       former = policy(client);
     }
     if (!options.databaseConfirms()) {
-      return new Drill(cluster, injectorFactory, options.under(former), progress)
+      return new Drill(cluster, injectorFactory, options.under(former), progress, stopRequested)
           .underLoad(before, target, proxy);
     }
     confirmWrites(proxy, access, options.confirmWrites());
@@ -166,7 +183,7 @@ public final class Drill {
   /** Sets {@code confirm-writes} and returns its previous value. */
   private static String confirmWrites(Address proxy, ClientAccess access, String policy)
       throws IOException {
-    try (RespClient client = RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access)) {
+    try (RespClient client = RespClient.connect(proxy, CONFIG_TIMEOUT_MS, access)) {
       String former = policy(client);
       Reply reply = client.call("CONFIG", "SET", CONFIRM_WRITES, policy);
       if (!reply.is("OK")) {
@@ -188,6 +205,7 @@ public final class Drill {
     FaultInjector injector =
         injectorFactory.injector(
             options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
+    injector.prepare();
     String shardName = target.name();
     Address oldMaster = target.master().address();
     boolean isForProxies = options.fault().movesKeys();
@@ -197,10 +215,6 @@ public final class Drill {
                 .map(shard -> isForProxies ? lastSlots(shard) : shard.slots())
                 .toList());
     List<List<Integer>> proxyShards = shardsOfProxyClients(before);
-    long intervalNanos =
-        1_000_000_000L
-            * (proxyShards.size() + SENTINEL_CLIENTS + PINNED_CLIENTS)
-            / options.ratePerSecond();
     WriteLog viaProxy = WriteLog.ofClients("via the proxy", proxyShards.size());
     WriteLog viaSentinels =
         WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
@@ -216,6 +230,23 @@ public final class Drill {
     WriteLog atOldMaster =
         WriteLog.ofClients("at the old master", isForProxies ? 0 : PINNED_CLIENTS);
     List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
+    long writers =
+        proxyClients.size()
+            + sentinelClients.size()
+            + stayingClients.stream().filter(PinnedClient::isWriter).count();
+    long intervalNanos = 1_000_000_000L * writers / options.ratePerSecond();
+    RegisterWorkload registers =
+        new RegisterWorkload(
+            proxy,
+            access,
+            keys,
+            options.shard(),
+            run,
+            roster.replicas(),
+            options.databaseConfirms());
+    WrittenKeys written =
+        new WrittenKeys(
+            proxy, access, List.of(viaProxy, viaSentinels, atOldMaster), registers.writtenKeys());
     Consumer<SentinelEventRecorder.Event> reconnecting =
         event -> {
           if (event.is("+switch-master", shardName)) {
@@ -232,28 +263,20 @@ public final class Drill {
       Stream.of(proxyClients, sentinelClients, stayingClients)
           .flatMap(List::stream)
           .forEach(client -> threads.start(client, intervalNanos));
-      RegisterWorkload registers =
-          new RegisterWorkload(
-              proxy,
-              access,
-              keys,
-              options.shard(),
-              run,
-              roster.replicas(),
-              options.databaseConfirms());
       registers.start(threads);
       long start = System.nanoTime();
       try {
         progress.accept(
             String.format(
                 Locale.ROOT,
-                "running %d writes/s for %d s; upcoming fault: %s of %s (%s)",
+                "running up to %d writes/s for %d s; upcoming fault: %s of %s (%s)",
                 options.ratePerSecond(),
                 options.seconds(),
                 options.fault().command(),
                 shardName,
                 injector.victim()));
         sleepUntil(start, options.faultAfterMs());
+        requireRunning();
         faultNanos = System.nanoTime();
         injector.injectFault();
         injectedNanos = System.nanoTime();
@@ -262,7 +285,9 @@ public final class Drill {
         if (options.fault().requiresFailover()) {
           Await.until(
               PROMOTION_TIMEOUT,
-              () -> watch.first(faultNanos, "+switch-master", shardName).isPresent());
+              () ->
+                  isStopRequested()
+                      || watch.first(faultNanos, "+switch-master", shardName).isPresent());
         }
         healNanos = System.nanoTime();
         injector.heal();
@@ -280,10 +305,7 @@ public final class Drill {
               ? Double.NaN
               : DrillReport.since(healNanos, rejoinedNanos.isPresent() ? rejoinedNanos : allInSync);
       progress.accept("verifying all writes");
-      readBack(
-          proxy,
-          access,
-          Stream.of(viaProxy, viaSentinels, atOldMaster).flatMap(WriteLog::writes).toList());
+      written.readBack();
       return new DrillReport(
           options,
           oldMaster.toString(),
@@ -299,6 +321,18 @@ public final class Drill {
           viaSentinels,
           atOldMaster,
           registers.check(stayingClients));
+    } finally {
+      delete(written);
+    }
+  }
+
+  /** Only warns on a failure, which must not hide the drill's result. */
+  private void delete(WrittenKeys written) {
+    try {
+      written.delete();
+      progress.accept("deleted the drill's keys");
+    } catch (IOException e) {
+      progress.accept("warning: cannot delete the keys drill:{*}:" + run + "*: " + e.getMessage());
     }
   }
 
@@ -367,9 +401,9 @@ public final class Drill {
   }
 
   /** Returns the time at which the copy replicates again; empty on timeout. */
-  private static OptionalLong awaitFollowing(ClientAccess access, Address copy, long deadlineNanos)
+  private OptionalLong awaitFollowing(ClientAccess access, Address copy, long deadlineNanos)
       throws InterruptedException {
-    while (System.nanoTime() < deadlineNanos) {
+    while (!isStopRequested() && System.nanoTime() < deadlineNanos) {
       if (CopyInfo.ask(copy, access).follows()) {
         return OptionalLong.of(System.nanoTime());
       }
@@ -393,7 +427,10 @@ public final class Drill {
     AtomicReference<ClusterView> latest = new AtomicReference<>();
     Await.until(
         timeout,
-        () -> latest.updateAndGet(_ -> ClusterView.look(cluster.get())).missing().isEmpty());
+        () ->
+            isStopRequested()
+                || latest.updateAndGet(_ -> ClusterView.look(cluster.get())).missing().isEmpty());
+    requireRunning();
     return latest.get();
   }
 
@@ -405,28 +442,16 @@ public final class Drill {
         .orElse("none");
   }
 
-  private static void readBack(Address proxy, ClientAccess access, List<Write> writes)
-      throws IOException {
-    try (RespClient client =
-        RespClient.connect(proxy, READ_BACK_TIMEOUT_MS, access).readFromMasters()) {
-      for (int from = 0; from < writes.size(); from += READ_BACK_BATCH) {
-        List<Write> batch = writes.subList(from, Math.min(writes.size(), from + READ_BACK_BATCH));
-        for (Write write : batch) {
-          client.send("GET", write.key);
-        }
-        client.flush();
-        for (Write write : batch) {
-          Reply value = client.read();
-          if (value instanceof Reply.Failure(String message)) {
-            throw new IOException("cannot read back " + write.key + ": " + message);
-          }
-          write.readBack(value.text());
-        }
-      }
-    }
+  private boolean isStopRequested() {
+    return stopRequested.getCount() == 0;
   }
 
-  private static void sleepUntil(long startNanos, long afterMs) throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(startNanos + afterMs * 1_000_000 - System.nanoTime());
+  private void requireRunning() {
+    ClusterException.require(!isStopRequested(), "the drill was interrupted");
+  }
+
+  /** Returns early if the drill is stopped. */
+  private void sleepUntil(long startNanos, long afterMs) throws InterruptedException {
+    stopRequested.await(startNanos + afterMs * 1_000_000 - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 }

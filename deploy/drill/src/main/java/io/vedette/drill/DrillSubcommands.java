@@ -3,12 +3,10 @@ package io.vedette.drill;
 import io.vedette.cluster.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** The option check and signal handling that the subcommands of {@code drill} share. */
+/** The option check and cleanup that the subcommands of {@code drill} share. */
 final class DrillSubcommands {
   private DrillSubcommands() {}
 
@@ -17,25 +15,6 @@ final class DrillSubcommands {
     if (!spec.parent().commandLine().getParseResult().matchedArgs().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(), "put all options after 'drill " + spec.name() + "'");
-    }
-  }
-
-  /** Runs a drill and returns its exit status. A signal stops it and waits for its cleanup. */
-  static int runUntilSignal(IntSupplier drill, Runnable stop) {
-    // The JVM exits when its shutdown hooks return.
-    CompletableFuture<Void> finished = new CompletableFuture<>();
-    Runnable onSignal =
-        () -> {
-          if (!finished.isDone()) {
-            stop.run();
-            finished.join();
-          }
-        };
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(onSignal));
-    try {
-      return drill.getAsInt();
-    } finally {
-      finished.complete(null);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.vedette.drill;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.StopSignal;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.drill.fault.FaultInjector;
@@ -76,7 +77,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "WRITES",
       defaultValue = "1000",
-      description = "Writes per second (default: 1000).")
+      description = "Maximum writes per second (default: 1000).")
   private int rate;
 
   @Option(
@@ -123,20 +124,23 @@ public final class MasterDrillCommand implements Callable<Integer> {
                             + ", chaos, restore, lose-site"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
     output.requireWritable();
-    DrillReport report = wanted.isPowerLoss() ? withoutPower(options) : inUse(options);
-    output.write(
-        DrillText.of(report), report.stats(), () -> DrillPage.of(report, ZonedDateTime.now()));
-    return report.green() ? 0 : 1;
-  }
-
-  /** Runs the drill on an existing cluster. */
-  private DrillReport inUse(DrillOptions options) {
-    return new Drill(
+    if (wanted.isPowerLoss()) {
+      return write(withoutPower(options));
+    }
+    Drill drill =
+        new Drill(
             cluster::inventory,
             FaultInjector.on(cluster.local()),
             options,
-            MasterDrillCommand::progress)
-        .run();
+            MasterDrillCommand::progress);
+    return StopSignal.run(() -> write(drill.run()), drill::stop);
+  }
+
+  /** Writes the report, and returns the exit status. */
+  private int write(DrillReport report) {
+    output.write(
+        DrillText.of(report), report.stats(), () -> DrillPage.of(report, ZonedDateTime.now()));
+    return report.green() ? 0 : 1;
   }
 
   /** Runs a power loss drill on a temporary cluster. */

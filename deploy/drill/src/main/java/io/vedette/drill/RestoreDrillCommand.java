@@ -1,5 +1,6 @@
 package io.vedette.drill;
 
+import io.vedette.cluster.StopSignal;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.drill.fault.ChaosTarget;
@@ -83,7 +84,7 @@ final class RestoreDrillCommand implements Callable<Integer> {
             rate,
             Duration.ofSeconds(timeoutSeconds));
     RestoreDrill drill = new RestoreDrill(source, options, System.err::println);
-    return DrillSubcommands.runUntilSignal(
+    return StopSignal.run(
         () -> {
           RestoreDrillReport report = drill.run();
           output.write(report.text(), report.json(), () -> report.html(ZonedDateTime.now()));

@@ -1,5 +1,6 @@
 package io.vedette.drill;
 
+import io.vedette.cluster.StopSignal;
 import io.vedette.drill.report.SiteDrillReport;
 import io.vedette.drill.site.SiteDrill;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class SiteDrillCommand implements Callable<Integer> {
     output.requireWritable();
     Path directory = Files.createTempDirectory("vedette-site-drill");
     SiteDrill drill = new SiteDrill(directory, shards, line -> System.err.println("  " + line));
-    return DrillSubcommands.runUntilSignal(() -> run(drill, directory), drill::stop);
+    return StopSignal.run(() -> run(drill, directory), drill::stop);
   }
 
   private int run(SiteDrill drill, Path directory) {

@@ -222,7 +222,8 @@ public final class RespClient implements Closeable {
     socket.close();
   }
 
-  private Reply readBulk(int length) throws IOException {
+  /** Reads the string that follows a line with its length. */
+  public Reply readBulk(int length) throws IOException {
     if (length < 0) {
       return new Reply.Nil();
     }
@@ -264,7 +265,8 @@ public final class RespClient implements Closeable {
         : failure;
   }
 
-  private String readLine() throws IOException {
+  /** Reads one line of a reply, for a caller that needs more of its type than {@link Reply} has. */
+  public String readLine() throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = readByte(); next != '\r'; next = readByte()) {
       if (next < 0) {

@@ -1,9 +1,11 @@
 package io.vedette.cli.command;
 
 import io.vedette.client.Address;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.StopSignal;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
@@ -15,6 +17,8 @@ import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.local.StartupCacheTraining;
 import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.process.ClusterProcesses;
+import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.SiteClient;
 import io.vedette.protocol.topology.SiteStatus;
@@ -105,11 +109,39 @@ public final class LocalClusterCommands {
     @Override
     public Integer call() {
       LocalCluster cluster = directory.cluster();
-      cluster.awaitDown(Up::tell);
-      if (deleteData) {
-        cluster.deleteData(Up::tell);
+      return StopSignal.run(() -> run(cluster), Thread.currentThread()::interrupt);
+    }
+
+    private int run(LocalCluster cluster) {
+      try {
+        cluster.awaitDown(Up::tell);
+        if (deleteData) {
+          cluster.deleteData(Up::tell);
+        }
+        return cluster.running().isPresent() ? revive(cluster) : start(cluster);
+      } catch (ClusterException e) {
+        throw Thread.interrupted()
+            ? new ClusterException("interrupted; " + describeRunning(cluster), e)
+            : e;
       }
-      return cluster.running().isPresent() ? revive(cluster) : start(cluster);
+    }
+
+    private static String describeRunning(LocalCluster cluster) {
+      List<String> names =
+          ClusterProcesses.of(cluster.dir()).stream().map(ClusterProcesses.Found::name).toList();
+      return names.isEmpty()
+          ? "no process of the cluster is running"
+          : "still running: "
+              + String.join(", ", names)
+              + "\nTo stop them: vedette down --dir "
+              + cluster.dir();
+    }
+
+    private static void printDashboard(ClusterStateFile state) {
+      String scheme = state.access().encryption().isPresent() ? "https://" : "http://";
+      for (ClusterStateFile.Running proxy : state.members(ProcessRole.PROXY)) {
+        tell("dashboard: " + scheme + Address.local(proxy.member().httpPort()));
+      }
     }
 
     private static void tell(String line) {
@@ -126,6 +158,7 @@ public final class LocalClusterCommands {
         tell("to start a second cluster, choose another directory with --dir");
       }
       ClusterStateFile state = cluster.restartStopped(Timeout.ofSeconds(timeoutSeconds), Up::tell);
+      printDashboard(state);
       System.out.println();
       ClusterView view = ClusterView.look(state.inventory());
       System.out.print(StatusReport.text(view, StatusReport.site(view)));
@@ -163,13 +196,14 @@ public final class LocalClusterCommands {
                 + proxy.port()
                 + " instead");
       }
-      out.println(
-          "  redis-cli -p "
-              + proxy.port()
+      tell(
+          "try: "
+              + Launcher.ofCheckout().displayName()
+              + " cli"
+              + (directory.isNamed() ? " --dir " + cluster.dir() : "")
               + (site.role().ownsStreams() ? " set foo bar" : " get foo"));
-      state
-          .members(ProcessRole.PROXY)
-          .forEach(one -> out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
+      tell("proxy: " + proxy);
+      printDashboard(state);
       out.println("  sentinels: " + state.sentinels());
 
       if (site.isInUse()) {
@@ -287,8 +321,7 @@ public final class LocalClusterCommands {
 
   @Command(
       name = "train",
-      description =
-          "Record a startup profile for faster starts (run by the launcher after a build).",
+      description = "Record a startup profile for faster starts (run by 'record' and 'package').",
       hidden = true)
   static final class Train implements Callable<Integer> {
     @Parameters(paramLabel = "DIR")

@@ -6,7 +6,9 @@ import io.vedette.drill.MasterDrillCommand;
 import io.vedette.runtime.config.Usage;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The top-level {@code vedette} command, which dispatches to the subcommands. */
 @Command(
@@ -17,6 +19,8 @@ import picocli.CommandLine.ParameterException;
       LocalClusterCommands.Up.class,
       LocalClusterCommands.Status.class,
       LocalClusterCommands.Down.class,
+      CliCommand.class,
+      LogsCommand.class,
       RestartCommand.class,
       UpgradeCommand.class,
       HandoverCommand.class,
@@ -35,6 +39,7 @@ import picocli.CommandLine.ParameterException;
       CertificatesCommand.class,
       CheckAofCommand.class,
       CheckRdbCommand.class,
+      UsageCommand.class,
       LocalClusterCommands.Train.class,
     },
     footer = {
@@ -44,29 +49,41 @@ import picocli.CommandLine.ParameterException;
       "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
       "  ping [PORT]                            Check that a local server responds.",
       "For developers:",
-      "  test [--full | --release] [CLASS...]   Run a tier of the tests, or the named ones.",
-      "  package [DIR]                          Build self-contained packages.",
+      "  test [--full | --release] [CLASS...]   Run a tier, or the named tests.",
+      "  record                                 Build the JVM startup caches.",
+      "  package [--deb] [DIR]                  Build self-contained packages.",
     })
 public final class VedetteCommand implements Runnable {
-  private static final int FAILED = 1;
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   /** Runs a command line; the result is the exit status. */
   public static int execute(String... arguments) {
-    return commandLine().execute(arguments);
+    CommandLine line = commandLine();
+    if (arguments.length > 0 && arguments[0].equals(CliCommand.NAME)) {
+      CliCommand cli = line.getSubcommands().get(CliCommand.NAME).getCommand();
+      return line.execute(cli.takeCommand(arguments));
+    }
+    return line.execute(arguments);
   }
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new VedetteCommand());
     line.setExecutionExceptionHandler(
         (e, _, _) -> {
-          if (e instanceof ClusterException) {
-            System.err.println("vedette: " + e.getMessage());
-            return FAILED;
+          if (e instanceof ClusterException failure) {
+            return failure.report();
           }
           throw e;
         });
+    IParameterExceptionHandler standard = line.getParameterExceptionHandler();
+    line.setParameterExceptionHandler(
+        (e, arguments) ->
+            e instanceof UnmatchedArgumentException unmatched
+                    && e.getCommandLine() == line
+                    && !unmatched.isUnknownOption()
+                ? CommandSuggestions.reportUnknown(line, unmatched.getUnmatched().getFirst())
+                : standard.handleParseException(e, arguments));
     addStandardOptions(line, "Vedette " + Usage.version());
     return line;
   }
@@ -74,7 +91,10 @@ public final class VedetteCommand implements Runnable {
   /** Adds {@code --help} and {@code --version} to every command that is not hidden. */
   private static void addStandardOptions(CommandLine command, String version) {
     CommandLine.Model.CommandSpec spec = command.getCommandSpec();
-    spec.version(version).mixinStandardHelpOptions(!spec.usageMessage().hidden());
+    // As in redis-cli, the -h of 'cli' names the host.
+    if (!spec.usageMessage().hidden() && !spec.name().equals(CliCommand.NAME)) {
+      spec.version(version).mixinStandardHelpOptions(true);
+    }
     command
         .getSubcommands()
         .values()

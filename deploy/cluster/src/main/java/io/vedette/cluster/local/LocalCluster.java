@@ -78,8 +78,8 @@ public final class LocalCluster {
 
   /**
    * Starts all processes with the data in the directory, and waits until the cluster is ready. On
-   * failure, the processes are stopped, and the message names the failed process and includes the
-   * end of its log.
+   * failure or interrupt, the processes are stopped, and the message names the failed process and
+   * includes the end of its log.
    *
    * @param progress receives progress messages
    * @return the state of the ready cluster
@@ -306,10 +306,18 @@ public final class LocalCluster {
   }
 
   private void stopAfter(RuntimeException failure, Consumer<String> progress) {
+    // A pending interrupt would abort the shutdown too.
+    boolean isInterrupted = Thread.interrupted();
     try {
+      progress.accept("stopping the processes that were started");
       down(progress);
     } catch (ClusterException e) {
       failure.addSuppressed(e);
+      progress.accept(e.getMessage());
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

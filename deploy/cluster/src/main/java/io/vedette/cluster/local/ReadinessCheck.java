@@ -150,6 +150,7 @@ final class ReadinessCheck {
       one.id()
           .usedNanos()
           .ifPresent(cpuNs -> progressDetector.recordCpuTime(one.id().pid(), cpuNs, nowMs));
+      progressDetector.recordRunnable(one.id().pid(), one.id().isRunnable(), nowMs);
       progressDetector.recordOutput(
           Launcher.tailOf(one.member().logFile(dir)).lines().toList(), nowMs);
     }

@@ -67,7 +67,7 @@ public final class StartupCacheTraining {
             ClusterOptions.defaults().port() + 10_000,
             false,
             DurabilityPreset.SAFE.settings());
-    ClusterStateFile state = cluster.up(small, Timeout.atMost(START), System.out::println);
+    ClusterStateFile state = cluster.up(small, Timeout.whileProgressing(), System.out::println);
     try {
       warm(state.proxy());
       Await.until(START, () -> areMembers(ClusterView.look(state.inventory())));
@@ -86,7 +86,7 @@ public final class StartupCacheTraining {
     crashing.id().signal("KILL");
     Await.until(START, () -> !crashing.id().isAlive());
     ClusterStateFile restarted = cluster.restart(state, crashing.member());
-    cluster.awaitReady(restarted, Timeout.atMost(START), System.out::println);
+    cluster.awaitReady(restarted, Timeout.whileProgressing(), System.out::println);
     warm(restarted.proxy());
     // Another sentinel leads the handover, so that the recorded sentinel runs the voting code.
     long epoch = firstShard(restarted).epoch();
@@ -95,7 +95,7 @@ public final class StartupCacheTraining {
       Await.until(START, () -> requestsHandover(sentinel, shard));
     }
     Await.until(START, () -> firstShard(restarted).epoch() > epoch);
-    cluster.awaitReady(restarted, Timeout.atMost(START), System.out::println);
+    cluster.awaitReady(restarted, Timeout.whileProgressing(), System.out::println);
   }
 
   private static ShardView firstShard(ClusterStateFile state) {

@@ -30,7 +30,7 @@ public final class ClusterDirectory {
     return new LocalCluster(dir != null ? dir : standard(), Launcher.ofCheckout());
   }
 
-  boolean isNamed() {
+  public boolean isNamed() {
     return dir != null;
   }
 

@@ -96,6 +96,16 @@ public final class ClusterSelection {
     return connectionOptions.access();
   }
 
+  /**
+   * Like {@link #access}, with the defaults of {@code --config} or {@code --dir} if one is given.
+   */
+  public ClientAccess serverAccess() {
+    if (configuration != null) {
+      return connectionOptions.orElse(MemberConfiguration.read(configuration).access());
+    }
+    return isNamed() ? inventory().access() : access();
+  }
+
   private List<Address> addresses() {
     try {
       return sentinels.stream().map(Address::parse).toList();

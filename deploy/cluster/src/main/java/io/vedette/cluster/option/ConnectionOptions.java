@@ -69,7 +69,8 @@ final class ConnectionOptions {
 
   /** Like {@link #access}, with a fallback for omitted options. */
   ClientAccess orElse(ClientAccess otherwise) {
-    ClientAccess explicitAccess = askpass || password != null ? access() : otherwise;
+    boolean hasLogin = askpass || password != null || !user.isEmpty();
+    ClientAccess explicitAccess = hasLogin ? access() : otherwise;
     return new ClientAccess(
         explicitAccess.logins(), tls ? access().encryption() : otherwise.encryption());
   }

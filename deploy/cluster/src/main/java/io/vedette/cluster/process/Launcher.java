@@ -1,6 +1,7 @@
 package io.vedette.cluster.process;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.runtime.logging.LogFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -75,6 +76,15 @@ public record Launcher(
     return home.resolve(isPackage(home) ? PACKAGED : IN_CHECKOUT).toString();
   }
 
+  /** Returns the script's path for messages; it is relative if below the working directory. */
+  public String displayName() {
+    Path script = Path.of(script());
+    Path current = Path.of("").toAbsolutePath();
+    return script.getParent().getParent().startsWith(current)
+        ? current.relativize(script).toString()
+        : script();
+  }
+
   /** Runs {@code vedette ARGUMENTS...} to completion, without rebuilding the jars. */
   public ExternalProgram.Output run(Duration bound, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of("env", "VEDETTE_BUILD=never"));
@@ -111,6 +121,7 @@ public record Launcher(
     builder.environment().put("VEDETTE_BUILD", "never");
     // The new process shares this process's cgroup, so it must not claim the whole memory limit.
     builder.environment().put("VEDETTE_CGROUP", "shared");
+    builder.environment().put(LogFile.OUTPUT_VARIABLE, log.toAbsolutePath().toString());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder
         .environment()
@@ -134,7 +145,8 @@ public record Launcher(
   /** Returns the last lines of a log, ignoring its first {@code afterBytes} bytes. */
   public static String tailOf(Path log, long afterBytes) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-      long from = Math.min(file.length(), Math.max(afterBytes, file.length() - LOG_END_BYTES));
+      boolean isRotated = file.length() < afterBytes;
+      long from = Math.max(isRotated ? 0 : afterBytes, file.length() - LOG_END_BYTES);
       byte[] bytes = new byte[(int) (file.length() - from)];
       file.seek(from);
       file.readFully(bytes);

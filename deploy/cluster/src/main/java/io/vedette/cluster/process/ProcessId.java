@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -60,11 +59,20 @@ public record ProcessId(long pid, long startTicks) {
 
   /** Returns whether all of its threads are suspended or have exited. */
   public boolean isHalted() {
+    return areAllThreads(HALTED::contains);
+  }
+
+  /** Returns whether one of its threads is running or waiting for a CPU. */
+  public boolean isRunnable() {
+    return !areAllThreads(state -> !state.equals("R"));
+  }
+
+  private boolean areAllThreads(Predicate<String> inState) {
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       return threads.allMatch(
           thread -> {
             String[] stat = stat(thread);
-            return stat.length == 0 || HALTED.contains(stat[STATE_FIELD]);
+            return stat.length == 0 || inState.test(stat[STATE_FIELD]);
           });
     } catch (IOException | UncheckedIOException e) {
       return !isAlive();
@@ -90,28 +98,18 @@ public record ProcessId(long pid, long startTicks) {
     signal(name, List.of(this));
   }
 
+  /** Loads the code that sends signals, so that the first one is not delayed. */
+  public static void prepareSignals() {
+    of(ProcessHandle.current().pid()).signal("0");
+  }
+
   /** Signals all live processes at once. */
   public static void signal(String name, List<ProcessId> processes) {
     List<ProcessId> alive = processes.stream().filter(ProcessId::isAlive).toList();
-    if (alive.isEmpty()) {
-      return;
-    }
-    String numbers =
-        alive.stream().map(one -> Long.toString(one.pid)).collect(Collectors.joining(" "));
-    try {
-      Process kill =
-          new ProcessBuilder("sh", "-c", "kill -" + name + " " + numbers)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      if (!kill.waitFor(5, TimeUnit.SECONDS)
-          || kill.exitValue() != 0 && alive.stream().allMatch(ProcessId::isAlive)) {
-        throw new ClusterException("cannot send SIG" + name + " to process " + numbers);
+    for (ProcessId process : alive) {
+      if (!KillCall.send(process.pid, name) && process.isAlive()) {
+        throw new ClusterException("cannot send SIG" + name + " to process " + process.pid);
       }
-    } catch (IOException e) {
-      throw new ClusterException("cannot send SIG" + name + " to process " + numbers, e);
-    } catch (InterruptedException e) {
-      throw ClusterException.interrupted(e);
     }
   }
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Distinguishes slow processes from stuck ones. A process makes progress if it uses CPU time or
- * produces output that has not been seen before.
+ * Distinguishes slow processes from stuck ones. A process makes progress if it uses or waits for
+ * CPU time, or produces output that has not been seen before.
  */
 public final class ProgressDetector {
   /** Long enough that timers, collector and compiler of an idle JVM do not count. */
@@ -27,6 +27,7 @@ public final class ProgressDetector {
 
   private final Map<Long, Mark> marks = new HashMap<>();
   private final Set<String> recordOutput = new HashSet<>();
+  private final Map<Long, Long> runnableSinceMs = new HashMap<>();
   private long lastMs;
   private long lastDefiniteProgressMs;
 
@@ -47,6 +48,19 @@ public final class ProgressDetector {
       lastMs = nowMs;
     }
     marks.put(pid, new Mark(nowMs, cpuNs));
+  }
+
+  /**
+   * Records whether a process has a runnable thread. On an overloaded machine, a working process
+   * may get less CPU time than an idle one does elsewhere, but only the working one is always
+   * runnable.
+   */
+  public void recordRunnable(long pid, boolean isRunnable, long nowMs) {
+    if (!isRunnable) {
+      runnableSinceMs.remove(pid);
+    } else if (nowMs - runnableSinceMs.computeIfAbsent(pid, _ -> nowMs) >= WINDOW_MS) {
+      moved(nowMs);
+    }
   }
 
   /** Records log and report lines. A line that differs only in its numbers is not progress. */

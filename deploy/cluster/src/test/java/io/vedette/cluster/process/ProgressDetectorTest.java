@@ -56,4 +56,16 @@ class ProgressDetectorTest {
     assertThat(Timeout.atMost(Duration.ofSeconds(5)).hasExpired(4_000, 4_000)).isFalse();
     assertThat(Timeout.atMost(Duration.ofSeconds(5)).hasExpired(5_000, 0)).isTrue();
   }
+
+  @Test
+  void waitingForACpuCountsAsProgressButAnOccasionalWakeUpDoesNot() {
+    ProgressDetector idle = new ProgressDetector(0);
+    for (int second = 0; second <= 600; second++) {
+      movement.recordCpuTime(7, second * 10 * MS, second * 1000);
+      movement.recordRunnable(7, true, second * 1000);
+      idle.recordRunnable(7, second % 3 != 0, second * 1000);
+    }
+    assertThat(movement.quietMs(600_000)).isZero();
+    assertThat(idle.quietMs(600_000)).isEqualTo(600_000);
+  }
 }

@@ -13,6 +13,9 @@ public interface FaultInjector {
   /** Returns the fault's target, for display. */
   String victim();
 
+  /** Does the slow part of an injection, before the clock starts. */
+  default void prepare() {}
+
   /** Injects the fault and returns once it is in effect. */
   void injectFault();
 

@@ -5,6 +5,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,11 @@ final class LostDiskFault implements FaultInjector {
   @Override
   public String victim() {
     return process.victim() + ", whose directory is kept as " + backup;
+  }
+
+  @Override
+  public void prepare() {
+    ProcessId.prepareSignals();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ProcessId;
 import java.time.Duration;
 
 /** Kills or suspends the master's process with a signal. */
@@ -14,6 +15,11 @@ record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
   @Override
   public String victim() {
     return process.member().name() + ", pid " + process.id().pid();
+  }
+
+  @Override
+  public void prepare() {
+    ProcessId.prepareSignals();
   }
 
   @Override

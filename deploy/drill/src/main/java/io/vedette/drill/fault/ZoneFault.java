@@ -5,6 +5,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ZoneView;
 import java.util.List;
@@ -45,6 +46,11 @@ record ZoneFault(String zone, LocalCluster cluster, List<Running> processes)
   @Override
   public String victim() {
     return zone + ": " + signal(false).victim();
+  }
+
+  @Override
+  public void prepare() {
+    ProcessId.prepareSignals();
   }
 
   @Override

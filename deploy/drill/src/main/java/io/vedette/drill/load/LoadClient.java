@@ -9,7 +9,8 @@ import io.vedette.protocol.resp.ErrorCode;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A client thread that sends numbered writes to its shards round-robin, at a steady rate and one at
@@ -19,7 +20,12 @@ import java.util.concurrent.locks.LockSupport;
 public final class LoadClient implements LoadThreads.Client {
 
   private static final String WAIT_TIMEOUT_MS = "500";
-  private static final long RECONNECT_PAUSE_NANOS = 5_000_000;
+
+  /**
+   * Each attempt asks a sentinel, which needs its CPU for the election. {@link #reconnect} ends the
+   * pause.
+   */
+  private static final long RECONNECT_PAUSE_MS = 50;
 
   private final String name;
   private final List<Integer> shards;
@@ -27,6 +33,7 @@ public final class LoadClient implements LoadThreads.Client {
   private final ConfirmationMode confirming;
   private final Page page;
   private final LazyConnection connection;
+  private final Semaphore reconnectRequests = new Semaphore(0);
   private int number;
 
   /**
@@ -55,6 +62,7 @@ public final class LoadClient implements LoadThreads.Client {
   /** Drops the connection, as a client does after a failover event. Thread-safe. */
   public void reconnect() {
     connection.close();
+    reconnectRequests.release();
   }
 
   @Override
@@ -63,12 +71,12 @@ public final class LoadClient implements LoadThreads.Client {
   }
 
   @Override
-  public boolean step() {
+  public boolean step() throws InterruptedException {
     try {
       write(connection.get());
     } catch (IOException e) {
       noteFailure("connecting: ", e);
-      LockSupport.parkNanos(RECONNECT_PAUSE_NANOS);
+      reconnectRequests.tryAcquire(RECONNECT_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
     return true;
   }

@@ -67,6 +67,10 @@ public final class PinnedClient implements LoadThreads.Client {
     this.page = page;
   }
 
+  public boolean isWriter() {
+    return sharedKeys.isEmpty();
+  }
+
   /** Returns the reads of shared keys. Call it only after the client's thread has finished. */
   List<RegisterClient.Operation> reads() {
     return reads;
@@ -100,7 +104,7 @@ public final class PinnedClient implements LoadThreads.Client {
   }
 
   private void send(RespClient client) throws IOException, InterruptedException {
-    if (sharedKeys.isEmpty()) {
+    if (isWriter()) {
       String token = name + "." + number + ";";
       Write write = new Write(shard, keys.key(shard, name + "." + number), token, now());
       page.writes.add(write);

@@ -15,6 +15,9 @@ import java.util.Random;
  * it follows each read with a write, so that there is something to confirm.
  */
 final class RegisterClient implements LoadThreads.Client {
+  /** Appended to a key's name for the write that follows a read. */
+  static final String READ_SUFFIX = ":read";
+
   private static final String WAIT_TIMEOUT_MS = "500";
 
   /**
@@ -101,7 +104,7 @@ final class RegisterClient implements LoadThreads.Client {
     }
     client.send("MULTI");
     client.send("GET", keys.get(key));
-    client.send("SET", keys.get(key) + ":read", name);
+    client.send("SET", keys.get(key) + READ_SUFFIX, name);
     client.send("EXEC");
     client.flush();
     for (int i = 0; i < 3; i++) {

@@ -39,6 +39,7 @@ public final class RegisterWorkload {
   }
 
   private final List<RegisterClient> clients = new ArrayList<>();
+  private final List<String> names;
 
   /**
    * Creates the clients.
@@ -55,7 +56,7 @@ public final class RegisterWorkload {
       String run,
       int replicas,
       boolean databaseConfirms) {
-    List<String> names = keys(keys, shard, run);
+    names = keys(keys, shard, run);
     int confirming = databaseConfirms ? 0 : (replicas + 1) / 2;
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new RegisterClient("c" + i, proxy, access, names, confirming));
@@ -64,6 +65,11 @@ public final class RegisterWorkload {
 
   public void start(LoadThreads threads) {
     clients.forEach(client -> threads.start(client, INTERVAL_NANOS));
+  }
+
+  /** Returns every key that the clients may write. */
+  public List<String> writtenKeys() {
+    return names.stream().flatMap(key -> Stream.of(key, key + RegisterClient.READ_SUFFIX)).toList();
   }
 
   public static List<String> keys(ShardKeys keys, int shard, String run) {

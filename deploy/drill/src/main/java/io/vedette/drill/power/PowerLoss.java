@@ -33,6 +33,11 @@ record PowerLoss(
   private static final Duration INJECTION_TIMEOUT = Duration.ofMinutes(1);
 
   @Override
+  public void prepare() {
+    ProcessId.prepareSignals();
+  }
+
+  @Override
   public void injectFault() {
     signal("STOP");
     require("been suspended", ProcessId::isHalted);

@@ -87,6 +87,11 @@ public record ChaosReport(
     faults.stream()
         .filter(Event::wasInjected)
         .forEach(event -> injected.merge(event.kind().id(), 1L, Long::sum));
+    out.append(
+        fill(
+            "rate: %d confirmed operations/s (%d requested)\n",
+            statistics.total(Outcome.CONFIRMED) * 1000 / Math.max(1, loadMs),
+            options.ratePerSecond()));
     out.append("faults: ").append(counts(injected)).append('\n');
     skipped.forEach((kind, why) -> out.append("skipped " + kind.id() + ": " + why + "\n"));
     out.append("errors: ").append(counts(statistics.errors())).append("\n\n");
@@ -94,7 +99,28 @@ public record ChaosReport(
       out.append(fill("%-13s %s\n", statusText(result), result.check().description()));
       result.details().forEach(detail -> out.append(" ".repeat(16) + detail + "\n"));
     }
-    return out + "\nverdict: " + verdict() + "\nto repeat: " + command() + "\n";
+    return out
+        + fill("\nto repeat: %s\nverdict: %s; %s; %s\n", command(), verdict(), safety(), time());
+  }
+
+  private String safety() {
+    return hasPassed()
+        ? "no transaction was lost, partially applied or applied twice"
+        : checks.stream()
+            .filter(result -> result.status() == Status.FAILED)
+            .map(result -> result.check().id())
+            .collect(Collectors.joining(", ", "failed checks: ", ""));
+  }
+
+  private String time() {
+    return faults.stream()
+        .filter(Event::wasInjected)
+        .map(event -> event.endMs() - event.startMs())
+        .max(Long::compare)
+        .map(
+            ms ->
+                fill("the longest fault lasted %.1f s, including the wait for recovery", ms / 1e3))
+        .orElse("no fault was injected");
   }
 
   private static String counts(Map<String, Long> counts) {

@@ -224,9 +224,9 @@ public final class DrillPage {
             + element(
                 "p",
                 fill(
-                    "%d writes per second in total for %d s. The %s starts after %.1f s%s. %s.",
-                    options.ratePerSecond(),
+                    "The load ran for %d s and reached %s. The %s starts after %.1f s%s. %s.",
                     options.seconds(),
+                    new DrillSummary(report).rate(),
                     injector(),
                     options.faultAfterMs() / 1e3,
                     options.fault() == MasterFault.HANDOVER

@@ -4,6 +4,7 @@ import static io.vedette.drill.report.Markup.fill;
 
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.RegisterWorkload;
+import io.vedette.drill.load.Write;
 import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.WriteLog.Gap;
 import java.util.ArrayList;
@@ -85,6 +86,27 @@ public record DrillReport(
     return ledger.longestGap(options.shard(), faultNanos).map(Gap::ms).orElse(Double.NaN);
   }
 
+  /** Returns the acknowledged writes per second of all clients before the fault. */
+  public long rateBeforeFault() {
+    return rateUntil(faultNanos);
+  }
+
+  /** Returns the acknowledged writes per second of all clients over the whole drill. */
+  public long overallRate() {
+    return rateUntil(writes().mapToLong(write -> write.endNanos).max().orElse(faultNanos));
+  }
+
+  private long rateUntil(long endNanos) {
+    long startNanos = writes().mapToLong(write -> write.startNanos).min().orElse(endNanos);
+    long count =
+        writes().filter(write -> write.acknowledged() && write.endNanos <= endNanos).count();
+    return Math.round(count * 1e9 / Math.max(1, endNanos - startNanos));
+  }
+
+  private Stream<Write> writes() {
+    return ledgers().stream().flatMap(WriteLog::writes);
+  }
+
   /** Returns why the drill failed; empty if it passed. */
   public List<String> failures() {
     List<String> failures = new ArrayList<>();
@@ -158,6 +180,9 @@ public record DrillReport(
       json.put("lastShardMs", lastShardMs());
     }
     json.put("rejoinMs", rejoinMs);
+    json.put("requestedRate", options.ratePerSecond());
+    json.put("rateBeforeFault", rateBeforeFault());
+    json.put("overallRate", overallRate());
     json.put("proxy", statsOf(viaProxy));
     json.put("sentinel", statsOf(viaSentinels));
     json.put("stayed", statsOf(atOldMaster));

@@ -82,9 +82,11 @@ public final class DrillText {
                 ? " until all copies were in sync"
                 : " until the old master was an in-sync replica"));
     out.append('\n');
+    DrillSummary summary = new DrillSummary(report);
+    line("rate", summary.rate());
     drawWrites();
     report.failures().forEach(failure -> line("RED", failure));
-    line("verdict", report.green() ? "green" : "red");
+    line("verdict", summary.verdict());
     return out.toString();
   }
 

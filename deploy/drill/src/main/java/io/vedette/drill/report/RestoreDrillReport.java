@@ -62,6 +62,10 @@ public record RestoreDrillReport(
       rows.put(
           "backups",
           fill("%d of %d shards, during %d transfers", backups.size(), sourceShards, transfers));
+      long totalMs = backups.stream().mapToLong(Backup::durationMs).sum();
+      rows.put(
+          "rate",
+          fill("%d transfers/s during the backups", transfers * 1000 / Math.max(1, totalMs)));
       rows.put("last backup", fill("%d keys, %d bytes", last.keys(), last.bytes()));
       rows.put("longest backup time", fill("%.1f s", longestBackupMs() / 1e3));
       rows.put("longest write stall", fill("%.1f ms", longestStallMs()));
@@ -82,7 +86,15 @@ public record RestoreDrillReport(
     StringBuilder out = new StringBuilder();
     summary().forEach((name, value) -> out.append(fill("%-21s%s\n", name, value)));
     violations.forEach(violation -> out.append("FAILED: ").append(violation).append('\n'));
-    return out + "\nverdict: " + verdict() + "\n";
+    String safety =
+        hasPassed()
+            ? "every backup was consistent, and the last one was restored completely"
+            : "the drill could not show that the backups are safe";
+    String time =
+        recovery
+            .map(done -> fill("recovery took %.1f s", done.totalMs() / 1e3))
+            .orElse("no restore finished");
+    return out + fill("\nverdict: %s; %s; %s\n", verdict(), safety, time);
   }
 
   /** Returns the report as maps and lists, for JSON. */

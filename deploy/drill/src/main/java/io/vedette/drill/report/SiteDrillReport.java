@@ -19,6 +19,7 @@ import java.util.Map;
 public record SiteDrillReport(Map<Result, Long> results, List<String> violations) {
   /** A measurement of the drill. Its lower-case name is its JSON field. */
   public enum Result {
+    WRITES_PER_SECOND("writes/s before the disaster"),
     LOST_WRITES("writes lost in the disaster"),
     LOST_MS("their period (ms)"),
     PROMOTION_MS("promotion to first write (ms)"),
@@ -46,7 +47,17 @@ public record SiteDrillReport(Map<Result, Long> results, List<String> violations
     StringBuilder out = new StringBuilder();
     results.forEach((result, value) -> out.append(fill("%-32s%d\n", result.label, value)));
     violations.forEach(violation -> out.append("FAILED: ").append(violation).append('\n'));
-    return out + "\nverdict: " + verdict() + "\n";
+    String safety =
+        hasPassed()
+            ? fill(
+                "the disaster lost %d writes, which rejoin saved, and the switchover lost none",
+                results.get(Result.LOST_WRITES))
+            : "the drill could not show that a change of sites is safe";
+    String time =
+        results.containsKey(Result.PROMOTION_MS)
+            ? fill("the promotion took %d ms", results.get(Result.PROMOTION_MS))
+            : "no promotion finished";
+    return out + fill("\nverdict: %s; %s; %s\n", verdict(), safety, time);
   }
 
   /** Returns the report as maps and lists, for JSON. */

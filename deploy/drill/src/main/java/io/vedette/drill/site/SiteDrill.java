@@ -99,8 +99,14 @@ public final class SiteDrill {
         second.call("SET", "drill:probe", "1").is(ErrorCode.READONLY_SITE),
         "the standby accepts writes");
     long killedNs;
+    long loadStartNs = System.nanoTime();
     try (SiteLoad _ = new SiteLoad(List.of(first.proxy()), writes, lastId)) {
       awaitWrites();
+      results.put(
+          Result.WRITES_PER_SECOND,
+          writes.acknowledgedSince(loadStartNs).size()
+              * 1000L
+              / msBetween(loadStartNs, System.nanoTime()));
       report("killing every process of the primary");
       killedNs = System.nanoTime();
       first.kill();

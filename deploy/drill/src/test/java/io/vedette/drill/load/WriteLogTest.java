@@ -63,6 +63,25 @@ class WriteLogTest {
   }
 
   @Test
+  void theLastLineStatesSafetyAndTheTimeOfTheSlowestRoute() {
+    healthyFailover();
+    assertThat(lastLine())
+        .contains("green: no acknowledged write was lost", "within the target of 500 ms");
+    sentinels.writes().forEach(write -> write.endNanos += 1000 * MS);
+    assertThat(lastLine()).contains("green", "slower than the target of 500 ms");
+    Write lost = proxy.pages().getFirst().writes.getFirst();
+    lost.readBack("");
+    assertThat(lastLine()).contains("green", "unconfirmed writes lost: 1");
+    lost.replicated = true;
+    sentinels.pages().getFirst().writes.clear();
+    assertThat(lastLine()).contains("red: 1 confirmed writes were lost", "did not resume");
+  }
+
+  private String lastLine() {
+    return DrillText.of(report("a:1", "b:1", 900)).lines().toList().getLast();
+  }
+
+  @Test
   void eachViolatedGuaranteeFailsTheDrill() {
     healthyFailover();
     assertThat(report("a:1", "a:1", 900).failures()).anyMatch(it -> it.contains("no failover"));

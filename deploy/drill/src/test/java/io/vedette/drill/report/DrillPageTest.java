@@ -76,4 +76,12 @@ class DrillPageTest {
         .contains("1 × ERR &lt;script&gt;alert(&#39;&amp;&#39;)")
         .doesNotContain("<script");
   }
+
+  @Test
+  void reportsTheRateThatWasReached() {
+    DrillReport report = report(3_000);
+    String rate = "19994 writes/s before the fault, 19331 overall (1000 requested)";
+    assertThat(DrillText.of(report)).contains(rate);
+    assertThat(DrillPage.of(report, NOON)).contains(rate);
+  }
 }

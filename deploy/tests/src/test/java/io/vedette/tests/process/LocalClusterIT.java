@@ -2,6 +2,7 @@ package io.vedette.tests.process;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.client.Address;
@@ -10,12 +11,18 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.drill.Drill;
+import io.vedette.drill.fault.FaultInjector;
+import io.vedette.drill.fault.MasterFault;
+import io.vedette.drill.report.DrillOptions;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -23,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -236,9 +244,104 @@ class LocalClusterIT {
 
   @Test
   void aSecondUpReportsTheRunningCluster() {
-    assertThat(vedette("up").ofSuccess()).contains("running in", "already", "shard-0");
+    assertThat(vedette("up").ofSuccess())
+        .contains("running in", "already", "shard-0", "dashboard: http://127.0.0.1:");
     assertThat(cluster.cluster().running().map(ClusterStateFile::processes))
         .contains(cluster.state().processes());
+  }
+
+  @Test
+  void cliFindsTheClusterAndKeepsBinaryArguments() {
+    String script =
+        """
+      export VEDETTE_BUILD=never
+      "$0" cli --dir "$1" set 'cli key' $'-\\xff'
+      echo 'getdel "cli key"' | "$0" cli --dir "$1" --no-raw
+      """;
+    List<String> command =
+        List.of(
+            "bash",
+            "-c",
+            script,
+            Launcher.ofCheckout().script(),
+            cluster.cluster().dir().toString());
+    assertThat(RealTools.run(command).ofSuccess()).isEqualTo("OK\n\"-\\xff\"");
+  }
+
+  /**
+   * The fault is only recorded, because the other tests need the masters to stay where they are.
+   */
+  @Test
+  void aStoppedDrillUndoesItsFaultAndDeletesOnlyItsOwnKeys() throws IOException {
+    CompletableFuture<Void> injected = new CompletableFuture<>();
+    CompletableFuture<Void> healed = new CompletableFuture<>();
+    FaultInjector fault =
+        new FaultInjector() {
+          @Override
+          public String victim() {
+            return "none";
+          }
+
+          @Override
+          public void injectFault() {
+            await().atMost(WAIT_TIMEOUT).until(() -> drillKeys().size() > 20);
+            injected.complete(null);
+          }
+
+          @Override
+          public void heal() {
+            healed.complete(null);
+          }
+        };
+    Drill drill =
+        new Drill(
+            cluster.cluster(),
+            (_, _, _, _) -> fault,
+            new DrillOptions(MasterFault.KILL_MASTER, 0, 100, 6),
+            System.out::println);
+    injected.thenRun(drill::stop);
+    try (RespClient client = cluster.connect()) {
+      client.require("SET", "drill:{0}:other", "1");
+    }
+
+    assertThatThrownBy(drill::run).hasMessage("the drill was interrupted");
+
+    assertThat(healed).isDone();
+    assertThat(drillKeys()).containsExactly("drill:{0}:other");
+  }
+
+  private static List<String> drillKeys() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      return client.require("KEYS", "drill:*").items().stream().map(Reply::text).toList();
+    }
+  }
+
+  /** SIGTERM takes the path of Ctrl-C, and is not ignored if the tests run in the background. */
+  @Test
+  void anInterruptedUpStopsWhatItStarted() throws IOException {
+    Path parent = Files.createDirectories(TestDirectory.of("local-cluster-interrupted"));
+    Path dir = parent.resolve("cluster");
+    Path output = parent.resolve("up.log");
+    ProcessId up =
+        Launcher.ofCheckout()
+            .start(
+                output,
+                List.of(
+                    "up",
+                    "--nodes=1",
+                    "--sentinels=1",
+                    "--port=" + Servers.ports(1),
+                    "--dir=" + dir));
+    try {
+      await().atMost(WAIT_TIMEOUT).until(() -> !ClusterProcesses.of(dir).isEmpty());
+      up.signal("TERM");
+      await().atMost(WAIT_TIMEOUT).until(() -> !up.isAlive());
+      assertThat(ClusterProcesses.of(dir)).isEmpty();
+      assertThat(output).content().contains("interrupted; no process of the cluster is running");
+    } finally {
+      up.signal("KILL");
+      new LocalCluster(dir, Launcher.ofCheckout()).destroy();
+    }
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.vedette.runtime.config;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -35,7 +35,8 @@ public final class ConfigTokenizer {
     return plain ? word : quote(word);
   }
 
-  private static String quote(String word) {
+  /** Puts a byte string in double quotes, and escapes all but printable ASCII. */
+  public static String quote(String word) {
     StringBuilder out = new StringBuilder("\"");
     for (int i = 0; i < word.length(); i++) {
       char c = word.charAt(i);
@@ -50,7 +51,7 @@ public final class ConfigTokenizer {
           if (c >= ' ' && c < 0x7F) {
             out.append(c);
           } else {
-            out.append(String.format(Locale.ROOT, "\\x%02x", c & 0xFF));
+            out.append("\\x").append(HexFormat.of().toHexDigits((byte) c));
           }
         }
       }

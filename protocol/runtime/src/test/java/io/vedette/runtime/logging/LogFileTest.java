@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,5 +41,17 @@ class LogFileTest {
       assertThat(log.checkError()).isFalse();
     }
     assertThat(moved.resolve("a")).hasContent("one\n");
+  }
+
+  @Test
+  void aFullFileIsRotatedAndTheOldestOneIsDropped() throws IOException {
+    Path path = directory.resolve("node.log");
+    try (PrintStream log = new PrintStream(new LogFile(path, 4), true, StandardCharsets.UTF_8)) {
+      IntStream.rangeClosed(1, 9).forEach(log::println);
+    }
+    assertThat(path).hasContent("9\n");
+    assertThat(directory.resolve("node.log.1")).hasContent("7\n8\n");
+    assertThat(directory.resolve("node.log.3")).hasContent("3\n4\n");
+    assertThat(directory.resolve("node.log.4")).doesNotExist();
   }
 }

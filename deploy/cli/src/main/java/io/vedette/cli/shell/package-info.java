@@ -1,0 +1,2 @@
+/** Runs the commands of {@code vedette cli} and prints their replies. */
+package io.vedette.cli.shell;
