@@ -1,23 +1,27 @@
 # shellcheck shell=bash disable=SC2154
 # Installs the programs that the tests need. Sourced by test.sh.
+# A package that would add a service, a timer or a cron job is unpacked into the user's cache instead.
 
-tool_cache=${XDG_CACHE_HOME:-$HOME/.cache}
+php_packages=(php-cli php-redis php-illuminate-{redis,queue,cache,events,config,bus})
 without_tool='Tests that need it are skipped, or fail if CI=true.'
 
 # TIER
 install_test_tools() {
   install_from_debian "$1"
+  unpack_from_debian redis 'redis-server redis-cli redis-benchmark redis-check-aof redis-check-rdb' redis-server redis-tools
   [ "$1" != quick ] || return 0
+  unpack_from_debian haproxy haproxy haproxy
+  has_php_service || unpack_from_debian php php "${php_packages[@]}"
   install_from_conda_forge seaweedfs seaweedfs weed
-  unpack_from_debian prometheus promtool
+  unpack_from_debian prometheus promtool prometheus
   [ "$1" != release ] || install_from_conda_forge helm kubernetes-helm helm
 }
 
 # TIER: prints the Debian packages that the tier needs and that are not installed.
 missing_packages() {
-  local tool tools=(redis-server:redis-server redis-cli:redis-tools redis-benchmark:redis-tools redis-check-aof:redis-tools)
-  [ "$1" = quick ] || tools+=(redis-sentinel:redis-sentinel ip:iproute2 strace:strace mkfs.xfs:xfsprogs spin:spin gcc:gcc
-    haproxy:haproxy sidekiq:ruby-sidekiq node:nodejs npm:npm)
+  local tool tools=(redis-cli:redis-tools redis-benchmark:redis-tools redis-check-aof:redis-tools)
+  [ "$1" = quick ] || tools+=(ip:iproute2 strace:strace mkfs.xfs:xfsprogs spin:spin gcc:gcc
+    sidekiq:ruby-sidekiq node:nodejs npm:npm)
   [ "$1" = quick ] || type -P google-chrome >/dev/null || tools+=(chromium:chromium)
   [ "$1" != release ] || tools+=(iptables:iptables podman:podman runc:runc podman-compose:podman-compose
     debootstrap:debootstrap systemd-analyze:systemd /usr/lib/podman/netavark:netavark
@@ -28,10 +32,18 @@ missing_packages() {
   /usr/bin/python3 -c 'import redis' 2>/dev/null || printf 'python3-redis\n'
   [ "$1" != quick ] || return 0
   /usr/bin/python3 -c 'import celery' 2>/dev/null || printf 'python3-celery\n'
-  php -r 'new Redis;' >/dev/null 2>&1 || printf 'php-cli\nphp-redis\n'
-  for tool in redis queue cache events config bus; do
-    [ -f "/usr/share/php/Illuminate/${tool^}/autoload.php" ] || printf 'php-illuminate-%s\n' "$tool"
+  ! has_php_service || has_laravel || printf '%s\n' "${php_packages[@]}"
+}
+
+# PHP's timer and cron job belong to php-common, so further PHP packages add none.
+has_php_service() { [ -x /usr/sbin/phpquery ]; }
+
+has_laravel() {
+  local part
+  for part in Redis Queue Cache Events Config Bus; do
+    [ -f "/usr/share/php/Illuminate/$part/autoload.php" ] || return
   done
+  php -r 'new Redis;' >/dev/null 2>&1
 }
 
 # TIER
@@ -48,21 +60,56 @@ install_from_debian() {
 install_from_conda_forge() {
   local prefix=$tool_cache/vedette-$1
   [ ! -x "$prefix/bin/$3" ] && ! type -P "$3" >/dev/null || return 0
-  if [ "${VEDETTE_INSTALL:-}" = never ]; then
-    say "not installed: $1. $without_tool"
-  elif ! type -P micromamba >/dev/null; then
-    say "micromamba is not on the PATH, so $1 cannot be installed. $without_tool"
-  elif ! micromamba create -q -y -p "$prefix" -c conda-forge "$2" >&2; then
-    say "could not install $1. $without_tool"
-  fi
+  install_with_conda "$prefix" "$2" || say "not installed: $1, which needs micromamba, mamba or conda. $without_tool"
 }
 
-# PACKAGE PROGRAM: takes one program from a Debian package whose installation would start a server.
+# NAME PROGRAMS PACKAGE...: puts the programs on the PATH without installing their packages, unless the first one exists.
 unpack_from_debian() {
-  local prefix=$tool_cache/vedette-$1
-  [ ! -x "$prefix/bin/$2" ] && ! type -P "$2" >/dev/null || return 0
-  may_install && update_package_lists && mkdir -p "$prefix/bin" &&
-    (cd "$prefix" && apt-get download -qq "$1" 2>/dev/null &&
-      dpkg-deb --fsys-tarfile ./*.deb | tar -x -C bin --strip-components=3 "./usr/bin/$2" && rm ./*.deb) ||
-    say "not installed: $2 (package $1). $without_tool"
+  local prefix=$tool_cache/vedette-$1 first=${2%% *}
+  ! PATH=$PATH:/usr/sbin type -P "$first" >/dev/null || return 0
+  if ! can_start "$prefix/bin/$first" && [ "${VEDETTE_INSTALL:-}" != never ] && type -P apt-get >/dev/null; then
+    say "unpacking $1 into $prefix (set VEDETTE_INSTALL=never to prevent this)"
+    ! may_install || update_package_lists
+    unpack_packages "$prefix" "${@:2}"
+  fi
+  if can_start "$prefix/bin/$first"; then PATH=$PATH:$prefix/bin; else say "not installed: $first (package $3). $without_tool"; fi
+}
+
+# A cached program fails if the system has lost a library since it was unpacked.
+can_start() { { "$1" --version || "$1" -v; } >/dev/null 2>&1; }
+
+# PREFIX PROGRAMS PACKAGE...: unpacks the packages and their missing dependencies into PREFIX/root.
+unpack_packages() (
+  local prefix=$1 programs=$2 staging dependencies file program
+  shift 2
+  mkdir -p "$tool_cache" && staging=$(mktemp -d "$prefix.XXXXXX") && cd "$staging" || exit
+  trap 'rm -rf "$staging"' EXIT
+  mapfile -t dependencies < <(apt-get install --simulate --no-install-recommends "$@" | awk '$1 == "Inst" { print $2 }')
+  # As root, a successful download prints a warning about the owner of this directory.
+  apt-get download -qq "$@" "${dependencies[@]}" >apt.log 2>&1 || { cat apt.log >&2; exit 1; }
+  mkdir -p new/bin
+  for file in ./*.deb; do dpkg-deb -x "$file" new/root || exit; done
+  for program in $programs; do
+    (cd new && print_wrapper "$program" >"bin/$program" && chmod +x "bin/$program") || exit
+  done
+  rm -rf "$prefix" && mv new "$prefix"
+)
+
+# PROGRAM: prints a script that runs the program in ./root with the libraries that were unpacked beside it.
+# shellcheck disable=SC2016
+print_wrapper() {
+  local file libraries=
+  shopt -s nullglob
+  for file in root/{usr/,}lib/{*-linux-*,}; do libraries+=:\$prefix/$file; done
+  printf '#!/bin/sh\nprefix=${0%%/bin/*}\nexport LD_LIBRARY_PATH="%s"\nexec' "${libraries#:}"
+  if [ "$1" = php ]; then
+    # The packages' scripts would have linked the program and configured its extensions.
+    printf ' "$prefix/%s" -n -d "include_path=$prefix/root/usr/share/php"' root/usr/bin/php[0-9]*
+    for file in root/usr/lib/php/*/*.so; do
+      [[ $file = */opcache.so ]] || printf ' -d "extension=$prefix/%s"' "$file"
+    done
+  else
+    printf ' "$prefix/%s"' root/usr/*bin/"$1"
+  fi
+  printf ' "$@"\n'
 }

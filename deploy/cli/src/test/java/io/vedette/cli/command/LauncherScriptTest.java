@@ -1,0 +1,88 @@
+package io.vedette.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.testkit.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the launcher's scripts with a PATH that has no Maven, and with a stub of conda. */
+class LauncherScriptTest {
+  /** No machine has a JDK of this release. */
+  private static final String SETUP =
+      """
+      set -u
+      cd "$1" && mkdir -p bin && ln -sf $(type -P head mkdir rm chmod dirname readlink id) bin/
+      HOME=$PWD XDG_CACHE_HOME=$PWD/cache PATH=$PWD/bin java_release=999
+      unset VEDETTE_INSTALL MAMBA_EXE CONDA_EXE
+      . "$0/package/launch.sh"
+      . "$0/toolchain.sh"
+      """;
+
+  private static final String CONDA =
+      """
+      #!/bin/bash
+      echo "conda $*"
+      mkdir -p "$5"/{bin,lib/jvm/bin} && cd "$5" || exit
+      for program in bin/mvn lib/jvm/bin/java{,c}; do : >$program; chmod +x $program; done
+      echo 'JAVA_VERSION="999.0.1"' >lib/jvm/release
+      exit ${CONDA_STATUS:-0}
+      """;
+
+  @TempDir private Path home;
+
+  private String run(String script) {
+    return ExternalProgram.run(
+            List.of(
+                "bash",
+                "-c",
+                SETUP + script,
+                Checkout.resolve("deploy").toString(),
+                home.toString()),
+            Duration.ofMinutes(1))
+        .text();
+  }
+
+  private void install(String program, String script) throws IOException {
+    Path file = Files.createDirectories(home.resolve("bin")).resolve(program);
+    assertThat(Files.writeString(file, script).toFile().setExecutable(true)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"micromamba", "mamba", "conda"})
+  void installsTheJdkAndMavenOnceAndIgnoresAnIncompleteInstallation(String conda)
+      throws IOException {
+    install(conda, CONDA);
+    String need = "need_java; need_maven; echo $java_home; type -P mvn";
+    assertThat(run("VEDETTE_INSTALL=never; " + need)).contains("not found").doesNotContain("conda");
+    assertThat(run("export CONDA_STATUS=1; " + need)).contains("not found");
+    assertThat(run(need)).contains("-c conda-forge openjdk=999 maven");
+    assertThat(run(need))
+        .contains("vedette-jdk-999/lib/jvm", "vedette-jdk-999/bin/mvn")
+        .doesNotContain("conda");
+  }
+
+  @Test
+  void printsTheCommandsOfThisSystem() throws IOException {
+    install("dnf", "");
+    install("wget", "");
+    assertThat(run("need_java"))
+        .contains("wget -O-", "-C ~/.jdks", "dnf install maven")
+        .doesNotContain("apt");
+  }
+
+  @Test
+  void saysWhatIsSupportedOnMacOsBeforeItBuilds() {
+    assertThat(run("OSTYPE=darwin24 \"$BASH\" \"$0/vedette\" up"))
+        .contains("'up' cannot run", "On macOS")
+        .doesNotContain("building");
+  }
+}
