@@ -35,7 +35,8 @@ final class UsageCommand implements Callable<Integer> {
   private static int printFooterLine(CommandLine command, String name) {
     for (String line : command.getCommandSpec().usageMessage().footer()) {
       if (line.startsWith("  " + name + " ")) {
-        command.getOut().println(command.getCommandSpec().qualifiedName() + " " + line.strip());
+        String usage = line.strip().replaceFirst("  +", "\n");
+        command.getOut().println(command.getCommandSpec().qualifiedName() + " " + usage);
         return 0;
       }
     }
