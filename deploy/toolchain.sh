@@ -28,10 +28,11 @@ jdk_major() {
 
 find_java() {
   local home on_path major installed=
+  # conda-forge's JDK comes last, because its jlink cannot build a package's runtime.
   [ ! -f "$toolchain/.complete" ] || installed=$toolchain/lib/jvm
   on_path=$(type -P java) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/java}
-  for home in "${JAVA_HOME:-}" "${on_path:-}" "$installed" /usr/lib/jvm/* /usr/java/* /opt/jdk* /opt/java/* \
-    "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/*{,/Contents/Home} /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+  for home in "${JAVA_HOME:-}" "${on_path:-}" /usr/lib/jvm/* /usr/java/* /opt/jdk* /opt/java/* \
+    "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/*{,/Contents/Home} /Library/Java/JavaVirtualMachines/*/Contents/Home "$installed"; do
     # A runtime without a compiler cannot build.
     [ -x "$home/bin/javac" ] || [ "${VEDETTE_BUILD:-}" = never ] || continue
     [ -n "$home" ] && major=$(jdk_major "$home") && [ "$major" -ge "$java_release" ] && { java_home=$home; return 0; }

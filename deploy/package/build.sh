@@ -102,7 +102,8 @@ strip_symbols() {
 link_runtime() {
   [ -x "$java_home/bin/jlink" ] || die "$java_home has no jlink: install a full JDK $java_release"
   "$java_home/bin/jlink" --add-modules "$runtime_modules" --no-header-files --no-man-pages --output "$1" >&2 ||
-    die "could not build the Java runtime"
+    die "could not build the Java runtime from $java_home. Some JDKs, such as conda-forge's, lack the files for jlink. To install Temurin, run:
+    $(print_jdk_download)"
 }
 
 # Netty takes native code from there, and else writes it to /tmp at each start, where it may not be able to.
