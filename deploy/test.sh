@@ -41,11 +41,14 @@ run_tests() {
   build_tests $tier
   # The processes that tests start exit before the C2 compiler pays off.
   export VEDETTE_JVM_OPTS="-XX:TieredStopAtLevel=1 ${VEDETTE_JVM_OPTS:-}"
-  if [ $tier != quick ]; then
-    build_test_packages $tier
-    properties+=("-Dtest.packages=$test_packages")
+  local suite=("${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" "$tier" "${patterns[@]}")
+  if [ $tier = quick ]; then
+    run_testkit "${suite[@]}" || status=$?
+  else
+    # Packaging often leaves a core idle, so the simulations start meanwhile.
+    { build_test_packages $tier >&2 && echo built; } |
+      run_testkit "-Dtest.packages=$test_packages" -Dtest.packages.pending=true "${suite[@]}" || status=$?
   fi
-  run_testkit "${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" $tier "${patterns[@]}" || status=$?
   [ $status -le 1 ] || return $status
   say "finished in $((SECONDS / 60)) min $((SECONDS % 60)) s; each class's output is in ${test_logs#"$home"/}"
   return $status

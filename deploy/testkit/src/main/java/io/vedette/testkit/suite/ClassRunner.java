@@ -10,6 +10,7 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -22,14 +23,25 @@ final class ClassRunner {
    */
   record Request(String className, String tagExpression, Pattern methods) implements Serializable {}
 
+  /** A request, and whether the shared fixtures stop after it. */
+  record Step(Request request, boolean endsSession) implements Serializable {}
+
   /** The results of one class; empty if the request selects none of its tests. */
   record Reply(List<TestResult> results) implements Serializable {}
 
-  private ClassRunner() {}
+  private LauncherSession session = LauncherFactory.openSession();
 
   static void main() throws IOException {
-    Launcher launcher = LauncherFactory.create();
-    WorkerProtocol.serve(Request.class, request -> run(launcher, request));
+    WorkerProtocol.serve(Step.class, new ClassRunner()::run);
+  }
+
+  Reply run(Step step) {
+    Reply reply = run(session.getLauncher(), step.request());
+    if (step.endsSession()) {
+      session.close();
+      session = LauncherFactory.openSession();
+    }
+    return reply;
   }
 
   static Reply run(Launcher launcher, Request request) {

@@ -4,15 +4,11 @@ import io.vedette.testkit.worker.TestClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Orders classes by the durations in {@code test-durations.txt}. If the longest classes start
- * first, all workers finish at about the same time.
- */
+/** Estimates the durations of test classes from {@code test-durations.txt}. */
 record ExpectedDurations(Map<String, Long> secondsByClass) {
   static final String FILE = "test-durations.txt";
 
@@ -33,8 +29,8 @@ record ExpectedDurations(Map<String, Long> secondsByClass) {
     }
   }
 
-  List<TestClass> longestFirst(List<TestClass> classes) {
-    return classes.stream().sorted(Comparator.comparingLong(this::secondsOf).reversed()).toList();
+  long totalSeconds(List<TestClass> classes) {
+    return classes.stream().mapToLong(this::secondsOf).sum();
   }
 
   private long secondsOf(TestClass test) {

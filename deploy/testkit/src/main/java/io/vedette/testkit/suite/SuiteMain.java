@@ -6,23 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the test classes on the class path once, from one queue, longest first. The arguments are
- * the directory for the logs, the {@link Tier} and any {@link TestPattern}s. Exits with 1 if a test
- * fails, and with 2 if a pattern matches no test.
+ * Runs the test classes on the class path once, from one {@link TestQueue}. The arguments are the
+ * directory for the logs, the {@link Tier} and any {@link TestPattern}s. Exits with 1 if a test
+ * fails, and with 2 if a pattern matches no test or the packages are missing.
  */
 final class SuiteMain {
   private final Selection selection;
@@ -46,8 +43,7 @@ final class SuiteMain {
             Stream.of(arguments).skip(2).map(TestPattern::new).toList());
     try {
       List<TestClass> classes = selection.filter(TestClass.findAll());
-      System.exit(
-          new SuiteMain(selection, logs, ExpectedDurations.read().longestFirst(classes)).run());
+      System.exit(new SuiteMain(selection, logs, classes).run());
     } catch (IllegalArgumentException e) {
       System.err.println("vedette: " + e.getMessage());
       System.exit(2);
@@ -58,14 +54,11 @@ final class SuiteMain {
     deleteOldLogs();
     Map<Boolean, List<TestClass>> byIsolation =
         classes.stream().collect(Collectors.partitioningBy(TestClass::isIsolated));
-    int cores = Math.min(Runtime.getRuntime().availableProcessors(), SuiteWorker.MAX_WORKERS - 1);
-    List<Predicate<TestClass>> workers = new ArrayList<>(Collections.nCopies(cores, _ -> true));
-    if (selection.tier() != Tier.QUICK) {
-      // System tests often wait. Simulations use that time, and do not depend on their speed.
-      workers.add(TestClass::isSimulation);
+    ExpectedDurations durations = ExpectedDurations.read();
+    runInParallel(new TestQueue(byIsolation.get(false), durations));
+    try (SuiteWorker worker = new SuiteWorker(0, selection)) {
+      drain(new TestQueue(byIsolation.get(true), durations), _ -> true, worker);
     }
-    runAll(byIsolation.get(false), workers);
-    runAll(byIsolation.get(true), List.of(_ -> true));
     Files.write(logs.resolve(ExpectedDurations.FILE), report.durations());
     print(report.summary());
     for (TestPattern pattern :
@@ -85,40 +78,58 @@ final class SuiteMain {
     }
   }
 
-  /** Starts one worker for each filter, which selects the classes that the worker may run. */
-  private void runAll(List<TestClass> tests, List<Predicate<TestClass>> filters)
-      throws InterruptedException, ExecutionException {
-    List<TestClass> queue = new ArrayList<>(tests);
-    List<Callable<Void>> workers = new ArrayList<>();
-    for (Predicate<TestClass> filter : filters) {
-      SuiteWorker worker = new SuiteWorker(workers.size(), selection);
-      workers.add(() -> drain(queue, filter, worker));
+  private void runInParallel(TestQueue queue) throws InterruptedException, ExecutionException {
+    int cores = Math.min(Runtime.getRuntime().availableProcessors(), SuiteWorker.MAX_WORKERS - 1);
+    List<Future<Void>> workers = new ArrayList<>();
+    if (selection.tier() != Tier.QUICK) {
+      // Simulations use the CPU time that the packaging and waiting system tests leave.
+      // Their results do not depend on their speed, and they need no ports.
+      workers.add(startWorker(cores, queue, List.of(TestClass::isSimulation)));
     }
-    try (ExecutorService threads = Executors.newFixedThreadPool(workers.size())) {
-      for (Future<Void> finished : threads.invokeAll(workers)) {
-        finished.get();
-      }
+    awaitPackages();
+    for (int index = 0; index < cores; index++) {
+      // System tests go first, while other work is left to fill their waits.
+      workers.add(startWorker(index, queue, List.of(TestClass::isSystemTest, _ -> true)));
+    }
+    for (Future<Void> worker : workers) {
+      worker.get();
     }
   }
 
-  private Void drain(List<TestClass> queue, Predicate<TestClass> filter, SuiteWorker worker)
+  /** Waits until {@code test.sh} reports on the standard input that it has built the packages. */
+  private static void awaitPackages() {
+    if (Boolean.getBoolean("test.packages.pending") && !"built".equals(IO.readln())) {
+      throw new IllegalArgumentException("the system tests cannot run without the packages");
+    }
+  }
+
+  /** Starts a worker that runs the classes of each filter in turn. */
+  private Future<Void> startWorker(int index, TestQueue queue, List<Predicate<TestClass>> filters) {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              try (SuiteWorker worker = new SuiteWorker(index, selection)) {
+                for (Predicate<TestClass> filter : filters) {
+                  drain(queue, filter, worker);
+                }
+              }
+              return null;
+            });
+    Thread.ofPlatform().name("worker-" + index).start(task);
+    return task;
+  }
+
+  private void drain(TestQueue queue, Predicate<TestClass> filter, SuiteWorker worker)
       throws IOException {
-    try (worker) {
-      for (TestClass test; (test = take(queue, filter)) != null; ) {
+    for (List<TestClass> batch; !(batch = queue.take(filter)).isEmpty(); ) {
+      for (TestClass test : batch) {
         long startNanos = System.nanoTime();
-        List<TestResult> results = worker.run(test, logs.resolve(test.name() + ".log"));
+        List<TestResult> results =
+            worker.run(test, test.equals(batch.getLast()), logs.resolve(test.name() + ".log"));
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         print(report.add(test.simpleName(), elapsed, results));
       }
     }
-    return null;
-  }
-
-  /** Removes and returns the first class that the filter accepts; null if there is none. */
-  private synchronized TestClass take(List<TestClass> queue, Predicate<TestClass> filter) {
-    TestClass next = queue.stream().filter(filter).findFirst().orElse(null);
-    queue.remove(next);
-    return next;
   }
 
   private synchronized void print(List<String> lines) {

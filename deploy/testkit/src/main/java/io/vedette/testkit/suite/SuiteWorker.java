@@ -44,6 +44,8 @@ final class SuiteWorker implements AutoCloseable {
   private List<String> systemTestOptions() {
     List<String> options = new ArrayList<>();
     options.add(selection.seedOption());
+    // The launcher has just built the jars, and the sources may be edited during the run.
+    options.add("-Dtest.jars.current=true");
     // A test that hangs in a socket cannot be interrupted, so it fails from another thread.
     options.add("-Djunit.jupiter.execution.timeout.default=10m");
     options.add("-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD");
@@ -51,13 +53,19 @@ final class SuiteWorker implements AutoCloseable {
     return options;
   }
 
-  /** Runs the selected tests of a class, and writes their output to the log file. */
-  List<TestResult> run(TestClass test, Path log) throws IOException {
+  /**
+   * Runs the selected tests of a class, and writes their output to the log file.
+   *
+   * @param endsBatch whether no later class needs the processes that this class leaves running
+   */
+  List<TestResult> run(TestClass test, boolean endsBatch, Path log) throws IOException {
     WorkerJvm jvm = test.isSystemTest() ? systemTests : unitTests;
     List<TestResult> results = new ArrayList<>();
     try (Writer output = Files.newBufferedWriter(log)) {
       Duration timeout = selection.classTimeout();
-      switch (jvm.call(selection.requestFor(test), ClassRunner.Reply.class, timeout, output)) {
+      ClassRunner.Step step =
+          new ClassRunner.Step(selection.requestFor(test), endsBatch && test.isSystemTest());
+      switch (jvm.call(step, ClassRunner.Reply.class, timeout, output)) {
         case WorkerJvm.Replied(ClassRunner.Reply reply) -> results.addAll(reply.results());
         case WorkerJvm.TimedOut() ->
             results.add(
@@ -69,11 +77,13 @@ final class SuiteWorker implements AutoCloseable {
                     "the JVM exited with status " + status + " during the last test in " + log));
       }
     }
-    killLeftovers(jvm).forEach(cause -> results.add(failure(test, cause)));
+    if (endsBatch) {
+      killLeftovers(jvm).forEach(cause -> results.add(failure(test, cause)));
+    }
     return results;
   }
 
-  /** Kills and describes the processes that a class has left, which would slow down later ones. */
+  /** Kills and describes the processes that a batch has left, which would slow down later ones. */
   private static List<String> killLeftovers(WorkerJvm jvm) {
     List<ProcessHandle> started = jvm.startedProcesses();
     // A test may have stopped a process without waiting for it.
@@ -87,7 +97,9 @@ final class SuiteWorker implements AutoCloseable {
       String line = WorkerJvm.readProcFile(process, "cmdline").replace('\0', ' ');
       if (process.isAlive() && !line.isEmpty()) {
         String end = line.substring(Math.max(0, line.length() - COMMAND_LINE_END_LENGTH));
-        descriptions.add("the class left a process running; its command line ends with: " + end);
+        descriptions.add(
+            "the class, or one that shares its cluster, left a process running; its command line ends with: "
+                + end);
         process.destroyForcibly();
       }
     }

@@ -1,12 +1,16 @@
 package io.vedette.testkit.worker;
 
+import io.vedette.testkit.SharedFixture;
 import java.io.File;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
@@ -48,15 +52,36 @@ public record TestClass(String name, Path file) {
 
   /** Returns whether the class tests real processes. */
   public boolean isSystemTest() {
-    return name.endsWith("IT") && !isSimulation();
+    return isSystemTest(name);
+  }
+
+  public static boolean isSystemTest(String className) {
+    return className.endsWith("IT") && !className.endsWith("SimIT");
   }
 
   /** Returns whether the class is a system test that needs the machine to itself. */
   public boolean isIsolated() {
+    return isSystemTest() && load().isAnnotationPresent(Isolated.class);
+  }
+
+  /** Returns the annotation that names the {@link SharedFixture} of a system test. */
+  public Optional<Annotation> sharedFixture() {
+    return isSystemTest()
+        ? Stream.of(load().getAnnotations())
+            .filter(it -> it.annotationType().isAnnotationPresent(SharedFixture.class))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the position among the classes that share a fixture. */
+  public int order() {
+    Order order = load().getAnnotation(Order.class);
+    return order == null ? Order.DEFAULT : order.value();
+  }
+
+  private Class<?> load() {
     try {
-      return isSystemTest()
-          && Class.forName(name, false, getClass().getClassLoader())
-              .isAnnotationPresent(Isolated.class);
+      return Class.forName(name, false, getClass().getClassLoader());
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(e);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
 import io.vedette.client.RespClient;
+import io.vedette.tests.process.BorrowsCluster;
+import io.vedette.tests.process.ClusterKind;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDeployment;
 import io.vedette.tests.process.TestServer;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs unmodified script-based applications against a server and through the proxy. */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class ScriptedApplicationsIT {
   private static ScriptedRuns atServer;
   private static ScriptedRuns atProxy;
@@ -30,12 +33,12 @@ class ScriptedApplicationsIT {
 
   @ParameterizedTest
   @EnumSource(ScriptedApplication.class)
-  void applicationsWorkThroughTheProxy(ScriptedApplication application) throws Throwable {
+  void applicationsWorkThroughTheProxy(ScriptedApplication application, TestDeployment cluster)
+      throws Throwable {
     if (atProxy == null) {
-      try (TestDeployment cluster = TestDeployment.startSmall("scripted-proxy", 3)) {
-        addBacklog(cluster.proxy());
-        atProxy = new ScriptedRuns(cluster.proxy());
-      }
+
+      addBacklog(cluster.proxy());
+      atProxy = new ScriptedRuns(cluster.proxy());
     }
     assertThat(atProxy.of(application)).isEqualTo(application.prints());
   }

@@ -6,6 +6,8 @@ import io.vedette.client.Address;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.testkit.Seeds;
+import io.vedette.tests.process.BorrowsCluster;
+import io.vedette.tests.process.ClusterKind;
 import io.vedette.tests.process.RealRedis;
 import io.vedette.tests.process.TestDeployment;
 import java.io.IOException;
@@ -28,12 +30,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * commands per mix.
  */
 @Timeout(value = 4, unit = TimeUnit.HOURS)
+@BorrowsCluster(ClusterKind.CONTAINER)
 class ProxyDifferentialIT {
   private static final int COMMANDS = Integer.getInteger("differential.proxied", 500);
   private static final int SHARDS = 3;
 
   @AutoClose private static RealRedis redis;
-  @AutoClose private static TestDeployment cluster;
+  private static TestDeployment cluster;
   private static String prefix;
 
   static List<CommandMix> mixes() {
@@ -41,14 +44,9 @@ class ProxyDifferentialIT {
   }
 
   @BeforeAll
-  static void start() {
+  static void start(TestDeployment borrowed) {
     redis = RealRedis.start("proxy-differential-redis", "--enable-debug-command", "yes");
-    cluster =
-        TestDeployment.startSmall(
-            "proxy-differential",
-            SHARDS,
-            "enable-debug-command=yes",
-            "down-after-milliseconds=20000");
+    cluster = borrowed;
     prefix =
         IntStream.iterate(0, i -> i + 1)
             .mapToObj(i -> "{p" + i + "}")

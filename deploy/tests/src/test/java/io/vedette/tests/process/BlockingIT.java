@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking commands on a server with a Redis replica, and through the proxy. */
+@BorrowsCluster(ClusterKind.ONE_SHARD)
 class BlockingIT {
   @Test
   void blockingPopsReplicateToRedis() throws IOException {
@@ -40,9 +41,8 @@ class BlockingIT {
   }
 
   @Test
-  void blockingPopsThroughTheProxyWorkAcrossAFailover() throws IOException {
-    try (TestDeployment cluster = TestDeployment.startSmall("blocking-proxy", 1);
-        RespClient worker = cluster.connect();
+  void blockingPopsThroughTheProxyWorkAcrossAFailover(TestDeployment cluster) throws IOException {
+    try (RespClient worker = cluster.connect();
         RespClient producer = cluster.connect()) {
       worker.setReadTimeoutMs(TIMEOUT_MS);
       worker.send("BLPOP", "jobs", "0");

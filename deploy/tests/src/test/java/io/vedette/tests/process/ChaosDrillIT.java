@@ -11,9 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code vedette drill chaos} briefly, and checks that it passes and restores the cluster. */
+@BorrowsCluster(ClusterKind.THREE_ZONES)
+@Order(BorrowsCluster.LAST)
 class ChaosDrillIT {
   /**
    * A seed that puts the slow restart of a node last, so that a slow machine still runs the other
@@ -24,8 +27,9 @@ class ChaosDrillIT {
   private static final Duration DRILL_TIMEOUT = Duration.ofMinutes(5);
 
   @Test
-  void crossShardTransactionsSurviveAMixOfFaults() throws IOException {
-    try (TestDeployment cluster = TestDeployment.start("chaos-drill", 3)) {
+  void crossShardTransactionsSurviveAMixOfFaults(TestDeployment cluster) throws IOException {
+    // A reshard turns on automatic rebalancing, which a reset cannot undo.
+    try (cluster) {
       Path dir = cluster.cluster().dir();
       Path page = dir.resolve("chaos.html");
       List<String> command =

@@ -87,8 +87,7 @@ final class ChartPods {
 
   long memoryLimitBytes(String role) {
     String limit = at(container(role), "resources", "limits", "memory").getAsString();
-    int unit = List.of("Ki", "Mi", "Gi").indexOf(limit.replaceAll("\\d", "")) + 1;
-    return Long.parseLong(limit.replaceAll("\\D", "")) << 10 * unit;
+    return ContainerLimits.parseQuantity(limit);
   }
 
   private String arguments(String role) {

@@ -12,18 +12,18 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests clients that disconnect before they receive their replies, as netcat scripts do. */
+@BorrowsCluster(ClusterKind.ONE_SHARD)
 class ClientDisconnectIT {
   private static final int CLIENTS = 200;
   private static final int PIPELINED = 2000;
   private static final int COMMANDS = 50_000;
 
-  @AutoClose private static TestDeployment cluster;
+  private static TestDeployment cluster;
 
   enum Port {
     PROXY(() -> cluster.proxy()),
@@ -37,8 +37,8 @@ class ClientDisconnectIT {
   }
 
   @BeforeAll
-  static void start() {
-    cluster = TestDeployment.startSmall("leaving-clients", 1);
+  static void start(TestDeployment borrowed) {
+    cluster = borrowed;
   }
 
   private static Socket connect(Port port) throws IOException {

@@ -30,7 +30,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,21 +40,16 @@ import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisProtocol;
 
 /** Tests unmodified client libraries through the proxy, and with sentinels during a failover. */
+@BorrowsCluster(ClusterKind.ONE_SHARD)
 class ClientLibrariesIT {
   private static final String MASTER = "shard-0";
 
   private static TestDeployment cluster;
 
   @BeforeAll
-  static void start() {
-    cluster = TestDeployment.start("client-libraries", 1, "confirm-writes=in-sync");
-  }
-
-  @AfterAll
-  static void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
+  static void start(TestDeployment borrowed) throws IOException {
+    cluster = borrowed;
+    cluster.configure("confirm-writes", "in-sync");
   }
 
   /** Sentinels omit replicas that are still recovering from the previous test. */

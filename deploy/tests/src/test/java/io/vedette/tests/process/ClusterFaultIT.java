@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests node failures and restarts in a single-shard cluster, the most severe last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@BorrowsCluster(ClusterKind.ONE_SHARD)
 class ClusterFaultIT {
   private static final int PLANNED = Integer.getInteger("vedette.handovers", 3);
 
@@ -49,15 +49,8 @@ class ClusterFaultIT {
   private static TestDeployment cluster;
 
   @BeforeAll
-  static void start() {
-    cluster = TestDeployment.start("cluster-fault", 1);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
+  static void start(TestDeployment borrowed) {
+    cluster = borrowed;
   }
 
   @Test

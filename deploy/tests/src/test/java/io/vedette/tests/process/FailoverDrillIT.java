@@ -20,28 +20,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no confirmed write is lost when a master crashes or hangs under load. */
+@BorrowsCluster(ClusterKind.THREE_ZONES)
 class FailoverDrillIT {
   private static final int WRITES_PER_SECOND = 500;
-  private static final int SECONDS = 9;
+
+  /** The shortest drill. It restores a killed or paused master only after the failover. */
+  private static final int SECONDS = 6;
+
+  /** For faults that end by themselves, after a third of this time. */
+  private static final int TIMED_FAULT_SECONDS = 9;
 
   private static TestDeployment cluster;
 
   @BeforeAll
-  static void start() {
-    cluster = TestDeployment.startInZones("failover-drill", 3, "enable-drills=yes");
-  }
-
-  @AfterAll
-  static void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
+  static void start(TestDeployment borrowed) {
+    cluster = borrowed;
   }
 
   @Test
@@ -67,7 +65,7 @@ class FailoverDrillIT {
   @Test
   void aLostZoneIsReplacedWithoutLoss() {
     DrillOptions options =
-        new DrillOptions(MasterFault.LOSE_ZONE, 0, WRITES_PER_SECOND, 6, "majority");
+        new DrillOptions(MasterFault.LOSE_ZONE, 0, WRITES_PER_SECOND, SECONDS, "majority");
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));
   }
 
@@ -94,7 +92,8 @@ class FailoverDrillIT {
   @Test
   void aSuspendedMasterLosesNoAcknowledgedWrite() {
     DrillOptions options =
-        new DrillOptions(MasterFault.SUSPEND_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
+        new DrillOptions(
+            MasterFault.SUSPEND_MASTER, 0, WRITES_PER_SECOND, TIMED_FAULT_SECONDS, "majority");
     assertGreen(new Drill(cluster.cluster(), options, System.out::println));
   }
 
@@ -123,7 +122,7 @@ class FailoverDrillIT {
         new Drill(
             anywhere,
             FaultInjector.on(Optional.empty()),
-            options(MasterFault.CUT_MASTER),
+            new DrillOptions(MasterFault.CUT_MASTER, 0, WRITES_PER_SECOND, TIMED_FAULT_SECONDS),
             System.out::println));
   }
 

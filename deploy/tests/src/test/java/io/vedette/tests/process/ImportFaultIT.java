@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Imports from Redis over failing connections, and with values that RESTORE cannot deliver. */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class ImportFaultIT {
   private static final int KEYS = 8;
 
@@ -144,9 +145,8 @@ class ImportFaultIT {
   }
 
   @Test
-  void replicationToAProxySurvivesDroppedConnections() throws Exception {
-    try (TestDeployment cluster = TestDeployment.startSmall("import-cut-proxy", 2);
-        RespClient target = cluster.connect()) {
+  void replicationToAProxySurvivesDroppedConnections(TestDeployment cluster) throws Exception {
+    try (RespClient target = cluster.connect()) {
       replicateWithCuts("import-cut-proxy-source", cluster.proxy(), target);
     }
   }

@@ -98,9 +98,7 @@ record Installation(List<String> launcher, Path userHome) {
   /** Only the port range is inherited, so that other tests keep their ports. */
   private static List<String> environment(String path, String home) {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                "env", "-i", "-C", home, "PATH=" + path, "HOME=" + home, "VEDETTE_WARM_UP=never"));
+        new ArrayList<>(List.of("env", "-i", "-C", home, "PATH=" + path, "HOME=" + home));
     String ports = System.getenv("VEDETTE_PORTS");
     if (ports != null) {
       command.add("VEDETTE_PORTS=" + ports);

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a demoted master saves its unreplicated writes, and that they can be replayed. */
+@BorrowsCluster(ClusterKind.ONE_SHARD)
 class LostWritesIT {
   private static final Reply OK = new Reply.Text("OK");
 
@@ -109,53 +110,51 @@ class LostWritesIT {
 
   /** Suspended replicas receive only what fits into the socket buffers; the rest is lost. */
   @Test
-  void aReplacedMasterSavesExactlyItsLostWrites() throws IOException {
-    try (TestDeployment cluster =
-        TestDeployment.start("lost-cluster", 1, "repl-backlog-size=64mb")) {
-      Running old = cluster.nodeOfMaster(0);
-      Address master = cluster.masterOf(0);
-      List<Running> others =
-          cluster.state().members(ProcessRole.NODE).stream()
-              .filter(node -> !node.equals(old))
-              .toList();
-      Set<String> written = new TreeSet<>();
-      others.forEach(cluster::pause);
-      try (RespClient client = Servers.connect(master)) {
-        for (int i = 0; i < FILLERS + SMALL; i++) {
-          String key = "key-" + i;
-          assertThat(client.call("SET", key, i < FILLERS ? FILLER : key)).isEqualTo(OK);
-          written.add(key);
-        }
+  void aReplacedMasterSavesExactlyItsLostWrites(TestDeployment cluster) throws IOException {
+    cluster.configure("repl-backlog-size", Integer.toString(64 << 20));
+    Running old = cluster.nodeOfMaster(0);
+    Address master = cluster.masterOf(0);
+    List<Running> others =
+        cluster.state().members(ProcessRole.NODE).stream()
+            .filter(node -> !node.equals(old))
+            .toList();
+    Set<String> written = new TreeSet<>();
+    others.forEach(cluster::pause);
+    try (RespClient client = Servers.connect(master)) {
+      for (int i = 0; i < FILLERS + SMALL; i++) {
+        String key = "key-" + i;
+        assertThat(client.call("SET", key, i < FILLERS ? FILLER : key)).isEqualTo(OK);
+        written.add(key);
       }
-      cluster.pause(old);
-      others.forEach(cluster::resume);
-      await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
-      cluster.resume(old);
-      Path directory = cluster.cluster().dir();
-      await()
-          .atMost(WAIT_TIMEOUT)
-          .until(() -> LostWritesFile.below(directory).stream().anyMatch(file -> isOf(file, old)));
-      cluster.awaitReady();
-      Set<String> gone = new TreeSet<>();
-      try (RespClient client = cluster.connect()) {
-        for (String key : written) {
-          if (client.call("EXISTS", key).equals(new Reply.Number(0))) {
-            gone.add(key);
-          }
-        }
-      }
-      assertThat(gone).hasSizeGreaterThanOrEqualTo(SMALL);
-      Set<String> kept = new TreeSet<>();
-      LostWritesFile.below(directory).stream()
-          .filter(file -> isOf(file, old))
-          .forEach(file -> file.each(write -> kept.addAll(write.keys())));
-      assertThat(kept).isEqualTo(gone);
-      ExternalProgram.Output replay = lostWrites(directory, cluster.proxy(), "replay", "--all");
-      assertThat(replay.status()).as(replay.text()).isZero();
-      assertThat(call(cluster.proxy(), "GET", "key-" + FILLERS))
-          .isEqualTo(new Reply.Text("key-" + FILLERS));
-      assertThat(call(cluster.proxy(), "DBSIZE")).isEqualTo(new Reply.Number(written.size()));
     }
+    cluster.pause(old);
+    others.forEach(cluster::resume);
+    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
+    cluster.resume(old);
+    Path directory = cluster.cluster().dir();
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(() -> LostWritesFile.below(directory).stream().anyMatch(file -> isOf(file, old)));
+    cluster.awaitReady();
+    Set<String> gone = new TreeSet<>();
+    try (RespClient client = cluster.connect()) {
+      for (String key : written) {
+        if (client.call("EXISTS", key).equals(new Reply.Number(0))) {
+          gone.add(key);
+        }
+      }
+    }
+    assertThat(gone).hasSizeGreaterThanOrEqualTo(SMALL);
+    Set<String> kept = new TreeSet<>();
+    LostWritesFile.below(directory).stream()
+        .filter(file -> isOf(file, old))
+        .forEach(file -> file.each(write -> kept.addAll(write.keys())));
+    assertThat(kept).isEqualTo(gone);
+    ExternalProgram.Output replay = lostWrites(directory, cluster.proxy(), "replay", "--all");
+    assertThat(replay.status()).as(replay.text()).isZero();
+    assertThat(call(cluster.proxy(), "GET", "key-" + FILLERS))
+        .isEqualTo(new Reply.Text("key-" + FILLERS));
+    assertThat(call(cluster.proxy(), "DBSIZE")).isEqualTo(new Reply.Number(written.size()));
   }
 
   private static boolean isOf(LostWritesFile file, Running node) {

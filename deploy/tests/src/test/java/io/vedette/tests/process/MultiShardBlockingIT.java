@@ -18,11 +18,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking commands that wait on queues in three shards at once through the proxy. */
+@BorrowsCluster(ClusterKind.THREE_ZONES)
 class MultiShardBlockingIT {
   private static final int SHARDS = 3;
   private static final int WORKERS = 8;
@@ -30,11 +30,12 @@ class MultiShardBlockingIT {
   private static final List<String> QUEUES = List.of("high", "normal", "low", "mail", "night");
   private static final String END = "end";
 
-  @AutoClose private static TestDeployment cluster;
+  private static TestDeployment cluster;
 
   @BeforeAll
-  static void start() {
-    cluster = TestDeployment.start("several-queues", SHARDS, "confirm-writes=majority");
+  static void start(TestDeployment borrowed) throws IOException {
+    cluster = borrowed;
+    cluster.configure("confirm-writes", "majority");
   }
 
   private static String[] pop(String timeout) {

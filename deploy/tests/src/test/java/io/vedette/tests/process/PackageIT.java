@@ -150,6 +150,7 @@ class PackageIT {
         assertThat(memoryMap(process.id().pid()))
             .as(process.member().name())
             .containsPattern(CACHE_FILE);
+        assertNoTestOption(process.id().pid());
       }
       assertThat(Servers.call(cluster.proxy(), "SET", "foo", "bar").is("OK")).isTrue();
       installation.run("drill", "kill-master", "--seconds", "6").ofSuccess();
@@ -159,6 +160,17 @@ class PackageIT {
     } finally {
       installation.run("down", "--force");
     }
+  }
+
+  /**
+   * {@code up} sets the first three variables itself. The port range only separates parallel tests.
+   */
+  private static void assertNoTestOption(long pid) throws IOException {
+    assertThat(Files.readString(Path.of("/proc", Long.toString(pid), "environ")).split("\0"))
+        .filteredOn(variable -> variable.matches("(VEDETTE_\\w+|\\w*JAVA\\w*_OPTIONS)=.*"))
+        .allMatch(
+            variable ->
+                variable.matches("VEDETTE_(BUILD=never|CGROUP=shared|JVM_OPTS= *|PORTS=.*)"));
   }
 
   private static String memoryMap(long pid) throws IOException {

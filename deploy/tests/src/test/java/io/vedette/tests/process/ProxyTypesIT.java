@@ -25,25 +25,22 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares every command family through a proxy with three shards against one {@code redis-server}.
  */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class ProxyTypesIT {
   private static final int KEYS = 12;
 
   @AutoClose private static RealRedis redis;
-  @AutoClose private static TestDeployment cluster;
+  private static TestDeployment cluster;
   private static final Reply OK = new Reply.Text("OK");
   private RespClient proxied;
   private RespClient real;
 
   @BeforeAll
-  static void start() {
+  static void start(TestDeployment borrowed) throws IOException {
     redis = RealRedis.start("proxy-types-redis");
-    cluster =
-        TestDeployment.startSmall(
-            "proxy-types",
-            3,
-            "notify-keyspace-events=KEA",
-            "slowlog-log-slower-than=0",
-            "down-after-milliseconds=20000");
+    cluster = borrowed;
+    cluster.configure("notify-keyspace-events", "AKE");
+    cluster.configure("slowlog-log-slower-than", "0");
   }
 
   @BeforeEach

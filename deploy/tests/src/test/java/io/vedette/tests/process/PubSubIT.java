@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests Pub/Sub on one server, across replication with Redis, and through the proxy. */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class PubSubIT {
   private static final int SILENCE_MS = 300;
   private static final int IMPATIENT_SUBSCRIBERS = 50;
@@ -64,9 +65,9 @@ class PubSubIT {
   }
 
   @Test
-  void proxySubscribersGetMessagesFromAllShardsAndAfterAFailover() throws Exception {
-    try (TestDeployment cluster = TestDeployment.startSmall("cluster-pubsub", 2);
-        RespClient subscriber = cluster.connect();
+  void proxySubscribersGetMessagesFromAllShardsAndAfterAFailover(TestDeployment cluster)
+      throws Exception {
+    try (RespClient subscriber = cluster.connect();
         RespClient publisher = cluster.connect()) {
       subscriber.call("PSUBSCRIBE", "p*");
       assertThat(words(subscriber.call("SUBSCRIBE", "a", "b")))
@@ -76,7 +77,7 @@ class PubSubIT {
       assertThat(words(subscriber.read())).containsExactly("message", "a", "1");
       publisher.call("PUBLISH", "pq", "2");
       assertThat(words(subscriber.read())).containsExactly("pmessage", "p*", "pq", "2");
-      for (int shard = 0; shard < 2; shard++) {
+      for (int shard = 0; shard < cluster.state().shards(); shard++) {
         try (RespClient direct = master(cluster, shard)) {
           direct.call("PUBLISH", "b", "from " + shard);
         }
@@ -88,7 +89,7 @@ class PubSubIT {
       assertDeliveredRightAfterSubscribe(cluster, publisher);
 
       cluster.kill(cluster.nodeOfMaster(0));
-      for (int shard = 0; shard < 2; shard++) {
+      for (int shard = 0; shard < cluster.state().shards(); shard++) {
         try (RespClient direct = newMaster(cluster, shard)) {
           publishUntilReceived(direct, "b", "again " + shard, subscriber);
         }

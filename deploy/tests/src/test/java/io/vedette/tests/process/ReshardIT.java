@@ -172,7 +172,8 @@ class ReshardIT {
     try (RespClient client = cluster.connect()) {
       client.require("CONFIG", "SET", "confirm-writes", "majority");
     }
-    SteadyWriter writer = SteadyWriter.start(cluster.proxy(), "confirmed", 0);
+    SteadyWriter writer =
+        SteadyWriter.start(cluster.proxy(), "confirmed", SteadyWriter.DEFAULT_INTERVAL_NS);
     try {
       writer.awaitMore(100);
       ShardView only = awaitShards(1).shards().getFirst();

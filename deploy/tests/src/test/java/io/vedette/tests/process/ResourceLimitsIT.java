@@ -16,23 +16,6 @@ class ResourceLimitsIT {
   private static final long LIMIT_BYTES = 512L << 20;
   private static final int VALUE_BYTES = 60_000;
 
-  /**
-   * Runs a command under a seccomp filter that fails io_uring_setup (425) with ENOMEM for more than
-   * one entry. {@code ulimit -l} has that effect only on some kernels.
-   */
-  private static final String REFUSE_LARGE_RINGS =
-      """
-      import ctypes, os, struct, sys
-      LOAD, IF_EQUAL, IF_GREATER, RETURN = 0x20, 0x15, 0x25, 0x06
-      steps = [(LOAD, 0, 0, 0), (IF_EQUAL, 0, 3, 425), (LOAD, 0, 0, 16), (IF_GREATER, 0, 1, 1),
-               (RETURN, 0, 0, 0x5000c), (RETURN, 0, 0, 0x7fff0000)]
-      code = ctypes.create_string_buffer(b''.join(struct.pack('HBBI', *s) for s in steps))
-      prctl, NO_NEW_PRIVS, SECCOMP = ctypes.CDLL(None).prctl, 38, 22
-      prctl(NO_NEW_PRIVS, 1, 0, 0, 0)
-      assert prctl(SECCOMP, 2, struct.pack('HP', len(steps), ctypes.addressof(code)), 0, 0) == 0
-      os.execv(sys.argv[1], sys.argv[1:])
-      """;
-
   @Test
   void dataFillsOverHalfOfTheMemoryLimitBeforeWritesGetOom() throws IOException {
     Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES);
@@ -82,7 +65,7 @@ class ResourceLimitsIT {
   @Test
   void aServerFallsBackToEpollIfIoUringSetupFails() throws IOException {
     assumeTrue(Transport.IO_URING.isAvailable(), "io_uring is not available on this machine");
-    Launcher launcher = Launcher.ofCheckout().behind("python3", "-c", REFUSE_LARGE_RINGS);
+    Launcher launcher = Launcher.ofCheckout().behind(IoUringFilter.refusingLargeRings());
     try (TestServer server = TestServer.startIn(launcher, TestDirectory.of("refused-rings"));
         RespClient client = server.connect()) {
       assertThat(info(client, "server", "multiplexing_api")).isEqualTo("epoll");

@@ -13,12 +13,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code vedette drill restore}, and checks that it passes and leaves nothing behind. */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class RestoreDrillIT {
 
   @Test
-  void backupsUnderTransfersAreRestoredIntoAnotherShardCount() throws IOException {
-    try (TestDeployment cluster = TestDeployment.startSmall("restore-drill", 2);
-        RespClient client = cluster.connect()) {
+  void backupsUnderTransfersAreRestoredIntoAnotherShardCount(TestDeployment cluster)
+      throws IOException {
+    try (RespClient client = cluster.connect()) {
       client.require("SELECT", "1");
       client.require("HSET", "other", "balance", "not a number");
       client.require("SELECT", "0");
@@ -43,9 +44,9 @@ class RestoreDrillIT {
 
       System.out.println(drill.text());
       assertThat(drill.status()).as(drill.text()).isZero();
-      // Eight accounts, two keys of the stall probe, and the key in database 1.
+      // Eight accounts, three keys of the stall probe, and the key in database 1.
       assertThat(drill.text())
-          .contains("2 of 2 shards", "11 keys into 3 shards", "recovery time", "verdict: green");
+          .contains("3 of 3 shards", "12 keys into 4 shards", "recovery time", "verdict: green");
       assertThat(json).content().contains("longest_write_stall_ms", "recovery_ms");
       assertThat(client.call("DBSIZE").text()).isEqualTo("0");
       assertThat(temporary).isDirectoryNotContaining("glob:**/vedette-restore-drill*");

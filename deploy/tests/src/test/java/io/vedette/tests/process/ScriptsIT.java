@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests scripts and functions through the proxy, and in replication and files with Redis. */
+@BorrowsCluster(ClusterKind.CONTAINER)
 class ScriptsIT {
   private static final String[] DEBUG = {"--enable-debug-command", "yes"};
   private static final String LIBRARY =
@@ -129,9 +130,8 @@ class ScriptsIT {
   }
 
   @Test
-  void scriptsLoadedThroughTheProxyRunOnEveryShard() throws IOException {
-    try (TestDeployment cluster = TestDeployment.startSmall("scripts-proxy", 3);
-        RespClient client = cluster.connect()) {
+  void scriptsLoadedThroughTheProxyRunOnEveryShard(TestDeployment cluster) throws IOException {
+    try (RespClient client = cluster.connect()) {
       String sha = client.require("SCRIPT", "LOAD", "return redis.call('incr', KEYS[1])").text();
       for (int i = 0; i < 20; i++) {
         assertThat(client.call("EVALSHA", sha, "1", "k" + i).text()).isEqualTo("1");

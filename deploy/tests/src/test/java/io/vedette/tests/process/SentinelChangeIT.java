@@ -13,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Adds, removes and replaces the sentinels of a running cluster. */
+@BorrowsCluster(ClusterKind.ONE_SHARD)
+@Order(BorrowsCluster.LAST)
 class SentinelChangeIT {
   private static final long WRITE_INTERVAL_NS = 5_000_000;
 
@@ -31,9 +34,9 @@ class SentinelChangeIT {
   }
 
   @Test
-  void allSentinelsAreReplacedUnderLoad() throws Exception {
-    try (TestDeployment cluster =
-        TestDeployment.start("sentinel-change", 1, "confirm-writes=majority")) {
+  void allSentinelsAreReplacedUnderLoad(TestDeployment cluster) throws Exception {
+    try (cluster) {
+      cluster.configure("confirm-writes", "majority");
       Running replica =
           cluster.state().members(ProcessRole.NODE).stream()
               .filter(node -> !node.equals(cluster.nodeOfMaster(0)))

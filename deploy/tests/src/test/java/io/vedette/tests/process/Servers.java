@@ -8,7 +8,10 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.FreePorts;
+import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,6 +84,15 @@ public final class Servers {
   /** Returns one INFO field; empty if it is absent. */
   static String info(RespClient client, String section, String field) throws IOException {
     return info(client, section).getOrDefault(field, "");
+  }
+
+  static long peakResidentBytes(ProcessId process) throws IOException {
+    Path status = Path.of("/proc/" + process.pid() + "/status");
+    return Files.readAllLines(status).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the server's DEBUG DIGEST. */

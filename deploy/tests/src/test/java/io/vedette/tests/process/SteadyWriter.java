@@ -16,6 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Writes one new key after another on a thread of its own, and remembers what was acknowledged. */
 final class SteadyWriter {
+  /** Much shorter than a handover, yet leaves most of the CPU time to the cluster. */
+  static final long DEFAULT_INTERVAL_NS = 2_000_000;
+
   private final Callable<RespClient> connector;
   private final String name;
   private final long intervalNanos;
@@ -34,7 +37,7 @@ final class SteadyWriter {
   }
 
   static SteadyWriter start(Address at) {
-    return start(at, "steady", 0);
+    return start(at, "steady", DEFAULT_INTERVAL_NS);
   }
 
   /**

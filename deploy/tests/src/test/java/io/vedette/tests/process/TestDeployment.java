@@ -3,6 +3,7 @@ package io.vedette.tests.process;
 import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vedette.client.Address;
 import io.vedette.client.Await;
@@ -17,8 +18,10 @@ import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.CopyInfo;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -130,6 +133,29 @@ public final class TestDeployment implements AutoCloseable {
     return view().shards().get(shard).master().address();
   }
 
+  /** Returns the addresses of all masters and replicas. */
+  List<Address> copies() {
+    return view().shards().stream()
+        .flatMap(shard -> Stream.concat(Stream.of(shard.master()), shard.replicas().stream()))
+        .map(CopyInfo::address)
+        .toList();
+  }
+
+  /** Changes a database-wide setting, and waits until every copy reports this value. */
+  void configure(String directive, String value) throws IOException {
+    try (RespClient client = connect()) {
+      client.require("CONFIG", "SET", directive, value);
+    }
+    for (Address copy : copies()) {
+      await()
+          .pollDelay(Duration.ZERO)
+          .atMost(WAIT_TIMEOUT)
+          .until(
+              () -> Servers.call(copy, "CONFIG", "GET", directive).items().getLast().text(),
+              value::equals);
+    }
+  }
+
   /** The node that hosts the shard's master. */
   public Running nodeOfMaster(int shard) {
     return state.nodeAt(masterOf(shard)).orElseThrow();
@@ -168,6 +194,12 @@ public final class TestDeployment implements AutoCloseable {
   /** Performs a rolling restart, like {@code vedette restart NAMES}. */
   void restart(List<String> names) {
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
+  }
+
+  /** Resumes the paused processes, restarts the dead ones, and waits until the cluster is ready. */
+  void revive() {
+    ProcessId.signal("CONT", cluster.require().processes().stream().map(Running::id).toList());
+    state = cluster.restartStopped(Timeout.whileProgressing(), System.out::println);
   }
 
   /** Waits until every shard has a master, and its replicas are in sync. */

@@ -10,7 +10,6 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,12 +100,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   long peakResidentBytes() throws IOException {
-    Path status = Path.of("/proc/" + process.pid() + "/status");
-    return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith("VmHWM:"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
-        .findFirst()
-        .orElseThrow();
+    return Servers.peakResidentBytes(process);
   }
 
   /** Returns the tail of the log. */

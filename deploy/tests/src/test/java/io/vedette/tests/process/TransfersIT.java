@@ -12,6 +12,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.tests.process.TransactionHistory.Transaction;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +22,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * killed. The total must never change. Other clients write registers, some through undeclared
  * script keys, and their {@linkplain TransactionHistory history} must be strictly serializable.
  */
+@BorrowsCluster(ClusterKind.THREE_ZONES)
 class TransfersIT {
   private static final int ACCOUNTS = 12;
   private static final int EACH = 1_000;
@@ -38,6 +40,7 @@ class TransfersIT {
   private static final String SCRIPT =
       "redis.call('decrby',KEYS[1],ARGV[1]) return redis.call('incrby',KEYS[2],ARGV[1])";
 
+  private static final Duration THINK_TIME = Duration.ofMillis(100);
   private static final int REGISTERS = 8;
   private static final int WRITERS = 4;
 
@@ -56,14 +59,15 @@ class TransfersIT {
   private static final String[] READ = new String[ACCOUNTS + 1];
 
   private volatile boolean isOver;
+  private volatile boolean isNodeStarting;
   private final AtomicInteger transfers = new AtomicInteger();
   private final AtomicInteger sums = new AtomicInteger();
   private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
   private final TransactionHistory history = new TransactionHistory();
 
   @BeforeAll
-  static void start() throws IOException {
-    cluster = TestDeployment.start("transfers", 3);
+  static void start(TestDeployment borrowed) throws IOException {
+    cluster = borrowed;
     READ[0] = "MGET";
     try (RespClient client = cluster.connect()) {
       for (int i = 0; i < ACCOUNTS; i++) {
@@ -73,18 +77,12 @@ class TransfersIT {
     }
   }
 
-  @AfterAll
-  static void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
   private void client(int seed) {
     Random random = new Random(seed);
     while (!isOver) {
       try (RespClient client = RespClient.connect(cluster.proxy(), TIMEOUT_MS)) {
         while (!isOver) {
+          yieldToStartingNode();
           if (random.nextInt(3) == 0) {
             look(client);
           } else {
@@ -95,6 +93,13 @@ class TransfersIT {
         // A new connection shows whether anything was lost.
         awaitProxy();
       }
+    }
+  }
+
+  /** Faults happen under full load, but that load would only prolong the start of a JVM. */
+  private void yieldToStartingNode() {
+    if (isNodeStarting) {
+      LockSupport.parkNanos(THINK_TIME.toNanos());
     }
   }
 
@@ -141,6 +146,7 @@ class TransfersIT {
     while (!isOver) {
       try (RespClient client = RespClient.connect(cluster.proxy(), TIMEOUT_MS)) {
         while (!isOver) {
+          yieldToStartingNode();
           Map<String, String> values = new TreeMap<>();
           String value = number + "-" + count++;
           for (int i = 0; i < 3; i++) {
@@ -241,7 +247,10 @@ class TransfersIT {
       Running killed = cluster.nodeOfMaster(shard);
       cluster.kill(killed);
       awaitMore();
+      isNodeStarting = true;
       cluster.restart(killed);
+      await().atMost(WAIT_TIMEOUT).until(() -> Await.answersPing(killed.member().address()));
+      isNodeStarting = false;
       cluster.awaitReady();
       Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
       cluster.kill(proxy);

@@ -1,0 +1,32 @@
+package io.vedette.tests.process;
+
+/**
+ * The clusters that test classes share through {@link BorrowsCluster}. None has an append-only
+ * file.
+ */
+public enum ClusterKind {
+  /** One shard on three nodes, with three sentinels. */
+  ONE_SHARD,
+  /** Three shards, with a node and a sentinel in each of three zones. Drills are enabled. */
+  THREE_ZONES,
+  /**
+   * Three shards on two nodes, with one sentinel, under {@link ContainerLimits}. It replaces a
+   * killed master at once, but a slow one only after 20 s.
+   */
+  CONTAINER;
+
+  TestDeployment start(String name) {
+    return switch (this) {
+      case ONE_SHARD -> TestDeployment.start(name, 1);
+      case THREE_ZONES -> TestDeployment.startInZones(name, 3, "enable-drills=yes");
+      case CONTAINER ->
+          TestDeployment.startSmall(
+              ContainerLimits.launcher(),
+              name,
+              3,
+              "maxmemory=" + ContainerLimits.maxMemory(),
+              "enable-debug-command=yes",
+              "down-after-milliseconds=20000");
+    };
+  }
+}
