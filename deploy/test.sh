@@ -41,12 +41,14 @@ run_tests() {
   build_tests $tier
   # The processes that tests start exit before the C2 compiler pays off.
   export VEDETTE_JVM_OPTS="-XX:TieredStopAtLevel=1 ${VEDETTE_JVM_OPTS:-}"
+  # They also skip the verification of bytecode and caches. The packaging does not, because it verifies what it archives.
+  local quick_start="-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-VerifySharedSpaces $VEDETTE_JVM_OPTS"
   local suite=("${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" "$tier" "${patterns[@]}")
   if [ $tier = quick ]; then
-    run_testkit "${suite[@]}" || status=$?
+    VEDETTE_JVM_OPTS=$quick_start run_testkit "${suite[@]}" || status=$?
   else
     # Packaging often leaves a core idle, so the simulations start meanwhile.
-    { build_test_packages $tier >&2 && echo built; } |
+    { build_test_packages $tier >&2 && echo built; } | VEDETTE_JVM_OPTS=$quick_start \
       run_testkit "-Dtest.packages=$test_packages" -Dtest.packages.pending=true "${suite[@]}" || status=$?
   fi
   [ $status -le 1 ] || return $status

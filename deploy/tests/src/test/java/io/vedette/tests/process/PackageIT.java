@@ -163,14 +163,16 @@ class PackageIT {
   }
 
   /**
-   * {@code up} sets the first three variables itself. The port range only separates parallel tests.
+   * {@code up} sets these variables itself, except for the port range, which separates parallel
+   * tests.
    */
   private static void assertNoTestOption(long pid) throws IOException {
     assertThat(Files.readString(Path.of("/proc", Long.toString(pid), "environ")).split("\0"))
         .filteredOn(variable -> variable.matches("(VEDETTE_\\w+|\\w*JAVA\\w*_OPTIONS)=.*"))
         .allMatch(
             variable ->
-                variable.matches("VEDETTE_(BUILD=never|CGROUP=shared|JVM_OPTS= *|PORTS=.*)"));
+                variable.matches(
+                    "VEDETTE_(BUILD=never|CGROUP=shared|JVM_OPTS= *|(LOG_FILE|PORTS)=.*)"));
   }
 
   private static String memoryMap(long pid) throws IOException {

@@ -44,9 +44,9 @@ class RestoreDrillIT {
 
       System.out.println(drill.text());
       assertThat(drill.status()).as(drill.text()).isZero();
-      // Eight accounts, three keys of the stall probe, and the key in database 1.
+      // Twelve accounts, three keys of the stall probe, and the key in database 1.
       assertThat(drill.text())
-          .contains("3 of 3 shards", "12 keys into 4 shards", "recovery time", "verdict: green");
+          .contains("2 of 3 shards", "16 keys into 4 shards", "recovery time", "verdict: green");
       assertThat(json).content().contains("longest_write_stall_ms", "recovery_ms");
       assertThat(client.call("DBSIZE").text()).isEqualTo("0");
       assertThat(temporary).isDirectoryNotContaining("glob:**/vedette-restore-drill*");

@@ -33,8 +33,12 @@ public final class TestServer implements AutoCloseable {
 
   /** Starts it on a free port and waits for its first PONG. */
   public static TestServer start(String name, String... directives) {
-    // Enable both JIT tiers, so that long tests exercise the code that runs in production.
-    Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4");
+    // Long tests exercise both JIT tiers, and the classes of Lua scripts are verified, as in
+    // production.
+    Launcher launcher =
+        Launcher.ofCheckout()
+            .withJvmOptions(
+                "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:+BytecodeVerificationRemote");
     return startIn(launcher, TestDirectory.of(name), directives);
   }
 
