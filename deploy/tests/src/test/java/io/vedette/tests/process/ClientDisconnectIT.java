@@ -41,8 +41,7 @@ class ClientDisconnectIT {
     cluster = borrowed;
   }
 
-  private static Socket connect(Port port) throws IOException {
-    Address address = port.address.get();
+  private static Socket connect(Address address) throws IOException {
     return new Socket(address.host(), address.port());
   }
 
@@ -58,14 +57,14 @@ class ClientDisconnectIT {
     call(address, "DEL", "pipelined");
     call(address, "DEL", "muted");
     for (int i = 0; i < CLIENTS; i++) {
-      try (Socket client = connect(port)) {
+      try (Socket client = connect(address)) {
         send(client, "INCR single\r\n");
       }
     }
-    try (Socket client = connect(port)) {
+    try (Socket client = connect(address)) {
       send(client, "INCR pipelined\r\n".repeat(PIPELINED));
     }
-    try (Socket client = connect(port)) {
+    try (Socket client = connect(address)) {
       // With unread replies, closing the socket would discard unsent commands.
       send(client, "CLIENT REPLY OFF\r\n" + "INCR muted\r\n".repeat(COMMANDS));
     }
@@ -82,7 +81,7 @@ class ClientDisconnectIT {
   @ParameterizedTest
   @EnumSource
   void aClientThatKeepsReadingGetsEveryReply(Port port) throws IOException {
-    try (Socket client = connect(port)) {
+    try (Socket client = connect(port.address.get())) {
       client.setSoTimeout(TIMEOUT_MS);
       send(client, "ECHO abc\r\n".repeat(COMMANDS));
       client.shutdownOutput();
@@ -96,12 +95,12 @@ class ClientDisconnectIT {
   @ParameterizedTest
   @EnumSource
   void aClientThatDisconnectsWithoutReadingIsRemoved(Port port) throws IOException {
+    Address address = port.address.get();
     for (int i = 0; i < 8; i++) {
-      try (Socket client = connect(port)) {
+      try (Socket client = connect(address)) {
         send(client, "CLIENT SETNAME unread\r\n" + "SET unread 1\r\n".repeat(COMMANDS));
       }
     }
-    Address address = port.address.get();
     await()
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(
@@ -114,7 +113,7 @@ class ClientDisconnectIT {
     Address address = port.address.get();
     call(address, "DEL", "queue");
     call(address, "DEL", "before");
-    try (Socket client = connect(port)) {
+    try (Socket client = connect(address)) {
       send(client, "INCR before\r\nBLPOP queue 0\r\n");
       await().atMost(WAIT_TIMEOUT).until(() -> call(address, "GET", "before").is("1"));
       client.shutdownOutput();

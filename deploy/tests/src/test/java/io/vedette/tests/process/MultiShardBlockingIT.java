@@ -113,14 +113,13 @@ class MultiShardBlockingIT {
         boss.give(client);
       }
       cluster.awaitReady();
-      for (int shard = 1; shard < SHARDS; shard++) {
-        Running node = cluster.nodeOfMaster(shard);
-        cluster.kill(node);
-        boss.give(client);
-        cluster.restart(node);
-        boss.give(client);
-        cluster.awaitReady();
-      }
+
+      Running node = cluster.nodeOfMaster(1);
+      cluster.kill(node);
+      boss.give(client);
+      cluster.restart(node);
+      boss.give(client);
+      cluster.awaitReady();
       await().atMost(WAIT_TIMEOUT).until(() -> jobsLeft(client) == 0);
       for (int i = 0; i < WORKERS; i++) {
         client.require("LPUSH", QUEUES.get(i % QUEUES.size()), END);

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,6 +42,9 @@ class PointInTimeRecoveryIT {
   private static final int ACCOUNTS = 16;
   private static final int BALANCE = 1_000;
   private static final int OLD_KEYS = 500;
+
+  /** Leaves CPU time to the archiver and the tools. */
+  private static final Duration THINK_TIME = Duration.ofMillis(5);
 
   private final Path destination = TestDirectory.of("archive-destination");
   private final List<Thread> archivers = new ArrayList<>();
@@ -159,6 +163,7 @@ class PointInTimeRecoveryIT {
               && results.getLast() instanceof Reply.Number(long count)) {
             transfersByTimeMs.put(System.currentTimeMillis(), count);
           }
+          LockSupport.parkNanos(THINK_TIME.toNanos());
         }
       } catch (IOException _) {
         // The next transfer reconnects.

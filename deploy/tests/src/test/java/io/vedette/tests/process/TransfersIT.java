@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Transfers money across shards with transactions and scripts while masters and the proxy are
+ * Transfers money across shards with transactions and scripts while a master and the proxy are
  * killed. The total must never change. Other clients write registers, some through undeclared
  * script keys, and their {@linkplain TransactionHistory history} must be strictly serializable.
  */
@@ -243,20 +243,20 @@ class TransfersIT {
       threads.add(Thread.ofPlatform().name("writer-" + i).start(() -> writer(number)));
     }
     awaitMore();
-    for (int shard = 0; shard < 3; shard++) {
-      Running killed = cluster.nodeOfMaster(shard);
-      cluster.kill(killed);
-      awaitMore();
-      isNodeStarting = true;
-      cluster.restart(killed);
-      await().atMost(WAIT_TIMEOUT).until(() -> Await.answersPing(killed.member().address()));
-      isNodeStarting = false;
-      cluster.awaitReady();
-      Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
-      cluster.kill(proxy);
-      cluster.restart(proxy);
-      awaitMore();
-    }
+    // The middle shard is locked first in some transactions and last in others.
+    // ClusterSimTest crashes the masters of all shards.
+    Running killed = cluster.nodeOfMaster(1);
+    cluster.kill(killed);
+    awaitMore();
+    isNodeStarting = true;
+    cluster.restart(killed);
+    await().atMost(WAIT_TIMEOUT).until(() -> Await.answersPing(killed.member().address()));
+    isNodeStarting = false;
+    cluster.awaitReady();
+    Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
+    cluster.kill(proxy);
+    cluster.restart(proxy);
+    awaitMore();
     awaitMore();
     isOver = true;
     for (Thread thread : threads) {
