@@ -257,7 +257,7 @@ public final class LocalClusterCommands {
       })
   static final class Status implements Callable<Integer> {
     private static final int NOT_READY = 1;
-    private static final int POLL_MS = 50;
+    private static final int POLL_MS = 500;
 
     @Mixin private ClusterSelection cluster;
 
