@@ -50,6 +50,13 @@ class FailoverDrillIT {
   }
 
   @Test
+  void aKilledMasterIsReplacedWithoutLossUnderTheMajorityPolicy() {
+    DrillOptions options =
+        new DrillOptions(MasterFault.KILL_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
+    assertGreen(new Drill(cluster.cluster(), options, System.out::println));
+  }
+
+  @Test
   void aSilentMasterIsReplacedWithoutLoss() {
     assertGreen(
         new Drill(cluster.cluster(), options(MasterFault.PAUSE_MASTER), System.out::println));
