@@ -51,8 +51,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -87,7 +85,7 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
   private final List<Integer> ports = new ArrayList<>();
   private final List<ShardPort> listeners = new ArrayList<>();
   private final List<ShardRunner> runners = new ArrayList<>();
-  private Future<?> renewal = CompletableFuture.completedFuture(null);
+  private volatile long currentEpoch;
   private EventLoops loops;
   private ActorSystem<ShardRunner> actors;
   private volatile Throwable failure;
@@ -176,16 +174,8 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
     if (isClustered) {
       sendToCopies(new TopologyUpdate(ScratchTopology.CONTROL, ScratchTopology.of(order, epoch)));
       sendToCopies(leaseGrant(epoch));
-      // On the copies' own thread, so that the lease outlasts a pause of the load.
-      renewal.cancel(false);
-      renewal =
-          loops
-              .loop(0)
-              .scheduleWithFixedDelay(
-                  () -> renewLease(epoch),
-                  RENEWAL_INTERVAL_MS,
-                  RENEWAL_INTERVAL_MS,
-                  TimeUnit.MILLISECONDS);
+      currentEpoch = epoch;
+      renewLease(epoch);
     }
     for (long waitedMs = 0;
         Collections.frequency(copies.query(copy -> isReady(copy, epoch)), true) < ports.size();
@@ -202,10 +192,16 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
     runners.forEach(copy -> copy.tell(new CopyControlMessage.Received(message)));
   }
 
-  /** Renews the master's lease as a sentinel's heartbeat would. */
+  /**
+   * Keeps renewing the lease of an epoch, as a sentinel would. The copies' own thread does that, so
+   * that the lease outlasts a pause of the load.
+   */
   private void renewLease(long epoch) {
-    HealthCheck grant = leaseGrant(epoch);
-    responders.forEach(responder -> responder.tryAnswer(grant, grant.leaseEchoMs()));
+    if (epoch == currentEpoch) {
+      HealthCheck grant = leaseGrant(epoch);
+      responders.forEach(responder -> responder.tryAnswer(grant, grant.leaseEchoMs()));
+      loops.later(0, RENEWAL_INTERVAL_MS, () -> renewLease(epoch));
+    }
   }
 
   private static HealthCheck leaseGrant(long epoch) {
