@@ -56,7 +56,17 @@ public record LeaderPlan(
   }
 
   public boolean isEmpty() {
-    return equals(EMPTY);
+    return failovers.isEmpty()
+        && handovers.isEmpty()
+        && isolated.isEmpty()
+        && reappointments.isEmpty()
+        && !placement
+        && !adoption
+        && !reshaping
+        && ready.isEmpty()
+        && updates.isEmpty()
+        && sentinels.isEmpty()
+        && !siteChange;
   }
 
   /** Names of the shards whose master is to be replaced without its consent. */
