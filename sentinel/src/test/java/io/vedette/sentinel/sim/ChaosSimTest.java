@@ -150,18 +150,24 @@ class ChaosSimTest {
   @EnumSource
   void recoversFromEverySchedule(Scenario scenario) {
     for (long seed : Seeds.range(SEEDS)) {
-      run(scenario, seed);
+      run(scenario, seed, scenario.cluster(seed));
     }
   }
 
   @Test
   void theSameSeedGivesTheSameSchedule() {
-    assertThat(run(Scenario.EVERYTHING, 3)).isEqualTo(run(Scenario.EVERYTHING, 3));
-    assertThat(run(Scenario.EVERYTHING, 3)).isNotEqualTo(run(Scenario.EVERYTHING, 4));
+    assertThat(trace(3)).isEqualTo(trace(3));
+    assertThat(trace(3)).isNotEqualTo(trace(4));
   }
 
-  private static long run(Scenario scenario, long seed) {
-    Cluster cluster = scenario.cluster(seed);
+  private static long trace(long seed) {
+    Cluster cluster = Scenario.EVERYTHING.cluster(seed);
+    cluster.world.startTrace();
+    run(Scenario.EVERYTHING, seed, cluster);
+    return cluster.world.trace();
+  }
+
+  private static void run(Scenario scenario, long seed, Cluster cluster) {
     try {
       cluster.startAll();
       assertThat(cluster.awaitHealthy(10_000)).as("first placement").isNotNegative();
@@ -176,7 +182,6 @@ class ChaosSimTest {
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError(scenario + " with -Dvedette.seed=" + seed + " " + cluster, e);
     }
-    return cluster.world.trace();
   }
 
   private static void validate(Cluster cluster, boolean mayLose) {

@@ -158,7 +158,7 @@ final class Cluster {
     for (int i = 1; i <= nodeCount; i++) {
       addNode();
     }
-    world.afterEach.add(invariants::check);
+    world.afterEach.add(invariants::checkWriters);
     world.every(WRITE_MS, this::writeEverywhere);
   }
 

@@ -91,9 +91,14 @@ class FailoverSimTest {
       awaitNewMaster(cluster, "shard-0", "node-1", 300);
       assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
       cluster.world.runFor(100);
-      assertThat(cluster.masterNode("shard-0").copies.get("shard-0").log)
+      assertThat(
+              cluster
+                  .masterNode("shard-0")
+                  .copies
+                  .get("shard-0")
+                  .missing(cluster.invariants.acknowledged("shard-0")))
           .as("seed %d", seed)
-          .containsAll(cluster.invariants.acknowledged("shard-0"));
+          .isEmpty();
     }
   }
 

@@ -251,10 +251,13 @@ class GroupChangeSimTest {
         .hasSameElementsAs(cluster.sentinels.keySet());
     for (Shard shard : cluster.topology().shards()) {
       assertThat(
-              new HashSet<>(cluster.node(shard.master()).copies.get(shard.name()).log)
-                  .containsAll(cluster.invariants.acknowledged(shard.name())))
+              cluster
+                  .node(shard.master())
+                  .copies
+                  .get(shard.name())
+                  .missing(cluster.invariants.acknowledged(shard.name())))
           .as("%s keeps its acknowledged writes", shard.name())
-          .isTrue();
+          .isEmpty();
     }
     List<List<Endpoint>> groups = cluster.invariants.groups();
     long changes = 0;

@@ -52,9 +52,14 @@ class LostLedgerSimTest {
     assertThat(now.shards().stream().map(Shard::slots))
         .containsExactlyElementsOf(before.shards().stream().map(Shard::slots).toList());
     for (Shard shard : now.shards()) {
-      assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+      assertThat(
+              cluster
+                  .node(shard.master())
+                  .copies
+                  .get(shard.name())
+                  .missing(cluster.invariants.acknowledged(shard.slots())))
           .as("seed %d, %s", seed, cluster)
-          .containsAll(cluster.invariants.acknowledged(shard.slots()));
+          .isEmpty();
     }
   }
 

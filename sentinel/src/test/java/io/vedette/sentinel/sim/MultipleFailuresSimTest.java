@@ -60,9 +60,14 @@ class MultipleFailuresSimTest {
     assertThat(cluster.invariants.acknowledged(SHARD))
         .as("writes are confirmed, seed %d, %s", seed, cluster)
         .hasSizeGreaterThan(before);
-    assertThat(cluster.masterNode(SHARD).copies.get(SHARD).log)
+    assertThat(
+            cluster
+                .masterNode(SHARD)
+                .copies
+                .get(SHARD)
+                .missing(cluster.invariants.acknowledged(SHARD)))
         .as("seed %d, %s", seed, cluster)
-        .containsAll(cluster.invariants.acknowledged(SHARD));
+        .isEmpty();
   }
 
   /** Applies one state to each node; the first is the master's. */

@@ -8,9 +8,9 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.testkit.Seeds;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -72,9 +72,9 @@ class ReshardSimTest {
   private static void everythingIsWhereItBelongs(Cluster cluster) {
     for (Shard shard : cluster.topology().shards()) {
       SimCopy master = cluster.node(shard.master()).copies.get(shard.name());
-      assertThat(new HashSet<>(SimSlots.data(cluster, master.log)))
-          .as("%s keeps what was acknowledged", shard.name())
-          .containsAll(cluster.invariants.acknowledged(shard.slots()));
+      Set<Long> missing = cluster.invariants.acknowledged(shard.slots());
+      SimSlots.data(cluster, master.log).forEach(missing::remove);
+      assertThat(missing).as("%s keeps what was acknowledged", shard.name()).isEmpty();
     }
   }
 

@@ -9,10 +9,11 @@ import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +29,6 @@ final class SafetyInvariants {
   private record Ballot(Endpoint voter, long epoch) {}
 
   private static final int OPINION_LIFETIME_MS = 2_500;
-  private static final int SAMPLED_SLOTS = 683;
 
   private final Cluster cluster;
   private final Map<Long, Endpoint> leaders = new HashMap<>();
@@ -39,6 +39,9 @@ final class SafetyInvariants {
   private final Map<Endpoint, Map<String, Long>> downSaid = new HashMap<>();
   private final Map<String, Set<Long>> acknowledged = new LinkedHashMap<>();
   private final Map<String, Long> executed = new HashMap<>();
+
+  /** The shards as their writable copies last knew them. No two of them overlap. */
+  private final List<Shard> writable = new ArrayList<>();
 
   SafetyInvariants(Cluster cluster) {
     this.cluster = cluster;
@@ -153,40 +156,42 @@ final class SafetyInvariants {
     return all;
   }
 
-  /** Runs after every event, so it avoids AssertJ, which would dominate the run time. */
-  void check() {
-    for (SimSentinel sentinel : cluster.sentinels.values()) {
-      if (sentinel.isUp()) {
-        long epoch = sentinel.durable().epoch();
-        Long before = epochs.put(sentinel.control, epoch);
-        if (before != null && epoch < before) {
-          throw new AssertionError(
-              sentinel.control + " went from epoch " + before + " to " + epoch);
-        }
-      }
+  /** Runs whenever a sentinel starts or its disk changes. */
+  void checkEpoch(SimSentinel sentinel) {
+    long epoch = sentinel.durable().epoch();
+    Long before = epochs.put(sentinel.control, epoch);
+    if (before != null && epoch < before) {
+      throw new AssertionError(sentinel.control + " went from epoch " + before + " to " + epoch);
     }
-    Map<String, String> writable = new HashMap<>();
-    SimCopy[] writers = new SimCopy[SlotRange.SLOTS / SAMPLED_SLOTS + 1];
+  }
+
+  /** Runs after every event. It compares the writable copies only when they have changed. */
+  void checkWriters() {
+    int count = 0;
     for (SimNode node : cluster.nodes.values()) {
-      if (!node.isUp()) {
-        continue;
-      }
-      for (SimCopy copy : node.copies.values()) {
-        if (copy.mayWrite()) {
-          String other = writable.put(copy.shardName, node.name);
-          if (other != null) {
-            throw new AssertionError(copy + " may be written on " + other + ", too");
-          }
-          for (int i = 0; i < writers.length; i++) {
-            if (copy.owns(i * SAMPLED_SLOTS)) {
-              if (writers[i] != null) {
-                throw new AssertionError(copy + " and " + writers[i] + " may write to one slot");
-              }
-              writers[i] = copy;
+      if (node.isUp()) {
+        for (SimCopy copy : node.copies.values()) {
+          if (copy.mayWrite()) {
+            if (count == writable.size() || writable.get(count) != copy.shard()) {
+              writable.subList(count, writable.size()).clear();
+              addWriter(copy);
             }
+            count++;
           }
         }
       }
     }
+  }
+
+  private void addWriter(SimCopy copy) {
+    for (Shard other : writable) {
+      if (other.name().equals(copy.shardName)) {
+        throw new AssertionError(copy + " may be written on " + other.master() + ", too");
+      }
+      if (other.slots().intersects(copy.shard().slots())) {
+        throw new AssertionError(copy + " and " + other.name() + " may write to one slot");
+      }
+    }
+    writable.add(copy.shard());
   }
 }

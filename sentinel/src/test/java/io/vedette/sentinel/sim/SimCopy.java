@@ -24,10 +24,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A model shard copy. Its data is a log of written numbers, and its offset is the log's length.
@@ -55,6 +55,7 @@ public final class SimCopy {
   private final Map<String, Long> heardMs = new HashMap<>();
 
   private Shard shard;
+  private List<CopyLocation> replicas;
   CopyRole role = CopyRole.NONE;
   long promised;
   private long streamFloor;
@@ -84,16 +85,16 @@ public final class SimCopy {
   /** At a replica: how long the master's log was when the link came up. */
   private int reached;
 
-  List<Long> log = List.of();
+  SimLog log = SimLog.EMPTY;
   final SimSlots slots;
 
   /** The state that survives a restart if the cluster has disks. */
-  record Files(long dataEpoch, List<Long> log) {
-    static final Files NONE = new Files(0, List.of());
+  record Files(long dataEpoch, SimLog log) {
+    static final Files NONE = new Files(0, SimLog.EMPTY);
   }
 
   /** A master's whole log. */
-  private record Feed(long link, long epoch, int since, List<Long> log) {}
+  private record Feed(long link, long epoch, int since, SimLog log) {}
 
   SimCopy(SimNode node, String shardName, Files files) {
     this.node = node;
@@ -107,7 +108,11 @@ public final class SimCopy {
 
   /** Returns the replication id of an epoch's master. */
   static String historyId(long epoch) {
-    return String.format(Locale.ROOT, "%040d", epoch);
+    return padId(Long.toString(epoch));
+  }
+
+  private static String padId(String digits) {
+    return "0".repeat(40 - digits.length()) + digits;
   }
 
   /** Persists the whole log. */
@@ -157,6 +162,7 @@ public final class SimCopy {
       changeBegan = log.size();
     }
     shard = news;
+    replicas = news.replicas();
     acked.keySet().removeIf(replica -> news.copy(replica).isEmpty());
     if (news.epoch() < promised) {
       return;
@@ -213,7 +219,7 @@ public final class SimCopy {
             shardName,
             node.name,
             node.incarnation,
-            String.format(Locale.ROOT, "%040x", node.incarnation),
+            padId(Long.toHexString(node.incarnation)),
             seq,
             node.leaseMs(),
             role,
@@ -252,12 +258,13 @@ public final class SimCopy {
   }
 
   private boolean isOnMajority(Set<String> voters, int length) {
-    return voters.stream()
-            .filter(
-                voter ->
-                    (voter.equals(node.name) ? held() : acked.getOrDefault(voter, -1)) >= length)
-            .count()
-        > voters.size() / 2;
+    int count = 0;
+    for (String voter : voters) {
+      if ((voter.equals(node.name) ? held() : acked.getOrDefault(voter, -1)) >= length) {
+        count++;
+      }
+    }
+    return count > voters.size() / 2;
   }
 
   /** Returns the copy's size and load for every fifth health check. */
@@ -272,16 +279,21 @@ public final class SimCopy {
   }
 
   private List<ReplicaReport> replicas() {
-    return followers().stream()
-        .map(name -> new ReplicaReport(shard.copy(name).orElseThrow().endpoint(), 0, true))
-        .toList();
+    return mapConnectedReplicas(replica -> new ReplicaReport(replica.endpoint(), 0, true));
   }
 
   private List<String> followers() {
-    return shard.replicas().stream()
-        .map(CopyLocation::node)
-        .filter(name -> node.world.nowMs() - heardMs.getOrDefault(name, GONE) < LINK_MS)
-        .toList();
+    return mapConnectedReplicas(CopyLocation::node);
+  }
+
+  private <T> List<T> mapConnectedReplicas(Function<CopyLocation, T> mapper) {
+    List<T> mapped = new ArrayList<>();
+    for (CopyLocation replica : replicas) {
+      if (node.world.nowMs() - heardMs.getOrDefault(replica.node(), GONE) < LINK_MS) {
+        mapped.add(mapper.apply(replica));
+      }
+    }
+    return mapped;
   }
 
   private ReplicationProgress progress() {
@@ -328,15 +340,13 @@ public final class SimCopy {
     }
   }
 
-  boolean owns(int slot) {
-    return shard.slots().contains(slot);
+  Shard shard() {
+    return shard;
   }
 
   void append(List<Long> entries) {
-    List<Long> longer = new ArrayList<>(log);
-    longer.addAll(entries);
-    log = longer;
-    for (CopyLocation replica : shard.replicas()) {
+    log = log.plus(entries);
+    for (CopyLocation replica : replicas) {
       feed(node.cluster.nodes.get(replica.control()));
     }
     confirm();
@@ -395,7 +405,7 @@ public final class SimCopy {
             && feed.link == link
             && feed.epoch >= streamFloor
             && shard.epoch() == feed.epoch;
-    boolean continues = wanted && isPrefix(log, feed.log);
+    boolean continues = wanted && log.isPrefixOf(feed.log);
     if (!wanted || (!continues && (linkUp || feed.epoch == dataEpoch))) {
       return;
     }
@@ -405,7 +415,7 @@ public final class SimCopy {
     }
     int before = log.size();
     int end = feed.log.size();
-    log = feed.log.subList(0, continues ? Math.min(end, before + PIECE) : end);
+    log = feed.log.prefix(continues ? Math.min(end, before + PIECE) : end);
     if (log.size() >= feed.since) {
       dataEpoch = feed.epoch;
     }
@@ -425,10 +435,6 @@ public final class SimCopy {
     return missing;
   }
 
-  private static boolean isPrefix(List<Long> some, List<Long> all) {
-    return some.size() <= all.size() && all.subList(0, some.size()).equals(some);
-  }
-
   void confirm() {
     Voters voters = shard.voters();
     while (confirmed < log.size()) {
@@ -441,7 +447,7 @@ public final class SimCopy {
       long entry = log.get(confirmed);
       // An abandoned slot import leaves deleted entries, which the source may never have confirmed.
       boolean exists = next > since || inherited.contains(entry);
-      if (entry >= 0 && exists && owns(SimSlots.slotOf(entry))) {
+      if (entry >= 0 && exists && shard.slots().contains(SimSlots.slotOf(entry))) {
         node.cluster.invariants.onAcknowledged(shardName, entry);
       }
       confirmed = next;

@@ -57,13 +57,16 @@ final class SimSentinel extends Process {
 
   @Override
   void onStart() {
+    cluster.invariants.checkEpoch(this);
     core = new SentinelCore(config, new Random(world.random.nextLong()), durable(), clockMs());
     every(
         TickScheduler.BUSY_MS,
         () -> {
-          livenessConnections.stream()
-              .filter(endpoint -> !isReachable(endpoint))
-              .forEach(deaf::add);
+          if (world.isPartitioned()) {
+            livenessConnections.stream()
+                .filter(endpoint -> !isReachable(endpoint))
+                .forEach(deaf::add);
+          }
           tickIfDue();
         });
     core.onSettings(cluster.settings);
@@ -108,6 +111,7 @@ final class SimSentinel extends Process {
     for (LedgerEvent event : writing) {
       disk = disk.apply(LedgerCodec.decodeEvent(LedgerCodec.encode(event)));
     }
+    cluster.invariants.checkEpoch(this);
   }
 
   private void sync() {

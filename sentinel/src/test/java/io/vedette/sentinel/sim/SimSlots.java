@@ -32,7 +32,7 @@ final class SimSlots {
   private long promisedEpoch;
 
   /** The imported part of the source log, and the epoch of the source master. */
-  private List<Long> read = List.of();
+  private SimLog read = SimLog.EMPTY;
 
   private long readEpoch;
   private boolean follows;
@@ -112,7 +112,7 @@ final class SimSlots {
   }
 
   private void startOver() {
-    read = List.of();
+    read = SimLog.EMPTY;
     readEpoch = 0;
     follows = false;
     loads = false;
@@ -149,13 +149,13 @@ final class SimSlots {
   private void answer(SimNode other, String shard, long epoch, TopologyVersion move) {
     SimCopy source = other.copies.get(shard);
     if (source != null && source.role == CopyRole.MASTER && source.dataEpoch() >= epoch) {
-      List<Long> log = source.log;
+      SimLog log = source.log;
       long of = source.dataEpoch();
       node.world.send(other.control, node.control, () -> onLog(move, of, log));
     }
   }
 
-  private void onLog(TopologyVersion move, long epoch, List<Long> log) {
+  private void onLog(TopologyVersion move, long epoch, SimLog log) {
     if (arriving == null || !arriving.since().equals(move) || epoch < readEpoch || loads) {
       return;
     }
@@ -172,7 +172,7 @@ final class SimSlots {
           });
       return;
     }
-    boolean continues = read.size() <= log.size() && log.subList(0, read.size()).equals(read);
+    boolean continues = read.isPrefixOf(log);
     if (!continues || node.world.random.nextDouble() < node.cluster.forgetting) {
       if (promisedEpoch == 0) {
         startOver();
@@ -182,7 +182,7 @@ final class SimSlots {
     take(epoch, log);
   }
 
-  private void take(long epoch, List<Long> log) {
+  private void take(long epoch, SimLog log) {
     List<Long> news =
         log.subList(read.size(), log.size()).stream()
             .filter(entry -> entry >= 0 && arriving.slots().contains(slotOf(entry)))

@@ -27,11 +27,12 @@ final class World {
   final Map<Endpoint, Process> processes = new LinkedHashMap<>();
   final List<Runnable> afterEach = new ArrayList<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>();
-  private final Map<Path, Long> lastArrival = new HashMap<>();
+  private final Map<Endpoint, Map<Endpoint, Long>> lastArrival = new HashMap<>();
   private final Set<Path> cut = new HashSet<>();
   private long nowMs;
   private long seq;
   private long trace;
+  private boolean isTracing;
   int jitterMs;
   double loss;
   double duplication;
@@ -44,14 +45,21 @@ final class World {
     return nowMs;
   }
 
+  /** Turns on {@link #trace}, which is off by default because it hashes every message. */
+  void startTrace() {
+    isTracing = true;
+  }
+
   /** A hash over everything that has happened, in order. */
   long trace() {
     return trace;
   }
 
   void note(Object what) {
-    trace = trace * 31 + nowMs;
-    trace = trace * 31 + what.hashCode();
+    if (isTracing) {
+      trace = trace * 31 + nowMs;
+      trace = trace * 31 + what.hashCode();
+    }
   }
 
   void after(long delayMs, Runnable action) {
@@ -78,8 +86,12 @@ final class World {
     nowMs = endMs;
   }
 
+  boolean isPartitioned() {
+    return !cut.isEmpty();
+  }
+
   boolean isReachable(Endpoint from, Endpoint to) {
-    return !cut.contains(new Path(from, to));
+    return cut.isEmpty() || !cut.contains(new Path(from, to));
   }
 
   /** Blocks messages in one direction only. */
@@ -111,9 +123,8 @@ final class World {
     int copies = random.nextDouble() < duplication ? 2 : 1;
     for (int i = 0; i < copies; i++) {
       long arrival = nowMs + 1 + (jitterMs == 0 ? 0 : random.nextInt(jitterMs));
-      Path path = new Path(from, to);
-      arrival = Math.max(arrival, lastArrival.getOrDefault(path, 0L));
-      lastArrival.put(path, arrival);
+      arrival =
+          lastArrival.computeIfAbsent(from, _ -> new HashMap<>()).merge(to, arrival, Math::max);
       after(
           arrival - nowMs,
           () -> {

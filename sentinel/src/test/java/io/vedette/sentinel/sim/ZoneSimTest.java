@@ -48,9 +48,14 @@ class ZoneSimTest {
           .as("seed %d, %s", seed, cluster)
           .extracting(CopyLocation::zone)
           .containsExactlyInAnyOrder("a", "b", "c");
-      assertThat(cluster.node(shard.master()).copies.get(shard.name()).log)
+      assertThat(
+              cluster
+                  .node(shard.master())
+                  .copies
+                  .get(shard.name())
+                  .missing(cluster.invariants.acknowledged(shard.name())))
           .as("acknowledged writes of %s, seed %d", shard.name(), seed)
-          .containsAll(cluster.invariants.acknowledged(shard.name()));
+          .isEmpty();
     }
     assertThat(warnings(cluster)).isEmpty();
     cluster.world.runFor(3 * SPREAD_AFTER_MS);

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** Real proxy cores and shards without replicas. Messages arrive in a seeded random order. */
 public final class ShardsRig {
@@ -43,6 +44,7 @@ public final class ShardsRig {
   long peerBytes;
 
   private static final int STEPS_PER_TICK = 500;
+  private static final Pattern REQUEST = Pattern.compile("\\$7\r\nrequest\r\n");
 
   private final List<PeerWire> peerWires = new ArrayList<>();
   private long steps;
@@ -90,7 +92,7 @@ public final class ShardsRig {
     @Override
     public void send(byte[] bytes) {
       peerBytes += bytes.length;
-      peerRequests += RespArrayBuilder.text(bytes).split("\\$7\r\nrequest\r\n", -1).length - 1;
+      peerRequests += REQUEST.split(RespArrayBuilder.text(bytes), -1).length - 1;
       requests.add(bytes);
     }
 
@@ -149,8 +151,9 @@ public final class ShardsRig {
     if (random.nextInt(25) == 0) {
       proxy.advance(5);
     }
-    List<FakeLink> open =
-        proxies.stream().flatMap(each -> each.links.stream()).filter(link -> !link.closed).toList();
+    List<FakeLink> open = new ArrayList<>();
+    proxies.forEach(each -> open.addAll(each.links));
+    open.removeIf(link -> link.closed);
     if (!open.isEmpty()) {
       serve(open.get(random.nextInt(open.size())));
     }
