@@ -74,7 +74,7 @@
       -Djqwik.reporting.onlyfailures=true -Djqwik.database=
       -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false
       "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml"</test.jvm.flags>
-    <!-- With -am, -Dtest=X names a class that most modules do not have. -->
+    <!-- With -am, -Dtest=X names a class that most modules do not have. The profile named-tests checks the whole build. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- The coverage profile sets this to JaCoCo's agent. -->
     <coverage.agent/>
@@ -297,31 +297,19 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireProperty>
-                  <property>akka.version</property>
-                  <regex>2\.8\.5</regex>
-                  <regexMessage>Keep Akka at 2.8.5: later releases are not yet under the Apache License 2.0.</regexMessage>
-                </requireProperty>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-        <inherited>false</inherited>
-      </plugin>
       <plugin>
         <!-- Maven itself may run on JDK 17. This plugin finds an installed JDK 25 for the compiler and the tests. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -397,10 +385,86 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Follows Surefire, because the profile named-tests adds a check of its reports to the same phase. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireProperty>
+                  <property>akka.version</property>
+                  <regex>2\.8\.5</regex>
+                  <regexMessage>Keep Akka at 2.8.5: later releases are not yet under the Apache License 2.0.</regexMessage>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Fails if -Dtest matches no test in any module. Surefire itself can only require a match in every module. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>a-named-test-has-run</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <evaluateBeanshell>
+                      <!-- The last module looks for a test report of this build in all modules. -->
+                      <condition><![CDATA[
+                        boolean hasNewReport(File directory) {
+                          File reports = new File(directory, "target/surefire-reports");
+                          if (reports.isDirectory()) {
+                            for (File report : reports.listFiles()) {
+                              if (report.getName().startsWith("TEST-")
+                                  && report.lastModified() >= ${session.request.startTime.time}L) return true;
+                            }
+                          }
+                          if (new File(directory, "pom.xml").isFile()) {
+                            for (File child : directory.listFiles()) {
+                              if (hasNewReport(child)) return true;
+                            }
+                          }
+                          return false;
+                        }
+                        "${skipTests}".equals("true")
+                            || !"${reactorProjects}".endsWith("${project.basedir}/pom.xml]")
+                            || hasNewReport(new File("${maven.multiModuleProjectDirectory}"))
+                      ]]></condition>
+                      <message>No test matches -Dtest=${test} in the selected modules.</message>
+                    </evaluateBeanshell>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Writes each module's unit test coverage to its target/site/jacoco/index.html. -->
       <id>coverage</id>

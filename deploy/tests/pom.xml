@@ -12,6 +12,11 @@
   <artifactId>vedette-tests</artifactId>
   <name>Vedette: system tests</name>
 
+  <properties>
+    <it.groups>quick</it.groups>
+    <it.ports>11000-13999</it.ports>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.vedette</groupId>
@@ -56,4 +61,56 @@
       <artifactId>vedette-testkit</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Runs the quick tier's system tests in mvn verify, with the settings of deploy/test.sh. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <argLine>${test.jvm.flags}</argLine>
+          <groups>${it.groups}</groups>
+          <failIfNoTests>true</failIfNoTests>
+          <trimStackTrace>false</trimStackTrace>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+          </systemPropertyVariables>
+          <environmentVariables>
+            <LC_ALL>C.UTF-8</LC_ALL>
+            <LANGUAGE>en</LANGUAGE>
+            <VEDETTE_WARM_UP>never</VEDETTE_WARM_UP>
+            <VEDETTE_JVM_OPTS>-XX:TieredStopAtLevel=1</VEDETTE_JVM_OPTS>
+            <VEDETTE_PORTS>${it.ports}</VEDETTE_PORTS>
+          </environmentVariables>
+          <!-- No test may contact a metadata service. -->
+          <excludedEnvironmentVariables>VEDETTE_S3_ROLE</excludedEnvironmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- A system test that -Dit.test names runs whatever its tier is. -->
+      <id>named-system-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.groups/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

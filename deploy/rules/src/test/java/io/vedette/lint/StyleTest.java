@@ -11,16 +11,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 
 /**
  * Checks style rules that the compiler and the formatter do not enforce, such as class naming and
  * the use of sleeps and timeouts in tests.
  */
 class StyleTest {
-  /** A file that is longer probably has two subjects. */
-  private static final int LONG_FILE_LINES = 400;
-
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
   private static final Pattern SHAPELESS_NAME =
       Pattern.compile(".*(Manager|Helper|Helpers|Util|Utils|Impl)");
@@ -52,16 +48,6 @@ class StyleTest {
 
   private static final List<Source> SOURCES = SourceTree.all();
   private static final String THIS = "StyleTest";
-
-  /** Reports long files without failing, because length alone is no reason to split a file. */
-  @Test
-  void reportsLongFiles(TestReporter reporter) {
-    for (Source source : SOURCES) {
-      if (source.lines().size() > LONG_FILE_LINES) {
-        reporter.publishEntry(source.path(), source.lines().size() + " lines");
-      }
-    }
-  }
 
   @Test
   void sourcesHaveNoMarkersOfUnfinishedWork() {
