@@ -3,6 +3,7 @@ package io.vedette.tests.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -54,11 +55,14 @@ final class PlannedOperations {
 
   /** Runs the workload again and again until all operations have finished. */
   void runWith(Runnable workload) {
+    Bystanders bystanders = new Bystanders(cluster);
+    bystanders.start();
     operator.every(POLL_MS, this::advance);
     while (!steps.isEmpty() || log.size() < COUNT) {
       workload.run();
       scheduler.runFor(scheduler.random().nextInt(20));
     }
+    bystanders.finish();
   }
 
   /** Requests a handover or a reshard without waiting for earlier ones. */

@@ -3,6 +3,7 @@ package io.vedette.tests.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimProxy;
@@ -155,9 +156,15 @@ final class SimApplication {
                 assertThat(value.text()).as(key).isEqualTo(writer.call("GET " + key).text()));
   }
 
-  /** Returns what has arrived, except events that depend on how fast the worker is. */
+  /**
+   * Returns what has arrived, except the bystanders' events and those that depend on how fast the
+   * worker is.
+   */
   Map<String, List<String>> received() {
-    received.keySet().removeIf(channel -> channel.contains("__:queue:"));
+    received
+        .keySet()
+        .removeIf(
+            channel -> channel.contains("__:queue:") || channel.contains(Bystanders.KEY_PREFIX));
     return received;
   }
 

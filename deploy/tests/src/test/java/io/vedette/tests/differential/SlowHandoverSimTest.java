@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
@@ -132,6 +133,7 @@ class SlowHandoverSimTest {
     private final SimNetwork network;
     private final SimProxy subscriberProxy;
     private final List<String> log;
+    private final Bystanders bystanders;
 
     /** The message that each unanswered command causes. */
     private final Queue<Message> unanswered = new ArrayDeque<>();
@@ -159,6 +161,7 @@ class SlowHandoverSimTest {
           new SimApplication(scheduler, 3, directives + " appendonly yes confirm-writes " + policy);
       cluster = application.cluster;
       network = application.clients.network();
+      bystanders = new Bystanders(cluster);
       subscriberProxy = cluster.proxies().getLast();
       subscriberProxy.closeSubscribersOnLoss();
       log.add("confirm-writes " + policy);
@@ -175,6 +178,7 @@ class SlowHandoverSimTest {
     }
 
     void run() {
+      bystanders.start();
       start();
       changeOtherSubscriptions();
       for (int round = 0; round < ROUNDS; round++) {
@@ -189,9 +193,11 @@ class SlowHandoverSimTest {
         scheduler.runFor(scheduler.random().nextInt(300, 1_000));
       }
       finish();
+      bystanders.finish();
     }
 
     void runWithFailure() {
+      bystanders.start();
       start();
       requestOperation();
       scheduler.runFor(scheduler.random().nextInt(1, 600));
@@ -200,6 +206,7 @@ class SlowHandoverSimTest {
       if (!subscriber.isClosed()) {
         acknowledged.forEach(this::check);
       }
+      bystanders.finish();
     }
 
     void reshard(int shards) {

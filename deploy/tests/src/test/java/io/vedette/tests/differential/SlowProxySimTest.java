@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
@@ -87,6 +88,8 @@ class SlowProxySimTest {
     }
 
     void run() {
+      Bystanders bystanders = new Bystanders(cluster);
+      bystanders.start();
       List<Workload> workloads = IntStream.range(0, WRITERS).mapToObj(Workload::new).toList();
       for (int round = 0; round < ROUNDS; round++) {
         scheduler.runFor(500);
@@ -104,6 +107,7 @@ class SlowProxySimTest {
       scheduler.runFor(3_000);
       assertThat(errors).isEmpty();
       workloads.forEach(Workload::check);
+      bystanders.finish();
     }
 
     private void requestOperation() {

@@ -5,6 +5,7 @@ import static io.vedette.tests.simulation.world.SimProcess.hosts;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimNode;
@@ -36,6 +37,7 @@ final class SimFaultInjector {
   private final SimCluster cluster;
   private final SimClients operator;
   private final AvailabilityProbe probe;
+  private final Bystanders bystanders;
   private final Scheduler scheduler;
   private final SimNetwork network;
   private final SimFaultLog log;
@@ -44,11 +46,16 @@ final class SimFaultInjector {
   private boolean areClocksJumping;
 
   SimFaultInjector(
-      Scenario scenario, SimCluster cluster, SimClients operator, AvailabilityProbe probe) {
+      Scenario scenario,
+      SimCluster cluster,
+      SimClients operator,
+      AvailabilityProbe probe,
+      Bystanders bystanders) {
     this.scenario = scenario;
     this.cluster = cluster;
     this.operator = operator;
     this.probe = probe;
+    this.bystanders = bystanders;
     this.scheduler = operator.scheduler();
     this.network = operator.network();
     this.log = new SimFaultLog(scheduler);
@@ -274,6 +281,10 @@ final class SimFaultInjector {
   private void refuseWrites() {
     awaitHealthy();
     Endpoint master = randomShard().masterCopy().endpoint();
+    bystanders.whileWritesAreRefused(master.host(), () -> refuseWrites(master));
+  }
+
+  private void refuseWrites(Endpoint master) {
     for (int round = scheduler.random().nextInt(1, 6); round > 0; round--) {
       administer(master, "CONFIG SET min-replicas-to-write 9");
       runBetween(5, 200);
@@ -285,6 +296,10 @@ final class SimFaultInjector {
   private void pauseShard() {
     boolean isStable = awaitStable();
     Shard shard = randomShard();
+    bystanders.whileWritesArePaused(shard, () -> pauseShard(shard, isStable));
+  }
+
+  private void pauseShard(Shard shard, boolean isStable) {
     Endpoint master = shard.masterCopy().endpoint();
     administer(master, "CLIENT PAUSE 10000 WRITE");
     runBetween(50, 600);

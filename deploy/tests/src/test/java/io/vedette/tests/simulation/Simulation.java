@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation;
 
 import io.vedette.client.Reply;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.workload.AppendWorkload;
@@ -64,6 +65,7 @@ final class Simulation {
   private final SimFaultInjector faults;
   private final List<String> keys;
   private final SimBackups backups;
+  private final Bystanders bystanders;
 
   private Simulation(long seed) {
     scheduler = new Scheduler(seed);
@@ -84,7 +86,8 @@ final class Simulation {
     keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
     backups = new SimBackups(cluster, clients, history, keys);
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
-    faults = new SimFaultInjector(scenario, cluster, clients, probe);
+    bystanders = new Bystanders(cluster);
+    faults = new SimFaultInjector(scenario, cluster, clients, probe, bystanders);
   }
 
   static Result run(long seed) {
@@ -122,6 +125,7 @@ final class Simulation {
     cluster.startAll();
     awaitStable();
     writeInitialData();
+    bystanders.start();
     // Half of all operations are appends, because their history is checked most strictly.
     List<SimWorkload> mix = new ArrayList<>(workloads);
     mix.addAll(List.of(appends, appends));
@@ -163,6 +167,7 @@ final class Simulation {
           SimViolation.Kind.CLIENT_HANGS,
           history.operations().stream().filter(op -> !op.isComplete()).toList().toString());
     }
+    bystanders.finish();
     scheduler.runFor(QUIET_MS);
     awaitStable();
   }

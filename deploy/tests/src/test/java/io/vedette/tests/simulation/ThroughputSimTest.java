@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation;
 
+import io.vedette.tests.simulation.bystander.Bystanders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
@@ -58,16 +59,19 @@ class ThroughputSimTest {
     AvailabilityProbe probe =
         new AvailabilityProbe(
             cluster, clients, new AppendWorkload(scheduler, history, false), history);
+Bystanders bystanders = new Bystanders(cluster);
+bystanders.start();
     for (int i = 0; i < CLIENTS; i++) {
       keepEnqueuing(connect());
     }
     int before = measureJobs();
 
-    new SimFaultInjector(SCENARIO, cluster, clients, probe).inject(fault);
+    new SimFaultInjector(SCENARIO, cluster, clients, probe, bystanders).inject(fault);
     awaitRecovery();
 
     assertThat(before).isGreaterThan(2 * CLIENTS);
     assertThat(measureJobs()).as("after %s", fault).isGreaterThan(before / 2);
+bystanders.finish();
   }
 
   @Test

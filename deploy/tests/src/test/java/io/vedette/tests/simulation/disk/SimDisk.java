@@ -37,6 +37,7 @@ public final class SimDisk extends FileSystemProvider {
   private final SimFileSystem fileSystem = new SimFileSystem(this);
   private final Map<Path, SimFile> files = new TreeMap<>();
   private boolean isFull;
+  private long fsyncs;
 
   /** Returns a directory below the root, which is created if necessary. */
   public Path directory(String name) {
@@ -47,6 +48,16 @@ public final class SimDisk extends FileSystemProvider {
 
   public void losePower(RandomGenerator random) {
     files.values().forEach(file -> file.losePower(random));
+  }
+
+  /** The number of fsyncs so far. */
+  public long fsyncs() {
+    return fsyncs;
+  }
+
+  void sync(SimFile file) {
+    fsyncs++;
+    file.sync();
   }
 
   public boolean isFull() {

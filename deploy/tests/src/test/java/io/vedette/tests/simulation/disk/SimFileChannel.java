@@ -71,7 +71,7 @@ final class SimFileChannel extends FileChannel {
 
   @Override
   public void force(boolean metadata) {
-    file.sync();
+    disk.sync(file);
   }
 
   @Override

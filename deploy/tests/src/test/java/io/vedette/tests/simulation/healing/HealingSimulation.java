@@ -3,6 +3,7 @@ package io.vedette.tests.simulation.healing;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.SimFaultLog;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.recovery.NumberedWrites;
 import io.vedette.tests.simulation.recovery.WriteLocator;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -26,6 +27,8 @@ import java.util.function.Consumer;
  *   <li>Availability: while the {@link AvailabilityPromise} applies, no outage exceeds its limit.
  *   <li>Redundancy: no replica is excluded without a real failure.
  * </ul>
+ *
+ * <p>The {@link Bystanders} report at the end of the run.
  */
 final class HealingSimulation {
   private static final int MAX_NETWORK_LATENCY_US = 1_000;
@@ -43,6 +46,7 @@ final class HealingSimulation {
   private final FailureInjector failures;
   private final SlownessInjector slowness;
   private final AvailabilityPromise promise;
+  private final Bystanders bystanders;
   private final Map<String, AcknowledgedWriteChecker> checkers = new LinkedHashMap<>();
 
   /** For each shard, the latest time at which the promise did not apply. */
@@ -62,6 +66,7 @@ final class HealingSimulation {
     writes = new NumberedWrites(cluster, clients, MAX_WRITE_PAUSE_MS);
     failures = new FailureInjector(cluster, network, log, this::beforePowerFailure);
     slowness = new SlownessInjector(cluster, clients, writes, log);
+    bystanders = new Bystanders(cluster);
     promise = new AvailabilityPromise(scenario, cluster, failures);
   }
 
@@ -82,6 +87,7 @@ final class HealingSimulation {
       simulation.start();
       script.accept(simulation);
       simulation.repairAndRequireHealthy();
+      simulation.bystanders.finish();
     } finally {
       report.addAll(simulation.log.lines());
     }
@@ -109,6 +115,12 @@ final class HealingSimulation {
 
   NumberedWrites writes() {
     return writes;
+  }
+
+  /** Leaves the cluster without any commands from clients. */
+  void stopClients() {
+    writes.stop();
+    bystanders.stop();
   }
 
   WriteLocator locator() {
@@ -192,6 +204,7 @@ final class HealingSimulation {
     clients.start();
     cluster.startAll();
     requireHealthy();
+    bystanders.start();
     writes.start(_ -> {});
     for (Shard shard : shards()) {
       checkers.put(shard.name(), new AcknowledgedWriteChecker(scenario, cluster, writes, shard));

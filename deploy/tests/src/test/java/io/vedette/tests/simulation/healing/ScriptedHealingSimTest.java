@@ -324,7 +324,7 @@ class ScriptedHealingSimTest extends HealingScripts {
         HealingScenario.inSync(3),
         () -> {
           List<SimNode> replicas = simulation.replicasOf(shard());
-          simulation.writes().stop();
+          simulation.stopClients();
           scheduler.runFor(2_000);
           for (SimNode replica : replicas) {
             replica.disk().setFull(true);
@@ -355,7 +355,7 @@ class ScriptedHealingSimTest extends HealingScripts {
   }
 
   private Reply pollWithoutReplicas(String command) {
-    simulation.writes().stop();
+    simulation.stopClients();
     scheduler.runFor(2_000);
     call(master(), command);
     failures.stop(StopMode.SHUTDOWN, simulation.replicasOf(shard()));
@@ -375,7 +375,7 @@ class ScriptedHealingSimTest extends HealingScripts {
         HealingScenario.inSync(3),
         () -> {
           List<SimNode> replicas = simulation.replicasOf(shard());
-          simulation.writes().stop();
+          simulation.stopClients();
           scheduler.runFor(1_000);
           for (SimNode replica : replicas) {
             failures.stop(StopMode.SHUTDOWN, replica);

@@ -53,7 +53,7 @@ class SlowOrCutOffSimTest extends HealingScripts {
     runSlowness(
         3,
         () -> {
-          simulation.writes().stop();
+          simulation.stopClients();
           scheduler.runFor(2_000);
           for (SimNode replica : simulation.replicasOf(shard()).subList(0, replicas)) {
             replica.stallFsyncs(9_000);

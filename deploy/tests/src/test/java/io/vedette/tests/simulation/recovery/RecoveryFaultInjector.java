@@ -156,7 +156,7 @@ final class RecoveryFaultInjector {
   }
 
   private List<Runnable> fillDisk(SimNode node) {
-    return breakDisk(node, "fill", node.disk()::setFull);
+    return breakDisk(node, "fill", node::setDiskFull);
   }
 
   private List<Runnable> breakDisk(SimNode node, String action, Consumer<Boolean> setBroken) {

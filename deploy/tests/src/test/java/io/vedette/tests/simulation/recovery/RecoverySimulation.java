@@ -4,6 +4,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.SimulationAborted;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.workload.SimViolation;
@@ -137,6 +138,8 @@ final class RecoverySimulation {
   }
 
   private void runRounds() {
+    Bystanders bystanders = new Bystanders(cluster);
+    bystanders.start();
     startWrites();
     operator.saveRepeatedly(scenario.persistence());
     for (List<RecoveryFault> round : scenario.rounds()) {
@@ -156,6 +159,7 @@ final class RecoverySimulation {
       }
       cluster.nodes().forEach(node -> node.setLoadDelayMs(0));
     }
+    bystanders.finish();
     checkFinalState();
   }
 

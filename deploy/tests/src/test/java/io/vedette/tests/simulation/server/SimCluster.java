@@ -152,6 +152,11 @@ public final class SimCluster {
     return Optional.empty();
   }
 
+  /** Whether the latest health report of a node's copy shows it in sync. */
+  public boolean isInSync(Shard shard, SimNode node) {
+    return node.report(shard.name()).filter(it -> isHealthy(shard, it.health())).isPresent();
+  }
+
   private static boolean isHealthy(Shard shard, HealthReport health) {
     if (health.epoch() != shard.epoch() || !health.progress().isSyncedWith(shard)) {
       return false;

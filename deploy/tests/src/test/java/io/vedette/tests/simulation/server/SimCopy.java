@@ -111,7 +111,13 @@ final class SimCopy implements ShardClock, CopyHost {
     this.parts = new CopyAssembly(copy, environment, adapters);
 
     this.duties = parts.start();
-    node.every(TICK_MS, () -> ShardMessageHandlerAccess.onTickDue(duties));
+    node.every(TICK_MS, this::onTickDue);
+  }
+
+  private void onTickDue() {
+    if (node.isTicking()) {
+      ShardMessageHandlerAccess.onTickDue(duties);
+    }
   }
 
   private ShardRuntime ports() {
@@ -183,6 +189,10 @@ final class SimCopy implements ShardClock, CopyHost {
     return Stream.of(list.texts(0, (int) list.elements(), false))
         .map(text -> new String(text, StandardCharsets.US_ASCII))
         .toList();
+  }
+
+  boolean hasWholeShardLock() {
+    return keyspace.locks().hasWholeShardLock();
   }
 
   CopyAssembly parts() {

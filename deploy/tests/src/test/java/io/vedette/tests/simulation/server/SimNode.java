@@ -18,6 +18,7 @@ import io.vedette.control.wire.SettingsReplicationAccess;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.CrashRecord;
 import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
@@ -79,6 +80,8 @@ public final class SimNode extends SimStatefulProcess {
   private final Map<String, ByteBuffer> sharedMemory = new HashMap<>();
   private long fsyncsStalledUntilUs;
   private boolean isDiskHung;
+  private long diskChangedMs;
+  private boolean isTicking = true;
   private long loadDelayMs;
   private Consumer<String> snapshotListener = _ -> {};
 
@@ -105,12 +108,37 @@ public final class SimNode extends SimStatefulProcess {
     heapBytes = bytes;
   }
 
+  boolean isTicking() {
+    return isTicking;
+  }
+
+  /** Suspends or resumes the periodic work of all copies. */
+  public void setTicking(boolean isOn) {
+    isTicking = isOn;
+  }
+
   long ticks(String shard) {
     return copies.get(shard).ticks();
   }
 
   public Replication replication(String shard) {
     return copies.get(shard).parts().replication();
+  }
+
+  /**
+   * Whether this node runs the master of the shard's epoch, which has a lease and is not fenced.
+   */
+  public boolean holdsLease(Shard shard) {
+    SimCopy copy = copies.get(shard.name());
+    if (!isAlive() || copy == null) {
+      return false;
+    }
+    CopyRoleController role = copy.parts().control().control();
+    return role.epoch() == shard.epoch() && role.admissionRefusal(monotonicMs()) == null;
+  }
+
+  public boolean hasWholeShardLock(Shard shard) {
+    return copies.get(shard.name()).hasWholeShardLock();
   }
 
   /** Reads lists from a copy's memory; none if this node does not host the shard. */
@@ -193,9 +221,22 @@ public final class SimNode extends SimStatefulProcess {
   /** While the disk hangs, no AOF task, snapshot or load completes. A restart does not end it. */
   public void setDiskHung(boolean isHung) {
     isDiskHung = isHung;
+    diskChangedMs = scheduler.nowMs();
     if (!isHung && isAlive()) {
       copies.values().forEach(copy -> copy.execute(copy::runDiskTasks));
     }
+  }
+
+  public void setDiskFull(boolean isFull) {
+    disk.setFull(isFull);
+    diskChangedMs = scheduler.nowMs();
+  }
+
+  /** The latest time at which the disk was hung, full or slow. */
+  public long lastDiskFaultMs() {
+    return isDiskHung || disk.isFull()
+        ? scheduler.nowMs()
+        : Math.max(diskChangedMs, fsyncsStalledUntilUs / 1000);
   }
 
   /** Delays the fsyncs of append-only files that start within this time until its end. */

@@ -19,6 +19,7 @@ import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
 import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -39,6 +40,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private final SimClusterLayout layout;
   private final Set<ProxySession> sessions = new LinkedHashSet<>();
   private long parkTimeoutMs = 3_000;
+  private boolean hasAtomicCommands = true;
   private ProxyCore core;
   private ProxyAccess routing;
   private Topology topology;
@@ -60,6 +62,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     parkTimeoutMs = timeoutMs;
   }
 
+  /** Sets {@code proxy-atomic-commands} for the next start. */
+  public void setAtomicCommands(boolean isOn) {
+    hasAtomicCommands = isOn;
+  }
+
   /** Sets {@code proxy-close-subscribers-on-loss} until the next restart. */
   public void closeSubscribersOnLoss() {
     core.subscribers().setClosesOnLoss(true);
@@ -68,6 +75,12 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   /** Whether the proxy runs and routes by this topology. */
   boolean knows(Topology current) {
     return isAlive() && topology.version().equals(current.version());
+  }
+
+  /** Whether the proxy runs and knows the master of the shard's epoch. */
+  public boolean knowsMasterOf(Shard shard) {
+    return isAlive()
+        && topology.shard(shard.name()).filter(it -> it.epoch() == shard.epoch()).isPresent();
   }
 
   ProxySession openSession(ClientOutput output, String clientAddress) {
@@ -103,7 +116,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             511,
             parkTimeoutMs,
             PARK_MAX_BYTES,
-            true,
+            hasAtomicCommands,
             false,
             0,
             1,

@@ -8,6 +8,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimSentinelSettings;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -15,6 +16,7 @@ import io.vedette.tests.simulation.workload.SimWorkload;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,6 +46,8 @@ final class SiteSimulation {
 
   /** The data of the primary at each archived cut, by time. */
   private final NavigableMap<Long, Map<String, List<String>>> states = new TreeMap<>();
+
+  private final Map<SimSite, Bystanders> bystanders = new HashMap<>();
 
   private SimSite primary;
   private SimSite standby;
@@ -113,9 +117,16 @@ final class SiteSimulation {
     await("the standby to follow", () -> standby.role() == SiteRole.STANDBY);
     standby.setDelayMs(scheduler.pick(List.of(0, 0, 1_500)));
     awaitHealthy(primary, standby);
+    bystanders.computeIfAbsent(primary, SiteSimulation::startBystanders);
     faults.schedule(primary, false);
     faults.schedule(standby, false);
     await("the faults to end", faults::isIdle);
+  }
+
+  private static Bystanders startBystanders(SimSite site) {
+    Bystanders started = new Bystanders(site.cluster());
+    started.start();
+    return started;
   }
 
   /** The old primary loses power, or only its access to the destination, and keeps its clients. */
@@ -247,6 +258,8 @@ final class SiteSimulation {
 
   private void checkConvergence() {
     awaitHealthy(primary, standby);
+    bystanders.get(standby).stop();
+    bystanders.get(primary).finish();
     Map<String, List<String>> lists = readLists(primary);
     long nowMs = operator.wallMs();
     await(

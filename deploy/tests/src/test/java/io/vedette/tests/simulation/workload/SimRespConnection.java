@@ -28,6 +28,7 @@ public final class SimRespConnection implements SimSocket.Handler {
   private final ReplyReader reader = new ReplyReader();
   private final Deque<Request> requests = new ArrayDeque<>();
   private boolean isLost;
+  private boolean isReset;
 
   public SimRespConnection(SimProcess client, Endpoint server) {
     this.client = client;
@@ -54,6 +55,16 @@ public final class SimRespConnection implements SimSocket.Handler {
 
   public boolean isLost() {
     return isLost;
+  }
+
+  /** Whether the connection was lost to a reset, and not closed by the server. */
+  public boolean isReset() {
+    return isReset;
+  }
+
+  /** Passes the next Pub/Sub messages to the callback, once that many have arrived. */
+  public void expect(int messages, Consumer<List<Reply>> callback) {
+    requests.add(new Request(messages, new ArrayList<>(), callback));
   }
 
   /** Sends commands as one pipeline and passes all their replies to the callback. */
@@ -93,6 +104,7 @@ public final class SimRespConnection implements SimSocket.Handler {
   @Override
   public void onEnd(SimSocket.End end) {
     isLost = true;
+    isReset = end == SimSocket.End.RESET;
     failAll(end == SimSocket.End.REFUSED ? SimOutcome.NOT_SENT : LOST);
   }
 

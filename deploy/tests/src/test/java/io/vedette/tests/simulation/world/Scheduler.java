@@ -24,6 +24,7 @@ public final class Scheduler {
     }
   }
 
+  private final long seed;
   private final SplittableRandom random;
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long nowUs;
@@ -32,7 +33,12 @@ public final class Scheduler {
   private long fingerprint;
 
   public Scheduler(long seed) {
+    this.seed = seed;
     this.random = new SplittableRandom(seed);
+  }
+
+  public long seed() {
+    return seed;
   }
 
   public SplittableRandom random() {
@@ -85,6 +91,18 @@ public final class Scheduler {
         return false;
       }
       runFor(5);
+    }
+    return true;
+  }
+
+  /** Like {@link #runUntil}, but stops directly after the event that makes the condition hold. */
+  public boolean stepUntil(BooleanSupplier condition, long timeoutMs) {
+    long endUs = nowUs + timeoutMs * 1000;
+    while (!condition.getAsBoolean()) {
+      if (events.isEmpty() || events.peek().dueUs > endUs) {
+        return false;
+      }
+      run(events.remove());
     }
     return true;
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
  */
 public final class SimNetwork {
   private static final long CONNECT_TIMEOUT_US = 1_000_000;
-  private static final int MIN_LATENCY_US = 50;
+  public static final int MIN_LATENCY_US = 50;
 
   /** The minimum retransmission timeout of Linux. */
   private static final long MIN_RTO_US = 200_000;
@@ -32,6 +33,22 @@ public final class SimNetwork {
     private long bytesPerSecond;
 
     private long lastMessageDueUs;
+
+    /** When the last fault was healed, or the last segment that it delayed is due. */
+    private long impairedUntilUs;
+
+    private long lastResetMs;
+
+    private boolean isImpaired() {
+      return isBlocked || extraLatencyUs > 0 || lossRate > 0 || bytesPerSecond > 0;
+    }
+
+    /** Records that the current fault, if there is one, has an effect until this time. */
+    void extendImpairment(long untilUs) {
+      if (isImpaired()) {
+        impairedUntilUs = Math.max(impairedUntilUs, untilUs);
+      }
+    }
   }
 
   private record Ends(String from, String to) {}
@@ -43,11 +60,17 @@ public final class SimNetwork {
   private final Map<Endpoint, Function<SimSocket, SimSocket.Handler>> listeners = new HashMap<>();
   private final Set<SimSocket> open = new LinkedHashSet<>();
   private final Set<SimSocket> stalled = new LinkedHashSet<>();
+  private BiConsumer<SimSocket, byte[]> readListener = (_, _) -> {};
   private int connections;
 
   public SimNetwork(Scheduler scheduler, int maxLatencyUs) {
     this.scheduler = scheduler;
     this.maxLatencyUs = maxLatencyUs;
+  }
+
+  /** Creates a network with a constant latency, in which every write arrives in one piece. */
+  public static SimNetwork withoutJitter(Scheduler scheduler) {
+    return new SimNetwork(scheduler, MIN_LATENCY_US);
   }
 
   public Scheduler scheduler() {
@@ -94,6 +117,11 @@ public final class SimNetwork {
         });
   }
 
+  /** Sets the listener that gets the receiving socket and the bytes of every read. */
+  public void setReadListener(BiConsumer<SimSocket, byte[]> listener) {
+    readListener = listener;
+  }
+
   // ---- faults
 
   /** Blocks one direction between two machines. */
@@ -122,9 +150,26 @@ public final class SimNetwork {
     return to.isAlive() && !route(from, to).isBlocked && !route(to, from).isBlocked;
   }
 
+  /** The latest time at which a fault affected either process or a route between them. */
+  public long lastImpairedMs(SimProcess one, SimProcess other) {
+    return Math.max(
+        Math.max(one.lastImpairedMs(), other.lastImpairedMs()),
+        Math.max(lastImpairedMs(route(one, other)), lastImpairedMs(route(other, one))));
+  }
+
+  private long lastImpairedMs(Route route) {
+    return route.isImpaired() ? scheduler.nowMs() : route.impairedUntilUs / 1000;
+  }
+
+  /** The latest time at which {@link #reset} selected a connection between two processes. */
+  public long lastResetMs(SimProcess one, SimProcess other) {
+    return Math.max(route(one, other).lastResetMs, route(other, one).lastResetMs);
+  }
+
   /** Removes all partitions, added latency, packet loss and bandwidth limits. */
   public void heal() {
     for (Route route : routes.values()) {
+      route.extendImpairment(scheduler.nowUs());
       route.isBlocked = false;
       route.extraLatencyUs = 0;
       route.lossRate = 0;
@@ -137,6 +182,7 @@ public final class SimNetwork {
   public void reset(Predicate<SimSocket> selected) {
     for (SimSocket socket : List.copyOf(open)) {
       if (selected.test(socket)) {
+        route(socket.owner(), socket.remote()).lastResetMs = scheduler.nowMs();
         socket.resetBothEnds();
       }
     }
@@ -148,9 +194,20 @@ public final class SimNetwork {
     return routes.computeIfAbsent(new Ends(from.host(), to.host()), _ -> new Route());
   }
 
+  boolean hasJitter() {
+    return maxLatencyUs > MIN_LATENCY_US;
+  }
+
+  void onRead(SimSocket socket, byte[] bytes) {
+    readListener.accept(socket, bytes);
+  }
+
   long latencyUs(Route route) {
     long latencyUs =
-        route.extraLatencyUs + scheduler.random().nextInt(MIN_LATENCY_US, maxLatencyUs);
+        route.extraLatencyUs
+            + (hasJitter()
+                ? scheduler.random().nextInt(MIN_LATENCY_US, maxLatencyUs)
+                : MIN_LATENCY_US);
     long timeoutUs = MIN_RTO_US + 2 * route.extraLatencyUs;
     while (route.lossRate > 0 && scheduler.random().nextDouble() < route.lossRate) {
       latencyUs += timeoutUs;

@@ -37,6 +37,7 @@ public class SimProcess {
   private int unfinishedWork;
   private long busyUntilUs;
   private long totalBusyUs;
+  private long resumedMs;
   private long monotonicOriginUs;
   private long wallOriginMs = WALL_CLOCK_START_MS;
 
@@ -92,6 +93,11 @@ public class SimProcess {
     return state == State.FROZEN;
   }
 
+  /** The latest time at which the process was stopped, frozen or busy with a long command. */
+  final long lastImpairedMs() {
+    return state == State.RUNNING ? Math.max(resumedMs, busyUntilUs / 1000) : scheduler.nowMs();
+  }
+
   final boolean hasPower() {
     return state != State.POWERED_OFF;
   }
@@ -118,6 +124,7 @@ public class SimProcess {
   // ---- life cycle
 
   public final void start() {
+    resumedMs = scheduler.nowMs();
     state = State.RUNNING;
     incarnation = scheduler.random().nextLong(1, Long.MAX_VALUE);
     monotonicOriginUs = scheduler.random().nextLong(1_000_000_000L, 100_000_000_000L);
@@ -150,6 +157,7 @@ public class SimProcess {
   }
 
   public final void thaw() {
+    resumedMs = lastImpairedMs();
     state = State.RUNNING;
     dispatchDeferred();
   }

@@ -112,7 +112,7 @@ public final class SimSocket {
     }
     int end = offset + length;
     int split = offset;
-    if (length > 1 && scheduler.random().nextInt(WRITES_PER_SPLIT) == 0) {
+    if (length > 1 && network.hasJitter() && scheduler.random().nextInt(WRITES_PER_SPLIT) == 0) {
       split += scheduler.random().nextInt(1, length);
       transmit(bytes, offset, split);
     }
@@ -167,6 +167,7 @@ public final class SimSocket {
     long startUs = Math.max(scheduler.nowUs(), inFlight.isEmpty() ? 0 : transmittedAtUs);
     transmittedAtUs = startUs + network.transmissionUs(route, bytes == null ? 0 : bytes.length);
     inFlight.add(new Segment(transmittedAtUs + network.latencyUs(route), kind, bytes));
+    route.extendImpairment(inFlight.getLast().dueUs);
     if (!isDeliveryPending) {
       scheduleDelivery();
     }
@@ -213,7 +214,10 @@ public final class SimSocket {
         state = State.OPEN;
         notifyOwner(() -> handler.onOpen());
       }
-      case DATA -> notifyOwner(() -> handler.onBytes(bytes));
+      case DATA -> {
+        network.onRead(this, bytes);
+        notifyOwner(() -> handler.onBytes(bytes));
+      }
       case REFUSE -> end(End.REFUSED);
       case CLOSE -> end(End.CLOSED);
       case RESET -> end(End.RESET);

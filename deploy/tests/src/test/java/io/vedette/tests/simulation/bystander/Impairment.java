@@ -1,0 +1,50 @@
+package io.vedette.tests.simulation.bystander;
+
+import io.vedette.tests.simulation.SimSeeds;
+import java.util.List;
+
+/** The ways in which a fault can touch a shard. Each suspends the checks of the shard's writer. */
+enum Impairment {
+  /**
+   * The master does not run or has no lease, or the proxy does not know it or cannot reach it
+   * promptly.
+   */
+  NO_MASTER(Reads.NOT_PROMISED),
+  /** A transaction locks all keys of the shard, including those of the bystanders. */
+  WHOLE_SHARD_LOCK(Reads.NOT_PROMISED),
+  /** A replica is stopped, slow, cut off or not in sync, or its disk is faulty. */
+  REPLICA(Reads.CHECKED),
+  /** So many replicas are impaired that the master cannot confirm writes promptly. */
+  NO_QUORUM(Reads.KNOWN_GAP),
+  /** The master's disk is slow, hung or full. */
+  MASTER_DISK(Reads.KNOWN_GAP),
+  PAUSED_WRITES(Reads.KNOWN_GAP),
+  REFUSED_WRITES(Reads.CHECKED),
+  /** A connection between the proxy and the master is reset. */
+  CONNECTION_RESET(Reads.CHECKED),
+  SLOT_MIGRATION(Reads.CHECKED);
+
+  private enum Reads {
+    CHECKED,
+    /**
+     * Reads should continue, but can wait behind other clients' writes on the proxy's connection.
+     */
+    KNOWN_GAP,
+    NOT_PROMISED
+  }
+
+  private final Reads reads;
+
+  Impairment(Reads reads) {
+    this.reads = reads;
+  }
+
+  /** {@code -Dsim.gaps=A,B} also checks the reader in these known gaps. */
+  boolean excusesReads() {
+    return switch (reads) {
+      case CHECKED -> false;
+      case KNOWN_GAP -> !SimSeeds.choices("sim.gaps", List.of()).contains(name());
+      case NOT_PROMISED -> true;
+    };
+  }
+}

@@ -1,0 +1,120 @@
+package io.vedette.tests.simulation.bystander;
+
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.server.SimProxy;
+import io.vedette.tests.simulation.world.SimNetwork;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Records when the shard of a key last had each {@link Impairment}. It inspects the simulated
+ * machines instead of a list of faults, so it works with any injector and with overlapping faults.
+ */
+final class ShardObserver {
+  private final SimCluster cluster;
+  private final SimProxy proxy;
+  private final SimNetwork network;
+  private final int slot;
+  private final Map<Impairment, Long> lastSeenMs = new EnumMap<>(Impairment.class);
+  private Shard shard;
+
+  ShardObserver(SimCluster cluster, SimProxy proxy, String key) {
+    this.cluster = cluster;
+    this.proxy = proxy;
+    network = proxy.network();
+    slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+    shard = cluster.newestTopologyEver().shardOfSlot(slot).orElseThrow();
+  }
+
+  Shard shard() {
+    return shard;
+  }
+
+  /** Returns the impairments that the shard has had at or after this time. */
+  Set<Impairment> since(long sinceMs) {
+    Set<Impairment> found = EnumSet.noneOf(Impairment.class);
+    lastSeenMs.forEach(
+        (impairment, atMs) -> {
+          if (atMs >= sinceMs) {
+            found.add(impairment);
+          }
+        });
+    return found;
+  }
+
+  void observe() {
+    Topology topology = cluster.newestTopologyEver();
+    Shard previous = shard;
+    shard = topology.shardOfSlot(slot).orElseThrow();
+    SimNode master = cluster.node(shard.master());
+    if (shard.epoch() != previous.epoch()
+        || topology.site().role() != SiteRole.PRIMARY
+        || !master.holdsLease(shard)
+        || !proxy.knowsMasterOf(shard)) {
+      record(Impairment.NO_MASTER);
+    } else if (master.hasWholeShardLock(shard)) {
+      record(Impairment.WHOLE_SHARD_LOCK);
+    }
+    record(Impairment.NO_MASTER, network.lastImpairedMs(proxy, master));
+    record(Impairment.CONNECTION_RESET, network.lastResetMs(proxy, master));
+    record(Impairment.MASTER_DISK, master.lastDiskFaultMs());
+    for (SlotMove move : topology.moves()) {
+      if (move.from().equals(shard.name()) || move.to().equals(shard.name())) {
+        record(Impairment.SLOT_MIGRATION);
+      }
+    }
+    observeReplicas(master);
+  }
+
+  private void observeReplicas(SimNode master) {
+    List<Long> votersImpairedMs = new ArrayList<>();
+    for (CopyLocation copy : shard.copies()) {
+      SimNode node = cluster.node(copy.node());
+      if (node != master) {
+        long impairedMs = lastImpairedMs(master, node);
+        record(Impairment.REPLICA, impairedMs);
+        if (shard.voters().contains(copy.node())) {
+          votersImpairedMs.add(impairedMs);
+        }
+      }
+    }
+    // During a change of the voters, a write needs two majorities, and so possibly every replica.
+    int needed = shard.voters().nodes().size() / 2;
+    if (shard.voters().isChanging()) {
+      record(Impairment.NO_QUORUM, lastSeenMs.getOrDefault(Impairment.REPLICA, 0L));
+    } else if (needed > 0) {
+      Collections.sort(votersImpairedMs);
+      record(Impairment.NO_QUORUM, votersImpairedMs.get(needed - 1));
+    }
+  }
+
+  private long lastImpairedMs(SimNode master, SimNode replica) {
+    if (!cluster.isInSync(shard, replica)) {
+      return network.scheduler().nowMs();
+    }
+    long linkMs =
+        Math.max(network.lastImpairedMs(master, replica), network.lastResetMs(master, replica));
+    return Math.max(linkMs, replica.lastDiskFaultMs());
+  }
+
+  void record(Impairment impairment) {
+    record(impairment, network.scheduler().nowMs());
+  }
+
+  private void record(Impairment impairment, long atMs) {
+    lastSeenMs.merge(impairment, atMs, Math::max);
+  }
+}

@@ -1,0 +1,2 @@
+/** Counts what everyday usage patterns cost in a simulated cluster. */
+package io.vedette.tests.simulation.cost;
