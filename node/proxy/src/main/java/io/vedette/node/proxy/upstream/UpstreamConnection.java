@@ -40,6 +40,9 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
+  /** Half of the default time for which the commands behind the handshake may be parked. */
+  private static final long BLOCKED_HANDSHAKE_TIMEOUT_MS = 5_000;
+
   private final int protocol;
 
   /** The write confirmation policy, or null for the default policy of the shard. */
@@ -340,6 +343,17 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     liveness.onProgress();
     pipeline.resolveUnknown();
     core.onUpstreamConnected(this);
+  }
+
+  /**
+   * Closing the socket can fail its blocked commands, so a busy master gets more time. A failed
+   * master is replaced sooner.
+   */
+  @Override
+  protected long handshakeTimeoutMs() {
+    return state().isEstablished() && waits.size() > 0
+        ? BLOCKED_HANDSHAKE_TIMEOUT_MS
+        : CONNECT_TIMEOUT_MS;
   }
 
   @Override

@@ -59,6 +59,22 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void aBlockedCommandSurvivesAMasterThatIsSlowAfterANewEpoch() {
+    FakeLink link = send("BLPOP a 0");
+    link.reply("+OK", "+WAITING");
+    newEpoch(2);
+    for (int i = 0; i < 4; i++) {
+      proxy.client().send("GET b");
+      proxy.advance(ShardConnection.CONNECT_TIMEOUT_MS / 2);
+    }
+    assertThat(link.closed).isFalse();
+
+    link.accept();
+    link.reply(">3|$4|wait|:1|+served");
+    assertThat(client.replies()).isEqualTo("+served");
+  }
+
+  @Test
   void aRepeatedHandshakeThatTimesOutLosesUnconfirmedWrites() {
     FakeLink link = rehandshakeAfterAWrite();
     proxy.advance(ShardConnection.CONNECT_TIMEOUT_MS / 2);
