@@ -1,10 +1,10 @@
 package io.vedette.tests.simulation;
 
-import io.vedette.tests.simulation.bystander.Bystanders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.testkit.Seeds;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.workload.AppendWorkload;
@@ -59,8 +59,8 @@ class ThroughputSimTest {
     AvailabilityProbe probe =
         new AvailabilityProbe(
             cluster, clients, new AppendWorkload(scheduler, history, false), history);
-Bystanders bystanders = new Bystanders(cluster);
-bystanders.start();
+    Bystanders bystanders = new Bystanders(cluster);
+    bystanders.start();
     for (int i = 0; i < CLIENTS; i++) {
       keepEnqueuing(connect());
     }
@@ -71,7 +71,7 @@ bystanders.start();
 
     assertThat(before).isGreaterThan(2 * CLIENTS);
     assertThat(measureJobs()).as("after %s", fault).isGreaterThan(before / 2);
-bystanders.finish();
+    bystanders.finish();
   }
 
   @Test
