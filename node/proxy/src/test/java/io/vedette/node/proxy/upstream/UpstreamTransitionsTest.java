@@ -60,7 +60,9 @@ class UpstreamTransitionsTest {
 
   @Test
   void aBlockedCommandSurvivesAMasterThatIsSlowAfterANewEpoch() {
-    FakeLink link = send("BLPOP a 0");
+    client.send("BLPOP a 0");
+    proxy.accept();
+    FakeLink link = proxy.link(0);
     link.reply("+OK", "+WAITING");
     newEpoch(2);
     for (int i = 0; i < 4; i++) {
