@@ -180,6 +180,8 @@ final class CliCommand implements Callable<Integer> {
       } else {
         session.run(command);
       }
+      ClusterException.require(
+          !System.out.checkError(), "stopped, because standard output is closed or full");
       return session.hasFailed() && !hasPrompt ? 1 : 0;
     } catch (IOException e) {
       throw new ClusterException(server + ": " + e.getMessage(), e);

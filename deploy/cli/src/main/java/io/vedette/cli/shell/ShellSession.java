@@ -24,6 +24,7 @@ public final class ShellSession {
       Set.of("subscribe", "psubscribe", "ssubscribe", "monitor");
   private static final Set<String> ONE_REPLY_PER_ARGUMENT =
       Set.of("unsubscribe", "punsubscribe", "sunsubscribe");
+  private static final Set<String> WITHOUT_REPLY = Set.of("client reply off", "client reply skip");
 
   /** The commands whose replies are text of several lines, which quoting would make unreadable. */
   private static final Set<String> REPORTS =
@@ -84,6 +85,11 @@ public final class ShellSession {
    */
   public void run(List<String> command) throws IOException {
     String name = name(command, 1);
+    if (WITHOUT_REPLY.contains(name(command, 3))) {
+      hasFailed = true;
+      print("CLIENT REPLY OFF and SKIP are not supported: cli waits for every reply\n");
+      return;
+    }
     client.send(command.toArray(String[]::new));
     client.flush();
     try {

@@ -93,4 +93,11 @@ class ShellSessionTest {
         .isInstanceOf(EOFException.class);
     assertThat(printed).hasToString("subscribe\none\ntwo\n");
   }
+
+  @Test
+  void refusesToTurnRepliesOff() throws IOException {
+    assertThat(run("CLIENT reply off\nping", "+PONG", true))
+        .contains("not supported")
+        .endsWith("PONG\n");
+  }
 }

@@ -20,7 +20,7 @@ final class ConnectionOptions {
   private String user;
 
   @Option(
-      names = {"--pass", "--password"},
+      names = {"-a", "--pass", "--password"},
       paramLabel = "PASSWORD",
       description =
           "Password. Other users can see command lines, so prefer the "
