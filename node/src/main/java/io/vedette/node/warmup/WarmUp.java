@@ -34,7 +34,7 @@ public final class WarmUp {
 
   private static final int ROUNDS_PER_BURST = 8;
   private static final long POLL_MS = 100;
-  private static final long MEMBER_START_INTERVAL_MS = 3_000;
+  private static final long MEMBER_START_INTERVAL_MS = 6_000;
 
   private final StartedProcess process;
   private final WarmUpPolicy policy = new WarmUpPolicy(nowMs());
