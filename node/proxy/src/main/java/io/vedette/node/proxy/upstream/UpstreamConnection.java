@@ -40,9 +40,6 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
-  /** Half of the default time for which the commands behind the handshake may be parked. */
-  private static final long BLOCKED_HANDSHAKE_TIMEOUT_MS = 5_000;
-
   private final int protocol;
 
   /** The write confirmation policy, or null for the default policy of the shard. */
@@ -352,7 +349,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   @Override
   protected long handshakeTimeoutMs() {
     return state().isEstablished() && waits.size() > 0
-        ? BLOCKED_HANDSHAKE_TIMEOUT_MS
+        ? Math.max(CONNECT_TIMEOUT_MS, core.bufferLimit().timeoutMs() / 2)
         : CONNECT_TIMEOUT_MS;
   }
 

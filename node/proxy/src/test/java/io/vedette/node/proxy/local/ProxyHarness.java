@@ -89,6 +89,18 @@ public final class ProxyHarness implements ProxyCore.Shell {
   }
 
   ProxyHarness(String password, boolean isAtomic, DatabaseDirectives databaseDirectives) {
+    this(password, isAtomic, databaseDirectives, PARK_TIMEOUT_MS);
+  }
+
+  public static ProxyHarness withParkTimeout(long timeoutMs) {
+    return new ProxyHarness("", false, Optional::of, timeoutMs);
+  }
+
+  private ProxyHarness(
+      String password,
+      boolean isAtomic,
+      DatabaseDirectives databaseDirectives,
+      long parkTimeoutMs) {
     Endpoint control = new Endpoint("127.0.0.1", 1);
     ProxyConfig config =
         new ProxyConfig(
@@ -107,7 +119,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             100,
             0,
             511,
-            PARK_TIMEOUT_MS,
+            parkTimeoutMs,
             PARK_MAX_BYTES,
             isAtomic,
             false,
@@ -130,7 +142,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             new LongAdder(),
             new CommandCounter(),
             () -> 6379);
-    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
+    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), this);
     local = new LocalCommands(core, facts, Runnable::run);
     router = new CommandRouter(core, CommandTable.standard(), local);
     core.updateClock(nowMs * 1_000_000);
