@@ -1,10 +1,15 @@
 package io.vedette.cluster;
 
+import io.vedette.runtime.process.ProcessSignals;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /** Lets a command clean up after SIGINT, SIGTERM or SIGHUP, before the JVM exits. */
 public final class StopSignal {
+  /** Programs such as {@code timeout} send their signal twice, which must not skip the cleanup. */
+  private static final long FORCED_EXIT_DELAY_MS = 3_000;
+
   private StopSignal() {}
 
   /**
@@ -18,6 +23,8 @@ public final class StopSignal {
     Runnable onSignal =
         () -> {
           if (!finished.isDone()) {
+            CompletableFuture.delayedExecutor(FORCED_EXIT_DELAY_MS, TimeUnit.MILLISECONDS)
+                .execute(() -> allowForcedExit(finished));
             stop.run();
             finished.join();
           }
@@ -31,5 +38,10 @@ public final class StopSignal {
     } finally {
       finished.complete(null);
     }
+  }
+
+  private static void allowForcedExit(CompletableFuture<Void> finished) {
+    ProcessSignals.listen(_ -> finished.complete(null));
+    System.err.println("vedette: still cleaning up; press Ctrl-C again to exit without that");
   }
 }

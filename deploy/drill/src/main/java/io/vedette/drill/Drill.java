@@ -289,6 +289,10 @@ public final class Drill {
                   isStopRequested()
                       || watch.first(faultNanos, "+switch-master", shardName).isPresent());
         }
+        if (isStopRequested()) {
+          injector.abort(progress);
+          throw interrupted();
+        }
         healNanos = System.nanoTime();
         injector.heal();
         long leftMs = options.seconds() * 1000L - options.healAfterMs();
@@ -447,7 +451,13 @@ public final class Drill {
   }
 
   private void requireRunning() {
-    ClusterException.require(!isStopRequested(), "the drill was interrupted");
+    if (isStopRequested()) {
+      throw interrupted();
+    }
+  }
+
+  private static ClusterException interrupted() {
+    return new ClusterException("the drill was interrupted");
   }
 
   /** Returns early if the drill is stopped. */

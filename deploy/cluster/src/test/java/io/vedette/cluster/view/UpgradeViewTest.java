@@ -25,4 +25,12 @@ class UpgradeViewTest {
     assertThat(view.summary())
         .isEqualTo("feature level 1; a rollback to 0.6 needs 'vedette upgrade hold' first");
   }
+
+  @Test
+  void aLevelAboveThatOfThePreviousReleasePreventsARollback() {
+    FeatureLevel next = new FeatureLevel(FeatureLevel.PREVIOUS_RELEASE.number() + 1);
+    UpgradeView view = new UpgradeView(next, next, false, 0, List.of(), Map.of());
+    assertThat(view.isRollbackPossible()).isFalse();
+    assertThat(view.summary()).endsWith("is not possible");
+  }
 }

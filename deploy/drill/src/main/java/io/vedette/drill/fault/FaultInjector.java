@@ -7,6 +7,7 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Injects a drill's fault, usually into one shard's master, and undoes it. */
 public interface FaultInjector {
@@ -21,6 +22,11 @@ public interface FaultInjector {
 
   /** Undoes the fault. */
   void heal();
+
+  /** Replaces {@link #heal} in an interrupted drill, and skips any remaining step of the fault. */
+  default void abort(Consumer<String> progress) {
+    heal();
+  }
 
   /** Ensures that no process stays suspended, even if the drill was aborted. */
   default void release() {}

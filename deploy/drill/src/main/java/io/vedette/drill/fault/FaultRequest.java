@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /**
  * Injects a fault by sending VEDETTE DRILL to the master, so it also works on remote clusters. The
@@ -72,5 +73,13 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
   @Override
   public void heal() {
     // The fault has already ended by itself.
+  }
+
+  @Override
+  public void abort(Consumer<String> progress) {
+    if (fault != MasterFault.KILL_MASTER) {
+      progress.accept(
+          "the fault cannot be canceled; it ends " + lengthMs / 1000 + " s after it began");
+    }
   }
 }

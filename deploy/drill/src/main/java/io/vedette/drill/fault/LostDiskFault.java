@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Kills a local node and restarts it with an empty directory. The old directory is renamed, not
@@ -59,5 +60,10 @@ final class LostDiskFault implements FaultInjector {
     } finally {
       process.heal();
     }
+  }
+
+  @Override
+  public void abort(Consumer<String> progress) {
+    process.heal();
   }
 }

@@ -4,6 +4,7 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.protocol.topology.FeatureLevel;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** Adds one shard to the database and removes it again afterward. */
@@ -37,6 +38,11 @@ final class ReshardFault implements FaultInjector {
   @Override
   public void heal() {
     moves.await(shards + 1);
+  }
+
+  @Override
+  public void abort(Consumer<String> progress) {
+    progress.accept("canceling the migration, and returning to " + shards + " shards");
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ZoneView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Simulates the loss of an availability zone. Its nodes and sentinels first go silent without
@@ -62,6 +63,11 @@ record ZoneFault(String zone, LocalCluster cluster, List<Running> processes)
   public void heal() {
     signal(true).injectFault();
     signal(true).heal();
+  }
+
+  @Override
+  public void abort(Consumer<String> progress) {
+    release();
   }
 
   @Override
