@@ -71,6 +71,9 @@ final class TestHaproxy {
   private static String configuration(String options, int... servers) throws IOException {
     return Files.readString(Checkout.resolve("deploy/package/haproxy/haproxy.cfg"))
             .replace("# default-server check-ssl", "default-server check-ssl")
+            // Only an installed package creates this account.
+            .replace("user haproxy", "uid 65534")
+            .replace("group haproxy", "gid 65534")
             .replace("maxconn 10000", "maxconn 100")
             .replace("log /dev/log", "stats socket ipv4@" + STATISTICS + "\n    log stdout")
             .replaceAll("(?m)^ +server .*\n", "")
