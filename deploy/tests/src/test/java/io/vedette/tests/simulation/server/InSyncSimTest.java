@@ -51,6 +51,10 @@ class InSyncSimTest {
     }
     assertThat(timeIncrementMs())
         .isLessThan(fault.equals("partition") ? MAX_PARTITION_STALL_MS : MAX_STALL_MS);
+    assertThat(master().topology().shards().getFirst().voters().nodes())
+        .containsExactly(shard().master());
+    // The reply can arrive before any sentinel has written the commit to its journal.
+    scheduler.runUntil(() -> cluster.topology().equals(master().topology()), MAX_STALL_MS);
     assertThat(shard().voters().nodes()).containsExactly(shard().master());
     assertThat(problems()).anyMatch(it -> it.contains("no redundancy"));
 
