@@ -36,7 +36,7 @@ class CostTableSimTest {
       #                                                       one shard           three shards
       # confirm-writes, pattern                          trips  msgs fsyncs    trips  msgs fsyncs
       """
-          .formatted(REGENERATE);
+          .replace("%s", REGENERATE);
 
   @Test
   void costsMatchTheTable() throws IOException {
