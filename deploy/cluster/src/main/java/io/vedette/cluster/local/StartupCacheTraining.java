@@ -56,7 +56,7 @@ public final class StartupCacheTraining {
   }
 
   private void recordCluster(Path dir) throws IOException {
-    // Training runs in the background, so it must leave the default ports to the user.
+    // The user may start a cluster meanwhile, so training leaves the default ports free.
     LocalCluster cluster = new LocalCluster(dir, launcher, FreePorts.search().block(1));
     ClusterOptions small =
         new ClusterOptions(
