@@ -9,6 +9,7 @@ import io.netty.channel.uring.IoUringTcpInfo;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.vedette.runtime.process.PeriodicTask;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /**
  * Closes a connection whose peer has stopped acknowledging TCP segments, so that its owner
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
  * notice that a network partition has healed.
  */
 final class DeadPeerDetector implements Runnable {
-  private static final int CHECK_INTERVAL_MS = 500;
 
   /** The acknowledgment timeout, which allows about four TCP transmission attempts. */
   private static final int CUT_MS = 2_000;
@@ -38,8 +38,8 @@ final class DeadPeerDetector implements Runnable {
               .eventLoop()
               .scheduleWithFixedDelay(
                   new PeriodicTask("connection liveness check", new DeadPeerDetector(channel)),
-                  CHECK_INTERVAL_MS,
-                  CHECK_INTERVAL_MS,
+                  TcpAckTimeout.CHECK_INTERVAL_MS,
+                  TcpAckTimeout.CHECK_INTERVAL_MS,
                   TimeUnit.MILLISECONDS);
       channel.closeFuture().addListener(closed -> checkTask.cancel(false));
     }
@@ -52,6 +52,11 @@ final class DeadPeerDetector implements Runnable {
   @Override
   public void run() {
     if (channel.isActive() && silentMs() >= CUT_MS) {
+      LoggerFactory.getLogger("Server")
+          .warn(
+              "Closing the connection to {}: no TCP acknowledgment for {} ms",
+              channel.remoteAddress(),
+              CUT_MS);
       // Reset the connection, because pending data cannot be delivered anyway.
       channel.config().setOption(ChannelOption.SO_LINGER, 0);
       channel.close();

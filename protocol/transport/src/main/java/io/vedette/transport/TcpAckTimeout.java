@@ -6,6 +6,8 @@ package io.vedette.transport;
  * retransmission interval keeps doubling. Does no I/O.
  */
 final class TcpAckTimeout {
+  static final int CHECK_INTERVAL_MS = 500;
+
   private long lastCheckMs;
   private long silentMs;
 
@@ -23,7 +25,9 @@ final class TcpAckTimeout {
   long check(long segments, long lastAckMs, long nowMs) {
     long sinceMs = nowMs - lastCheckMs;
     lastCheckMs = nowMs;
-    silentMs = segments > 0 && lastAckMs >= sinceMs ? silentMs + sinceMs : 0;
+    // After a stall of this process, the data may have been sent just now.
+    silentMs =
+        segments > 0 && lastAckMs >= sinceMs ? silentMs + Math.min(sinceMs, CHECK_INTERVAL_MS) : 0;
     return silentMs;
   }
 }

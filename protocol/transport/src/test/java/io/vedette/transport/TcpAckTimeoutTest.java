@@ -28,4 +28,9 @@ class TcpAckTimeoutTest {
       assertThat(path.check(0, 500L * i, 500L * i)).isZero();
     }
   }
+
+  @Test
+  void aStallOfTheEventLoopDoesNotCountAgainstThePeer() {
+    assertThat(path.check(1, 3_000, 3_000)).isEqualTo(500);
+  }
 }
