@@ -104,6 +104,19 @@ size_heap() {
   jvm+=($options)
 }
 
+# Gives a proxy with a memory limit 3/8 of it as heap. The rest is for its buffers and the JVM.
+size_proxy() {
+  local memory_limit bits=0
+  find_memory_limit
+  case $memory_limit in 0) return ;; *[kK]) bits=10 ;; *[mM]) bits=20 ;; *[gG]) bits=30 ;; *[tT]) bits=40 ;; esac
+  memory_limit=$((10#0${memory_limit//[!0-9]/} << bits))
+  jvm+=("-Dvedette.memory.limit=$memory_limit")
+  case ${VEDETTE_JVM_OPTS:-} in
+    *-XX:MaxRAM=*) jvm+=(-XX:MaxRAMPercentage=37.5) ;;
+    *) jvm+=("-Xmx$((memory_limit * 3 / 8))") ;;
+  esac
+}
+
 # Tests whether a cache is newer than Vedette's jars. The JVM would accept an outdated cache and mix classes of two builds.
 is_current() {
   local jar
@@ -181,6 +194,7 @@ run() {
         jvm+=(-XX:ZCollectionIntervalMinor=5)
         # Its buffers may exceed its heap. MemoryBudgets keeps them far below this limit.
         jvm+=(-Dvedette.memory.proxy=true -XX:MaxDirectMemorySize=16g)
+        size_proxy
       else
         jvm+=(-XX:ZCollectionIntervalMinor=30)
         size_heap "${@:2}"

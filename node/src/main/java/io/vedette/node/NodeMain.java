@@ -2,6 +2,7 @@ package io.vedette.node;
 
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.machine.CompilerPriority;
+import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
@@ -10,6 +11,7 @@ import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.node.warmup.WarmUp;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ParentProcess;
 import io.vedette.runtime.process.ProcessSignals;
@@ -47,7 +49,8 @@ public final class NodeMain {
             case "node" -> NodeProcess.start(rest);
             case "proxy" -> {
               ProxyGuardian.Started proxy = ProxyGuardian.start(rest, DatabaseSettings::nameOf);
-              SoftHeapLimit.begin();
+              MemoryLedger.ofProcess()
+                  .setLimit(ProcessMemoryLimit.ofThisProcess(SoftHeapLimit.begin())::checkGrowth);
               yield new StartedProcess(
                   Optional.empty(), Optional.of(proxy.port()), Optional.of(proxy.membership()));
             }

@@ -38,6 +38,7 @@ final class MetricNames {
           mem_ledger_transactions vedette_mem_ledger_transactions_bytes 1 Cross-shard values
           mem_ledger_input vedette_mem_ledger_input_bytes 1 Large unexecuted input
           mem_ledger_proxy_input vedette_mem_ledger_proxy_input_bytes 1 Input of an embedded proxy
+          mem_ledger_read_ahead vedette_mem_ledger_read_ahead_bytes 1 Pipelines behind unread replies
           mem_ledger_replies vedette_mem_ledger_replies_bytes 1 Large unsent replies
           mem_ledger_messages vedette_mem_ledger_messages_bytes 1 Unsent Pub/Sub messages
           total_system_memory redis_total_system_memory_bytes 1 Total memory of the machine

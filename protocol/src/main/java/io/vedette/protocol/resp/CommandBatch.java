@@ -61,6 +61,19 @@ public final class CommandBatch {
   /** The indexes of the discarded commands; null if there are none. */
   private BitSet discarded;
 
+  /** Parses valid RESP commands without copying them. */
+  public static CommandBatch wrap(byte[] commands) {
+    CommandBatch batch = new CommandBatch();
+    batch.bytes = commands;
+    batch.limit = commands.length;
+    try {
+      new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    } catch (ProtocolException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    return batch;
+  }
+
   /** Enables receiving large values off-heap, for commands that are known to support it. */
   public CommandBatch enableLargeValues() {
     allowsLargeValues = true;
@@ -216,6 +229,22 @@ public final class CommandBatch {
    */
   public long announcedBytes() {
     return limit - commandStart + paged.partialBytes + 2L * Integer.BYTES * partialArguments();
+  }
+
+  /** Returns the part of {@link #announcedBytes} that has not arrived. */
+  public int missingBytes() {
+    return paged.arriving == null ? 0 : paged.arriving.missing();
+  }
+
+  /** Returns the offset of an argument of the incomplete command. */
+  public int partialOffset(int argument) {
+    return offsets[partialFirst + argument];
+  }
+
+  /** Returns its length; -1 if it has not arrived or is off-heap. */
+  public int partialLength(int argument) {
+    int index = partialFirst + argument;
+    return index < argumentTotal && paged.get(index) == null ? lengths[index] : -1;
   }
 
   /** Returns the size of the complete commands. */

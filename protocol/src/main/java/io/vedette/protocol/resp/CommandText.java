@@ -1,5 +1,6 @@
 package io.vedette.protocol.resp;
 
+import io.vedette.offheap.PagedBytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
@@ -44,16 +45,42 @@ public final class CommandText {
     return out;
   }
 
-  private static int headerLength(int count) {
+  /** Returns the encoded length of a command of a batch. */
+  public static long length(CommandBatch batch, int command) {
+    long size = headerLength(batch.argumentCount(command));
+    for (int i = 0; i < batch.argumentCount(command); i++) {
+      size += headerLength(batch.length(command, i)) + batch.length(command, i) + 2;
+    }
+    return size;
+  }
+
+  /** Encodes a command of a batch, including its off-heap arguments. */
+  public static byte[] of(CommandBatch batch, int command) {
+    byte[] out = new byte[Math.toIntExact(length(batch, command))];
+    int at = header('*', batch.argumentCount(command), out, 0);
+    for (int i = 0; i < batch.argumentCount(command); i++) {
+      int length = batch.length(command, i);
+      at = header('$', length, out, at);
+      if (batch.pages(command, i) instanceof PagedBytes value) {
+        value.copyTo(0, out, at, length);
+      } else {
+        System.arraycopy(batch.bytes(), batch.offset(command, i), out, at, length);
+      }
+      at = end(out, at + length);
+    }
+    return out;
+  }
+
+  static int headerLength(int count) {
     return 1 + Decimal.length(count) + 2;
   }
 
-  private static int header(char type, int count, byte[] out, int at) {
+  static int header(char type, int count, byte[] out, int at) {
     out[at] = (byte) type;
     return end(out, Decimal.write(count, out, at + 1));
   }
 
-  private static int end(byte[] out, int at) {
+  static int end(byte[] out, int at) {
     out[at] = '\r';
     out[at + 1] = '\n';
     return at + 2;

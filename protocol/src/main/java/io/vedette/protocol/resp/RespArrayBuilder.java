@@ -52,6 +52,10 @@ public final class RespArrayBuilder {
     return this;
   }
 
+  int size() {
+    return words.size();
+  }
+
   public byte[] toBytes() {
     return CommandText.ofBytes(words.toArray(byte[][]::new));
   }

@@ -1,5 +1,7 @@
 package io.vedette.protocol.resp;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,12 +24,54 @@ public record TransactionRequest(
     int watchConnections,
     boolean mayAnswerEarly) {
 
-  public byte[] encode() {
-    RespArrayBuilder words =
-        new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
+  /**
+   * The size of the arguments that carry a request; below the smallest {@code proto-max-bulk-len}.
+   */
+  private static final int CHUNK_BYTES = 512 * 1024;
+
+  /** Returns the {@code VEDETTE TRANSACT} command. It makes no other copy of the commands. */
+  public byte[] toCommand(long waitId) {
+    ByteBuffer[] parts = encodeParts();
+    int bytes = parts[0].remaining() + parts[1].remaining() + parts[2].remaining();
+    int chunks = Math.ceilDiv(bytes, CHUNK_BYTES);
+    byte[] name =
+        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.TRANSACT, Long.toString(waitId));
+    int nameAt = CommandText.headerLength(3);
+    int size = CommandText.headerLength(3 + chunks) + name.length - nameAt + bytes;
+    for (int left = bytes; left > 0; left -= CHUNK_BYTES) {
+      size += CommandText.headerLength(Math.min(left, CHUNK_BYTES)) + 2;
+    }
+    byte[] out = new byte[size];
+    int at = CommandText.header('*', 3 + chunks, out, 0);
+    System.arraycopy(name, nameAt, out, at, name.length - nameAt);
+    at += name.length - nameAt;
+    for (int left = bytes; left > 0; left -= CHUNK_BYTES) {
+      at = CommandText.header('$', Math.min(left, CHUNK_BYTES), out, at);
+      int end = at + Math.min(left, CHUNK_BYTES);
+      for (ByteBuffer part : parts) {
+        int length = Math.min(part.remaining(), end - at);
+        part.get(out, at, length);
+        at += length;
+      }
+      at = CommandText.end(out, at);
+    }
+    return out;
+  }
+
+  /** Returns the encoded request as the bytes before the commands, the commands, and the rest. */
+  private ByteBuffer[] encodeParts() {
+    RespArrayBuilder words = new RespArrayBuilder().add("").add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
     // A master at feature level 1 reads one more flag, which it does not use.
-    return words.add(false).add(mayAnswerEarly).toBytes();
+    byte[] rest = words.add(false).add(mayAnswerEarly).toBytes();
+    int commandsAt = CommandText.headerLength(words.size());
+    byte[] head = Arrays.copyOf(rest, commandsAt + CommandText.headerLength(commands.length));
+    CommandText.header('$', commands.length, head, commandsAt);
+    return new ByteBuffer[] {
+      ByteBuffer.wrap(head),
+      ByteBuffer.wrap(commands),
+      ByteBuffer.wrap(rest).position(commandsAt + CommandText.headerLength(0))
+    };
   }
 
   /** Throws {@link IllegalArgumentException} if the bytes are malformed. */

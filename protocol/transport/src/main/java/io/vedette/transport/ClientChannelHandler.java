@@ -18,8 +18,8 @@ import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /**
@@ -32,10 +32,14 @@ import org.slf4j.Logger;
  *   <li>Login waits: input that exceeds the limits for unauthenticated clients waits for the
  *       commands before it, because one of them may be AUTH.
  *   <li>Backpressure: commands run only while the unsent replies fit into the channel or into the
- *       budget of the {@link MemoryLedger}. Large commands and replies wait for their turn.
+ *       budget of the {@link MemoryLedger}. Large commands and replies wait for their turn. A
+ *       client that does not read yet can still finish its pipeline; see {@link ReadAhead}.
  * </ul>
  */
 public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter {
+  /** The stored input that is handled before other clients get their turn. */
+  private static final int CHUNKS_PER_TURN = 8;
+
   private final Logger log;
   private final MemoryLedger ledger;
   private final MemoryKind inputKind;
@@ -45,21 +49,23 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   private boolean hasInputEnded;
   private boolean discardsOutput;
 
-  /**
-   * What the socket has delivered although reading was paused for memory; null if nothing. io_uring
-   * can deliver megabytes before it stops.
-   */
-  private ArrayDeque<ByteBuf> deferredInput;
+  private boolean wantsInput = true;
+
+  /** Whether input has arrived that {@link #onInput} has not seen. */
+  private boolean hasDeferredInput;
+
+  private boolean isDeliveryScheduled;
 
   private boolean isEndDeferred;
 
   /** The channel; null until the connection is active. */
   protected Channel channel;
 
-  /** Both are null until the connection is active. */
+  /** All three are null until the connection is active. */
   protected InputMemory inputMemory;
 
   protected OutputMemory outputMemory;
+  ReadAhead readAhead;
 
   protected ClientChannelHandler(Logger log, MemoryLedger ledger, MemoryKind inputKind) {
     this.inputKind = inputKind;
@@ -92,13 +98,23 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   /** Called when the channel has room for replies again. */
   protected abstract void onWritable();
 
-  /** Calls {@link InputMemory#update}, and pauses or resumes reading. */
+  /** Calls {@link InputMemory#update}. */
   protected abstract void updateInput();
 
+  /** Whether the queued commands wait behind the client's own blocking command. */
+  protected abstract boolean isBlocked();
+
+  /** Restarts the idle timeout. */
+  protected abstract void markActive();
+
+  /** Returns the client's own limit for {@link ReadAhead}; 0 if it gets only backpressure. */
+  protected abstract long maxReadAheadBytes();
+
   /**
-   * Whether the queued commands wait behind the client's own blocking command or unread replies.
+   * Returns the shard that the input waits for, or another group that shares a part of the budget;
+   * null for none.
    */
-  protected abstract boolean isBlockedByClient();
+  protected abstract Object inputGroup();
 
   /** Returns all unsent output, including what has not been written to the channel yet. */
   protected abstract long unsentBytes();
@@ -115,12 +131,13 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     channel = context.channel();
     inputMemory = new InputMemory(this, ledger, inputKind);
     outputMemory = new OutputMemory(this, ledger);
+    readAhead = new ReadAhead(this, ledger);
     onConnected();
   }
 
   /** Returns the large value into which the socket may read directly, or null. */
   public final PagedBytes incomplete() {
-    return arriving() == null || deferredInput != null && !deferredInput.isEmpty()
+    return arriving() == null || !readAhead.isEmpty() || readAhead.isReading()
         ? null
         : arriving().incomplete();
   }
@@ -129,44 +146,74 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   public final void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     inputMemory.onReceived();
-    if (deferredInput == null && !inputMemory.isPaused()) {
+    if (!hasDeferredInput && !inputMemory.isPaused() && !readAhead.isReading()) {
       onInput(bytes);
       return;
     }
     // Parsing could complete a command, and move it to the heap.
-    deferredInput = deferredInput == null ? new ArrayDeque<>() : deferredInput;
-    if (incomplete() != null) {
-      ReceiveBuffers.fill(bytes, incomplete());
-      arriving().onLargeValueBytes();
-    }
-    if (bytes.isReadable()) {
-      deferredInput.add(bytes);
-    } else {
+    hasDeferredInput = true;
+    try {
+      if (incomplete() != null) {
+        ReceiveBuffers.fill(bytes, incomplete());
+        arriving().onLargeValueBytes();
+      }
+      readAhead.add(bytes);
+    } finally {
       bytes.release();
     }
   }
 
   @Override
   public final void channelReadComplete(ChannelHandlerContext context) {
-    if (deferredInput == null) {
+    if (!hasDeferredInput) {
       parseRemainingInput();
     }
   }
 
-  final void onInputResumed() {
-    if (deferredInput != null) {
-      channel.eventLoop().execute(this::readDeferred);
+  /** Pauses or resumes the calls of {@link #onInput}. A read that is under way can still arrive. */
+  protected final void setWantsInput(boolean wants) {
+    if (wants != wantsInput) {
+      wantsInput = wants;
+      updateAutoRead();
     }
   }
 
-  private void readDeferred() {
+  protected final boolean hasDeferredInput() {
+    return hasDeferredInput;
+  }
+
+  private boolean acceptsInput() {
+    return wantsInput && !inputMemory.isPaused();
+  }
+
+  final void updateAutoRead() {
+    if (!channel.isOpen()) {
+      return;
+    }
+    channel.config().setAutoRead(acceptsInput() && !hasDeferredInput || readAhead.isReading());
+    if (acceptsInput() && hasDeferredInput && !isDeliveryScheduled) {
+      isDeliveryScheduled = true;
+      // Unlike a queued task, a scheduled one lets the event loop poll its sockets first.
+      channel.eventLoop().schedule(this::deliverDeferred, 0, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Whether only the client can make its queued commands run. */
+  final boolean isStoppedByClient() {
+    return isBlocked() || outputMemory.isStopped();
+  }
+
+  private void deliverDeferred() {
     try {
-      while (deferredInput != null && !inputMemory.isPaused()) {
-        ByteBuf bytes = deferredInput.isEmpty() ? Unpooled.EMPTY_BUFFER : deferredInput.remove();
-        deferredInput = deferredInput.isEmpty() ? null : deferredInput;
+      for (int i = 0; i < CHUNKS_PER_TURN && hasDeferredInput && acceptsInput(); i++) {
+        ByteBuf bytes = readAhead.isEmpty() ? Unpooled.EMPTY_BUFFER : readAhead.remove();
+        hasDeferredInput = !readAhead.isEmpty();
+        inputMemory.onReceived();
         onInput(bytes);
         parseRemainingInput();
       }
+      isDeliveryScheduled = false;
+      updateAutoRead();
       if (isEndDeferred) {
         endInput();
       }
@@ -176,7 +223,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   }
 
   private void endInput() {
-    isEndDeferred = deferredInput != null;
+    isEndDeferred = hasDeferredInput;
     if (!isEndDeferred) {
       // With io_uring, this event precedes the end of the read that brought the last bytes.
       parseRemainingInput();
@@ -187,11 +234,9 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
 
   @Override
   public final void channelInactive(ChannelHandlerContext context) {
-    if (deferredInput != null) {
-      deferredInput.forEach(ByteBuf::release);
-      deferredInput = null;
-      isEndDeferred = false;
-    }
+    hasDeferredInput = false;
+    isEndDeferred = false;
+    readAhead.close();
     onClosed();
   }
 
@@ -213,6 +258,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   @Override
   public final void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable()) {
+      readAhead.stop();
       outputMemory.update();
       onWritable();
     }
@@ -293,7 +339,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
 
   /** Whether the next command may run although the channel is full. */
   protected final boolean allowsBacklog() {
-    return discardsOutput || channel.isActive() && outputMemory.allowsBacklog();
+    return outputMemory.allowsBacklog(0);
   }
 
   /** Returns the number of bytes written to the channel and not yet sent. */

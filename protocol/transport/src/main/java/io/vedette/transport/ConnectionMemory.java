@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one direction of a client connection in the {@link MemoryLedger}. While its buffers are
- * small, it has no reservation, takes no lock and runs no timer. Confined to the channel's event
- * loop.
+ * Keeps one kind of buffer of a client connection in the {@link MemoryLedger}. While its buffers
+ * are small, it has no reservation, takes no lock and runs no timer. Confined to the channel's
+ * event loop.
  */
 abstract class ConnectionMemory {
   static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -41,13 +41,25 @@ abstract class ConnectionMemory {
             kind,
             new Reservation.Holder() {
               @Override
+              public Object client() {
+                return connection;
+              }
+
+              @Override
               public void onGranted() {
                 execute(ConnectionMemory.this::onGranted);
               }
 
               @Override
               public void onRevoked(MemoryKind revoked, long bytes) {
-                execute(() -> disconnect(revoked, bytes));
+                execute(
+                    () ->
+                        disconnect(
+                            "it holds "
+                                + bytes
+                                + " bytes of "
+                                + revoked.label()
+                                + ", and other clients need the memory"));
               }
             });
     scheduleTick();
@@ -61,13 +73,9 @@ abstract class ConnectionMemory {
     }
   }
 
-  private void disconnect(MemoryKind kind, long bytes) {
+  final void disconnect(String reason) {
     Channel channel = connection.channel;
-    LOG.warn(
-        "Closing the connection to client {}: it holds {} bytes of {}, and other clients need the memory",
-        channel.remoteAddress(),
-        bytes,
-        kind.label());
+    LOG.warn("Closing the connection to client {}: {}", channel.remoteAddress(), reason);
     // An orderly close of TLS would keep the buffers until its timeout.
     channel.unsafe().close(channel.unsafe().voidPromise());
   }

@@ -7,9 +7,7 @@ import io.vedette.runtime.memory.MemoryGrant;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 
-/**
- * Reserves memory for a client's commands before they are read, and holds it until they have run.
- */
+/** Counts a client's commands from their arrival until they have run, and pauses large ones. */
 public final class InputMemory extends ConnectionMemory {
   /**
    * The input that a proxy or another shard may always send. Many clients wait for it, perhaps
@@ -44,8 +42,7 @@ public final class InputMemory extends ConnectionMemory {
   }
 
   /**
-   * Adjusts the reservation, and discards an arriving command that could never run. Afterwards, the
-   * caller applies {@link #isPaused}.
+   * Adjusts the reservation, and discards an arriving command that could never run.
    *
    * @param arriving the batch that may end with an incomplete command, or null
    * @param queuedBytes the complete commands that have not finished
@@ -54,14 +51,18 @@ public final class InputMemory extends ConnectionMemory {
   public void update(CommandBatch arriving, long queuedBytes, long transactionBytes) {
     boolean wasPaused = isPaused;
     reserve(arriving, queuedBytes, transactionBytes);
-    if (wasPaused && !isPaused) {
-      connection.onInputResumed();
+    if (isPaused) {
+      connection.markActive();
+    }
+    if (isPaused != wasPaused) {
+      connection.updateAutoRead();
     }
   }
 
   private void reserve(CommandBatch arriving, long queuedBytes, long transactionBytes) {
     long partialBytes = arriving == null ? 0 : arriving.announcedBytes();
-    long wantedBytes = partialBytes + queuedBytes + transactionBytes;
+    long missingBytes = arriving == null ? 0 : arriving.missingBytes();
+    long wantedBytes = partialBytes - missingBytes + queuedBytes + transactionBytes;
     if (wantedBytes <= MemoryBudgets.SMALL_BYTES || !connection.channel.isActive()) {
       release();
       isPaused = false;
@@ -70,6 +71,7 @@ public final class InputMemory extends ConnectionMemory {
     if (reservation == null) {
       open(kind);
     }
+    reservation.setGroup(connection.inputGroup());
     isShared = connection.isInternal() && partialBytes + transactionBytes <= INTERNAL_BYTES;
     if (isShared) {
       isPaused = false;
@@ -87,7 +89,7 @@ public final class InputMemory extends ConnectionMemory {
       }
       MemoryGrant grant =
           partialBytes > MemoryBudgets.SMALL_BYTES
-              ? reservation.reserveCommand(wantedBytes, arriving.announcedHeapBytes())
+              ? reservation.reserveCommand(wantedBytes, missingBytes, arriving.announcedHeapBytes())
               : reservation.reserve(wantedBytes);
       isPaused = grant == MemoryGrant.WAIT;
       if (grant.isRefused()) {
@@ -120,7 +122,7 @@ public final class InputMemory extends ConnectionMemory {
 
   @Override
   void onTick() {
-    boolean dependsOnClient = hasQueued ? connection.isBlockedByClient() : !isPaused;
+    boolean dependsOnClient = hasQueued ? connection.isStoppedByClient() : !isPaused;
     reservation.tick(dependsOnClient && !hasReceived && !isShared);
     hasReceived = false;
     connection.updateInput();

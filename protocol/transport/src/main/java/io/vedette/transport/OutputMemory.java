@@ -10,14 +10,18 @@ import io.vedette.runtime.memory.Reservation;
 /** Counts a client's unsent output, and reserves memory for its large replies. */
 public final class OutputMemory extends ConnectionMemory {
   /**
-   * The unread replies up to which a client's commands keep running. Many clients write a whole
-   * pipeline before they read, so immediate backpressure would deadlock them.
+   * The unread replies up to which a client's commands keep running; see also {@link ReadAhead}.
    */
-  private static final long MAX_PIPELINE_BYTES = 64L << 20;
+  private static final long MAX_BACKLOG_BYTES = 64L << 20;
+
+  /** What a write of a shared message counts. Its objects are on the heap, which is scarcer. */
+  private static final int BROADCAST_WRITE_BYTES = 1024;
 
   private final int uncountedBytes;
   private boolean isWaiting;
   private boolean awaitsDrain;
+  private boolean isStopped;
+  private long broadcastBytes;
   private long writtenBytes;
   private long lastSentBytes;
 
@@ -46,15 +50,34 @@ public final class OutputMemory extends ConnectionMemory {
    * client's turn.
    */
   public boolean reserve(long replyBytes) {
-    isWaiting =
-        isOpen() && current().reserve(connection.unsentBytes() + replyBytes) == MemoryGrant.WAIT;
+    isWaiting = isOpen() && current().reserve(ownBytes() + replyBytes) == MemoryGrant.WAIT;
     return !isWaiting;
   }
 
-  /** Whether the next command may run although the channel is full. */
-  boolean allowsBacklog() {
-    long bytes = connection.unsentBytes();
-    return bytes <= MAX_PIPELINE_BYTES && current().tryReserve(bytes);
+  /** Whether the unread replies may grow by so many bytes without a turn. */
+  public boolean allowsBacklog(long moreBytes) {
+    long bytes = ownBytes() + moreBytes;
+    return connection.discardsOutput()
+        || isOpen() && bytes <= MAX_BACKLOG_BYTES && current().tryReserve(bytes);
+  }
+
+  /** Whether the client has neither read its output nor continued a pipeline in the last tick. */
+  boolean isStopped() {
+    return isStopped && reservation != null;
+  }
+
+  /** Writes a message to the channel in a {@link BroadcastBuffer}. */
+  public void writeBroadcast(byte[] bytes, int from, int length) {
+    int sharedBytes = length - BROADCAST_WRITE_BYTES;
+    broadcastBytes += sharedBytes;
+    BroadcastBuffer.write(connection.channel, ledger, bytes, from, length)
+        .addListener(_ -> broadcastBytes -= sharedBytes);
+  }
+
+  private long ownBytes() {
+    // Under TLS, a part of a shared message can have been sent.
+    return Math.max(
+        connection.unsentBytes() - broadcastBytes, Math.min(broadcastBytes, BROADCAST_WRITE_BYTES));
   }
 
   /** Counts the output after a change that does not involve the channel. */
@@ -66,9 +89,9 @@ public final class OutputMemory extends ConnectionMemory {
     if (!isOpen()) {
       close();
     } else if (bytes > uncountedBytes || isWaiting || isRevoked()) {
-      current().charge(bytes);
+      current().chargeOutput(ownBytes(), broadcastBytes);
     } else {
-      release();
+      close();
     }
   }
 
@@ -100,6 +123,8 @@ public final class OutputMemory extends ConnectionMemory {
 
   void close() {
     isWaiting = false;
+    isStopped = false;
+    connection.readAhead.stop();
     release();
   }
 
@@ -127,7 +152,21 @@ public final class OutputMemory extends ConnectionMemory {
     long pendingBytes = connection.outputBytes();
     // Netty adds an overhead to each pending write, so only an increase proves progress.
     long sentBytes = writtenBytes - pendingBytes + (buffer == null ? 0 : buffer.currentProgress());
-    reservation.tick(pendingBytes > 0 && sentBytes <= lastSentBytes);
+    boolean isReading =
+        pendingBytes == 0
+            || sentBytes > lastSentBytes
+            || TcpState.hasSentWithin(connection.channel, Reservation.TICK_MS);
+    boolean isWriting = connection.readAhead.takeActivity();
+    isStopped = !isReading && !isWriting;
+    reservation.tick(isStopped);
+    if (isWriting || isReading && !connection.readAhead.isEmpty()) {
+      connection.markActive();
+    }
+    if (isReading) {
+      connection.readAhead.stop();
+    } else if (!connection.channel.config().isAutoRead()) {
+      connection.readAhead.start();
+    }
     lastSentBytes = sentBytes;
     update();
   }

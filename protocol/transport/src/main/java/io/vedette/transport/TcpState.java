@@ -11,6 +11,9 @@ import io.netty.channel.uring.IoUringSocketChannel;
 final class TcpState {
   private static final int ESTABLISHED = 1;
 
+  private static final String IO_URING_SOCKET = "io.netty.channel.uring.IoUringSocketChannel";
+  private static final String EPOLL_SOCKET = "io.netty.channel.epoll.EpollSocketChannel";
+
   private TcpState() {}
 
   /** Whether the peer has closed or reset an open channel. Always false under NIO. */
@@ -19,5 +22,20 @@ final class TcpState {
       return socket.tcpInfo().state() != ESTABLISHED;
     }
     return channel instanceof EpollSocketChannel socket && socket.tcpInfo().state() != ESTABLISHED;
+  }
+
+  /**
+   * Whether the peer has accepted data in the last milliseconds. A full socket takes further writes
+   * only after megabytes have left it, so a slow reader would look stopped. Always false under NIO.
+   */
+  static boolean hasSentWithin(Channel channel, long durationMs) {
+    // Compares names, because an embedded server may lack the classes of native transports.
+    return channel.isActive()
+        && switch (channel.getClass().getName()) {
+          case IO_URING_SOCKET ->
+              ((IoUringSocketChannel) channel).tcpInfo().lastDataSent() < durationMs;
+          case EPOLL_SOCKET -> ((EpollSocketChannel) channel).tcpInfo().lastDataSent() < durationMs;
+          default -> false;
+        };
   }
 }

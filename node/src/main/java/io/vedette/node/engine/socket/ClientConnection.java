@@ -18,6 +18,7 @@ import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
+import io.vedette.transport.BroadcastBuffer;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
@@ -36,13 +37,13 @@ import org.slf4j.LoggerFactory;
  * as one message, and writes the replies in one flush. Confined to the shard's event loop.
  *
  * <p>Backpressure bounds memory use. While a client is blocked or does not read its replies (see
- * {@link io.vedette.transport.OutputMemory}), reading stops at {@link #MAX_PENDING_BYTES}.
+ * {@link io.vedette.transport.OutputMemory}), parsing stops at {@link #MAX_PENDING_BYTES}.
  *
  * <p>After {@link ClientInputQueue#handOver}, the input goes unparsed to the connection's new
  * owner.
  */
 final class ClientConnection extends ClientChannelHandler implements ClientSocket {
-  /** Unexecuted input at which reading from the client stops. */
+  /** Unexecuted input at which no more is parsed. */
   private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
   /**
@@ -138,7 +139,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     lastReadNs = coalescing.onRequests(lastReadNs);
     forwardedBytes += bytes.length;
     if (forwardedBytes > MAX_PENDING_BYTES) {
-      channel.config().setAutoRead(false);
+      setWantsInput(false);
     }
     client.owner().onInput(bytes);
   }
@@ -198,12 +199,12 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
         client.setViolation(problem.getMessage());
       }
       problem = null;
-      channel.config().setAutoRead(false);
+      setWantsInput(false);
     }
     if (batch.size() == 0) {
       if (!hasProblem) {
         // A client that slowly sends a large command is not idle.
-        client.session().markActive(System.currentTimeMillis());
+        markActive();
         if (!batch.hasPartial()) {
           // Keepalives would otherwise accumulate in the batch.
           port.batches().returnToPool(batch);
@@ -222,12 +223,12 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     lastReadNs = coalescing.onRequests(lastReadNs);
     if (client.pendingBytes() > 0 && client.session().proxy() != null) {
       // A proxy is not silent while backpressure delays its commands.
-      client.session().markActive(System.currentTimeMillis());
+      markActive();
     }
     client.offer(batch);
     shard.tell(input);
     if (client.pendingBytes() > MAX_PENDING_BYTES) {
-      channel.config().setAutoRead(false);
+      setWantsInput(false);
     }
   }
 
@@ -259,25 +260,35 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     inputMemory.update(
         receiving, client.pendingBytes(), transaction == null ? 0 : transaction.memoryBytes());
     client.setAwaitsMemory(inputMemory.isPaused());
-    if (inputMemory.isPaused()) {
-      client.session().markActive(System.currentTimeMillis());
-      channel.config().setAutoRead(false);
-    } else if (!awaitsLogin()) {
+    if (!awaitsLogin()) {
       resumeReading();
     }
   }
 
   @Override
-  protected boolean isBlockedByClient() {
-    return client.isBlocked() || !channel.isWritable();
+  protected boolean isBlocked() {
+    return client.isBlocked();
+  }
+
+  @Override
+  protected void markActive() {
+    client.session().markActive(System.currentTimeMillis());
+  }
+
+  @Override
+  protected long maxReadAheadBytes() {
+    return mayRun() && !isInternal() ? maxQueryBytes(true) : 0;
+  }
+
+  /** A standalone server has only one shard. */
+  @Override
+  protected Object inputGroup() {
+    return client.session().proxy() == null ? null : shard;
   }
 
   private void resumeReading() {
-    if (!isInputRejected()
-        && !inputMemory.isPaused()
-        && !channel.config().isAutoRead()
-        && client.pendingBytes() + forwardedBytes <= MAX_PENDING_BYTES) {
-      channel.config().setAutoRead(true);
+    if (!isInputRejected() && client.pendingBytes() + forwardedBytes <= MAX_PENDING_BYTES) {
+      setWantsInput(true);
     }
   }
 
@@ -374,8 +385,15 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   private void write(byte[] bytes, int offset, int length) {
-    if (acceptsOutput()) {
-      port.settings().traffic.sent(client.session().kind(), length);
+    if (!acceptsOutput()) {
+      return;
+    }
+    port.settings().traffic.sent(client.session().kind(), length);
+    if (length >= BroadcastBuffer.MIN_BYTES
+        && outputKind() == MemoryKind.MESSAGES
+        && client.session().proxy() == null) {
+      outputMemory.writeBroadcast(bytes, offset, length);
+    } else {
       channel.write(
           channel.alloc().directBuffer(length).writeBytes(bytes, offset, length),
           channel.voidPromise());
@@ -437,7 +455,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   public Optional<String> upgradeToMux() {
     // Refuse the upgrade if the client has sent more input or disconnected before the reply.
     Optional<String> offer =
-        receiving == null && !hasInputEnded()
+        receiving == null && !hasDeferredInput() && !hasInputEnded()
             ? port.muxPorts().upgradeToMux(channel, this)
             : Optional.empty();
     isMux |= offer.isPresent();

@@ -30,20 +30,23 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs real connections and a shard against small budgets, with clients that upload, download and
- * subscribe. Some stop or disconnect at a random time.
+ * subscribe. Some write before they read, some are slow, and some stop or disconnect at a random
+ * time.
  */
 class ClientMemorySimTest {
   private static final int PIECE_BYTES = 32 * 1024;
   private static final int MAX_VALUE_BYTES = 1 << 20;
   private static final int STEP_MS = 25;
   private static final List<MemoryKind> BUFFERS =
-      List.of(MemoryKind.INPUT, MemoryKind.REPLIES, MemoryKind.MESSAGES);
+      List.of(MemoryKind.INPUT, MemoryKind.READ_AHEAD, MemoryKind.REPLIES, MemoryKind.MESSAGES);
 
-  private final MemoryBudgets budgets = new MemoryBudgets(new HeapCapacity(40L << 20), 3L << 20);
+  private final MemoryBudgets budgets =
+      new MemoryBudgets(new HeapCapacity(40L << 20), 3L << 20, false);
   private final MemoryLedger ledger = new MemoryLedger(budgets);
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> inbox = new ArrayDeque<>();
@@ -54,6 +57,10 @@ class ClientMemorySimTest {
     rig.policy.protectedMode = false;
     rig.policy.maxClients = 100;
     port.settings().ledger = ledger;
+  }
+
+  static long[] pipelineSeeds() {
+    return Seeds.range(6);
   }
 
   static long[] seeds() {
@@ -92,6 +99,65 @@ class ClientMemorySimTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("pipelineSeeds")
+  void slowClientsAndThoseThatWriteBeforeTheyReadAllFinish(long seed) {
+    Random random = new Random(seed);
+    Client bystander = new Client();
+    for (int i = 0; i < 10; i++) {
+      Client client = new Client();
+      client.writesFirst = random.nextInt(4) > 0;
+      client.readInterval = random.nextInt(4) == 0 ? random.nextInt(2, 20) : 1;
+      client.writeInterval = random.nextInt(4) == 0 ? random.nextInt(2, 20) : 1;
+      String value =
+          "v"
+              .repeat(
+                  random.nextBoolean()
+                      ? random.nextInt(2_000, 60_000)
+                      : random.nextInt(60_000, 600_000));
+      int pipelineBytes =
+          random.nextInt(6 << 20) / Math.max(client.readInterval, client.writeInterval);
+      while (client.unsent.readableBytes() <= pipelineBytes) {
+        client.setAndGet("k" + i, value);
+      }
+    }
+    for (int i = 0; i < 10_000 && !clients.stream().allMatch(Client::isFinished); i++) {
+      bystander.send(":0\r\n", "EXISTS", "missing");
+      step();
+      assertThat(bystander.isFinished()).isTrue();
+    }
+    assertThat(clients).as("%s", ledger).allMatch(Client::isFinished);
+    clients.forEach(this::run);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 99, true", "true, 130, false", "false, 150, true"})
+  void onlyAClientThatDoesNotReadIsClosedAboveThePipelineLimit(
+      boolean writesFirst, int percent, boolean finishes) {
+    Client client = new Client();
+    client.writesFirst = writesFirst;
+    client.readInterval = 30;
+    while (client.unsent.readableBytes() < budgets.pipelineBytes() * percent / 100) {
+      client.setAndGet("k", "v".repeat(10_000));
+    }
+    for (int i = 0; i < 30_000 && client.isOpen() && !client.isFinished(); i++) {
+      step();
+    }
+    assertThat(client.isOpen()).isEqualTo(client.isFinished()).isEqualTo(finishes);
+  }
+
+  @Test
+  void aBroadcastIsHeldOnce() {
+    for (int i = 0; i < 60; i++) {
+      run(new Client().send("*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n", "SUBSCRIBE", "c"));
+    }
+    String message = "m".repeat(200_000);
+    clients.forEach(client -> client.expected.writeBytes(CommandText.of("message", "c", message)));
+    run(new Client().send(":60\r\n", "PUBLISH", "c", message));
+    assertThat(ledger.bytes(MemoryKind.MESSAGES)).isBetween(200_000L, 400_000L);
+    clients.forEach(this::run);
+  }
+
   @Test
   void aCommandThatCannotFitIsRefusedAndTheNextOneRuns() {
     run(
@@ -112,8 +178,8 @@ class ClientMemorySimTest {
       clients.getLast().activeSteps = i == 0 ? Integer.MAX_VALUE : 0;
     }
     ShardRig.Connection publisher = rig.connect();
-    String message = "m".repeat(20_000);
     for (int i = 0; i < 400; i++) {
+      String message = i + "m".repeat(20_000);
       publisher.send("PUBLISH c " + message);
       clients.getFirst().expected.writeBytes(CommandText.of("message", "c", message));
       step();
@@ -155,14 +221,18 @@ class ClientMemorySimTest {
           value == null
               ? 0
               : Math.max(0, value.length() - value.missing() - MemoryBudgets.SMALL_BYTES);
-      outputBytes += Math.max(0, session.socket().outputBytes() - MemoryBudgets.SMALL_BYTES);
+      long unsentBytes = Math.max(0, session.socket().outputBytes() - MemoryBudgets.SMALL_BYTES);
+      if (session.subscriptions().isEmpty()) {
+        outputBytes += unsentBytes;
+      } else {
+        assertThat(ledger.bytes(MemoryKind.MESSAGES)).isGreaterThanOrEqualTo(unsentBytes);
+      }
     }
+    assertThat(ledger.bytes(MemoryKind.READ_AHEAD)).isLessThan(budgets.pipelineBytes() * 5 / 4);
     assertThat(ledger.bytes(MemoryKind.INPUT))
         .isBetween(inputBytes, budgets.inputBytes() + 3L * MAX_VALUE_BYTES);
     assertThat(ledger.bytes(MemoryKind.REPLIES))
-        .isBetween(
-            outputBytes - ledger.bytes(MemoryKind.MESSAGES),
-            budgets.replyBytes() + 3L * MAX_VALUE_BYTES);
+        .isBetween(outputBytes, budgets.replyBytes() + 3L * MAX_VALUE_BYTES);
   }
 
   /** A socket that transfers one piece in each direction per step. */
@@ -172,6 +242,9 @@ class ClientMemorySimTest {
     final ByteBuf received = Unpooled.buffer();
     int activeSteps = Integer.MAX_VALUE;
     boolean disconnects;
+    boolean writesFirst;
+    int readInterval = 1;
+    int writeInterval = 1;
     private int windowBytes;
 
     Client() {
@@ -186,6 +259,15 @@ class ClientMemorySimTest {
       return this;
     }
 
+    void setAndGet(String key, String value) {
+      send("+OK\r\n", "SET", key, value)
+          .send("$" + value.length() + "\r\n" + value + "\r\n", "GET", key);
+    }
+
+    boolean isFinished() {
+      return received.readableBytes() >= expected.readableBytes();
+    }
+
     void step() {
       advanceTimeBy(STEP_MS, TimeUnit.MILLISECONDS);
       runPendingTasks();
@@ -195,9 +277,10 @@ class ClientMemorySimTest {
         }
         return;
       }
-      windowBytes = PIECE_BYTES;
+      boolean reads = activeSteps % readInterval == 0 && !(writesFirst && unsent.isReadable());
+      windowBytes = reads ? PIECE_BYTES : 0;
       flush();
-      if (config().isAutoRead() && unsent.isReadable()) {
+      if (config().isAutoRead() && unsent.isReadable() && activeSteps % writeInterval == 0) {
         writeInbound(unsent.readRetainedSlice(Math.min(PIECE_BYTES, unsent.readableBytes())));
       }
     }

@@ -100,16 +100,16 @@ class ProcessCapacityTest {
     Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
     footprintBytes = 250 * MIB;
     for (long ms = 0; ms < HeapBudget.MAX_HOLD_MS; ms += Reservation.TICK_MS) {
-      assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.WAIT);
+      assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.WAIT);
       input.tick(false);
     }
-    assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.LIMIT_REACHED);
+    assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.LIMIT_REACHED);
     input.release();
-    assertThat(input.reserveCommand(MIB, MIB))
+    assertThat(input.reserveCommand(MIB, 0, MIB))
         .as("the next command")
         .isEqualTo(MemoryGrant.LIMIT_REACHED);
     footprintBytes = 0;
-    assertThat(input.reserveCommand(MIB, MIB)).isEqualTo(MemoryGrant.GRANTED);
+    assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.GRANTED);
   }
 
   @Test

@@ -6,8 +6,9 @@ package io.vedette.runtime.memory;
  * heap.
  *
  * @param replyBytes the unsent replies at which further large replies wait
+ * @param isProxy whether the heap stores no data, and so has more room for input
  */
-public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
+public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy) {
   /** The system property in which the launcher passes the process's memory limit, in bytes. */
   public static final String LIMIT_PROPERTY = "vedette.memory.limit";
 
@@ -27,6 +28,7 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
   public static final int COPIES_PER_COMMAND = 3;
 
   private static final long MAX_REPLY_BYTES = 2L << 30;
+  private static final long MAX_PIPELINE_BYTES = 1L << 30;
   private static final long PROGRAM_BYTES = 32L << 20;
 
   public MemoryBudgets {
@@ -36,7 +38,7 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
   public static MemoryBudgets ofThisProcess() {
     HeapCapacity heap = HeapCapacity.OF_THIS_PROCESS;
     return Boolean.getBoolean(PROXY_PROPERTY)
-        ? new MemoryBudgets(heap, heap.heapBytes() / 2)
+        ? new MemoryBudgets(heap, heap.heapBytes() / 4, true)
         : of(heap, Long.getLong(LIMIT_PROPERTY, 0));
   }
 
@@ -44,22 +46,33 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
   public static MemoryBudgets of(HeapCapacity heap, long limitBytes) {
     long outsideBytes =
         limitBytes > heap.heapBytes() ? limitBytes - heap.heapBytes() : Long.MAX_VALUE;
-    return new MemoryBudgets(heap, Math.min(heap.heapBytes(), outsideBytes) / 6);
+    return new MemoryBudgets(heap, Math.min(heap.heapBytes(), outsideBytes) / 6, false);
   }
 
   /** Returns the unexecuted input at which further large commands wait. */
   public long inputBytes() {
-    return heap.heapBytes() / 32;
+    return heap.heapBytes() / (isProxy ? 6 : 32);
   }
 
-  /** Returns the unsent replies and messages at which a client is disconnected. */
+  /** Returns the unexecuted input that one client may send while it reads no replies. */
+  public long pipelineBytes() {
+    return Math.min(MAX_PIPELINE_BYTES, heap.heapBytes() / (isProxy ? 2 : 3));
+  }
+
+  /** Returns the total of such input at which clients take turns. */
+  long readAheadBytes() {
+    return pipelineBytes() / 4;
+  }
+
+  /**
+   * Returns the unsent replies and messages at which a client that has stopped reading is
+   * disconnected.
+   */
   public long outputBytes() {
     return 2 * replyBytes;
   }
 
-  /**
-   * Like {@link #outputBytes}, but including the buffers of clients that are being disconnected.
-   */
+  /** Returns the unsent output at which even a client that reads is disconnected. */
   public long peakOutputBytes() {
     return 3 * replyBytes;
   }
@@ -73,6 +86,8 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes) {
 
   /** Returns the heap that the running command can use beside this much stored data. */
   long commandBytes(long storedBytes) {
-    return Math.max(heap.heapBytes() / 16, heap.heapBytes() - PROGRAM_BYTES - storedBytes);
+    // A proxy holds the input of its other clients twice while it forwards it.
+    long usedBytes = PROGRAM_BYTES + storedBytes + (isProxy ? 2 * inputBytes() : 0);
+    return Math.max(heap.heapBytes() / 16, heap.heapBytes() - usedBytes);
   }
 }

@@ -27,6 +27,8 @@ public enum MemoryKind {
    * input.
    */
   PROXY_INPUT,
+  /** Unparsed pipelines of clients that do not read their replies yet. */
+  READ_AHEAD,
   /** Unsent output of ordinary clients. */
   REPLIES,
   /** Unsent output of subscribers and monitors. */

@@ -1,11 +1,9 @@
 package io.vedette.runtime.memory;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -23,6 +21,8 @@ public final class MemoryLedger {
   private final MemoryBudgets budgets;
   private final AtomicLongArray counts = new AtomicLongArray(MemoryKind.values().length);
   private final Map<MemoryKind, ReservationPool> pools = new EnumMap<>(MemoryKind.class);
+  private final AtomicLong broadcastBytes = new AtomicLong();
+  final OutputLimit outputLimit;
   private volatile LongPredicate fitsLimit = _ -> true;
 
   /**
@@ -36,6 +36,10 @@ public final class MemoryLedger {
     pools.put(MemoryKind.PROXY_INPUT, new ReservationPool(budgets.inputBytes()));
     pools.put(MemoryKind.REPLIES, new ReservationPool(budgets.replyBytes()));
     pools.put(MemoryKind.MESSAGES, new ReservationPool(budgets.replyBytes()));
+    pools.put(MemoryKind.READ_AHEAD, new ReservationPool(budgets.readAheadBytes()));
+    outputLimit =
+        new OutputLimit(
+            budgets, pools.get(MemoryKind.REPLIES), pools.get(MemoryKind.MESSAGES), broadcastBytes);
   }
 
   public static MemoryLedger ofProcess() {
@@ -53,7 +57,19 @@ public final class MemoryLedger {
 
   public long bytes(MemoryKind kind) {
     ReservationPool pool = pools.get(kind);
-    return pool == null ? counts.get(kind.ordinal()) : pool.bytes();
+    return pool == null
+        ? counts.get(kind.ordinal())
+        : pool.bytes() + (kind == MemoryKind.MESSAGES ? broadcastBytes.get() : 0);
+  }
+
+  /** Records a change in the messages that several subscribers share. */
+  public void addBroadcast(long bytes) {
+    broadcastBytes.addAndGet(bytes);
+  }
+
+  /** Returns the part of the budget for replies that each client with unsent replies can expect. */
+  public long replyShareBytes() {
+    return budgets.replyBytes() / Math.max(4, pools.get(MemoryKind.REPLIES).size());
   }
 
   /** Records a change in a kind that has no reservations, and returns its new total. */
@@ -91,7 +107,7 @@ public final class MemoryLedger {
   }
 
   /** Whether the process can grow by so many bytes within its memory limit. */
-  boolean checkLimit(long bytes) {
+  public boolean checkLimit(long bytes) {
     boolean fits = fitsLimit.test(bytes);
     if (fits && bytes >= timedOutBytes) {
       timedOutBytes = Long.MAX_VALUE;
@@ -126,33 +142,13 @@ public final class MemoryLedger {
     return new Reservation(this, kind, pools.get(kind), holder);
   }
 
-  /** Disconnects a client if output that could not wait has exceeded the limit. Needs the lock. */
-  void onOutputGrown(Reservation grown) {
-    long bytes = bytes(MemoryKind.REPLIES) + bytes(MemoryKind.MESSAGES);
-    if (bytes <= budgets.outputBytes()) {
-      return;
-    }
-    List<Reservation> all = new ArrayList<>(pools.get(MemoryKind.REPLIES).reservations());
-    all.addAll(pools.get(MemoryKind.MESSAGES).reservations());
-    long revokedBytes = 0;
-    // One reply is exempt, so that a value above the limit can be read.
-    long exemptBytes = 0;
-    for (Reservation each : all) {
-      // Closing clients does not help against output that cannot be revoked.
-      bytes -= each.isProtected ? each.bytes : 0;
-      revokedBytes += each.isRevoked() ? each.bytes : 0;
-      exemptBytes = Math.max(exemptBytes, each.isRevocable() ? each.largestGrowthBytes : 0);
-    }
-    if (bytes - exemptBytes > budgets.peakOutputBytes() && grown.kind() == MemoryKind.MESSAGES) {
-      grown.revoke();
-    } else if (bytes - exemptBytes - revokedBytes > budgets.outputBytes()) {
-      all.stream()
-          .filter(Reservation::isRevocable)
-          .max(
-              Comparator.comparing((Reservation it) -> it.stalledTicks > 0)
-                  .thenComparingLong(it -> it.bytes))
-          .ifPresent(Reservation::revoke);
-    }
+  /**
+   * Whether a client waits for no budget, because it may exceed the one for reading ahead. The
+   * clients that wait for that right cannot read, so they do not free their other memory. Needs the
+   * lock.
+   */
+  boolean hasPriority(Reservation.Holder holder) {
+    return pools.get(MemoryKind.READ_AHEAD).isExempt(holder);
   }
 
   @Override

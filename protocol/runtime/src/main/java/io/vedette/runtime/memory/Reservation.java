@@ -1,5 +1,7 @@
 package io.vedette.runtime.memory;
 
+import java.util.Comparator;
+
 /**
  * The memory of one kind that one connection holds in the {@link MemoryLedger}. All sizes are
  * totals, not changes. Only the connection's thread calls the public methods.
@@ -14,10 +16,15 @@ public final class Reservation {
    */
   static final int MAX_STALLED_TICKS = 12;
 
+  static final Comparator<Reservation> BY_SIZE = Comparator.comparingLong(Reservation::totalBytes);
+
   private static final int NOT_AT_LIMIT = -1;
 
   /** The connection. It is called on any thread under the ledger's lock, and must not call back. */
   public interface Holder {
+    /** Returns the same object for all reservations of one connection. */
+    Object client();
+
     /** Called when a request that had to wait has been granted. */
     void onGranted();
 
@@ -30,6 +37,14 @@ public final class Reservation {
   private final ReservationPool pool;
   final Holder holder;
   volatile long bytes;
+
+  /** The size at the end of the argument that is arriving; 0 for other memory. */
+  long announcedBytes;
+
+  /** See {@link #setGroup}. */
+  Object group;
+
+  private long broadcastBytes;
   long largestGrowthBytes;
   int stalledTicks;
   private long checkedBytes;
@@ -57,9 +72,22 @@ public final class Reservation {
     isProtected = true;
   }
 
+  /**
+   * Names what the memory waits for, such as a shard; null for nothing. The reservations of a group
+   * share half of the budget.
+   */
+  public void setGroup(Object newGroup) {
+    if (newGroup != group) {
+      synchronized (ledger) {
+        pool.setGroup(this, newGroup);
+      }
+    }
+  }
+
   /** Requests memory. A request that is repeated while it waits keeps its turn. */
   public MemoryGrant reserve(long wantedBytes) {
     synchronized (ledger) {
+      announcedBytes = 0;
       return pool.reserve(this, wantedBytes);
     }
   }
@@ -67,16 +95,22 @@ public final class Reservation {
   /**
    * Like {@link #reserve}, but refuses an arriving command that could not run.
    *
+   * @param missingBytes the announced bytes that have not arrived, for which nothing is reserved
    * @param heapBytes the size of the command without the values that stay off-heap
    */
-  public MemoryGrant reserveCommand(long wantedBytes, long heapBytes) {
+  public MemoryGrant reserveCommand(long arrivedBytes, long missingBytes, long heapBytes) {
     if (!ledger.hasHeapFor(MemoryBudgets.COPIES_PER_COMMAND * heapBytes)) {
       return MemoryGrant.HEAP_FULL;
     }
-    if (reserve(wantedBytes) == MemoryGrant.WAIT) {
-      return MemoryGrant.WAIT;
+    long wantedBytes;
+    synchronized (ledger) {
+      announcedBytes = arrivedBytes + missingBytes;
+      if (pool.reserve(this, arrivedBytes) == MemoryGrant.WAIT) {
+        return MemoryGrant.WAIT;
+      }
+      // Only in its turn have the large commands before this one freed their memory.
+      wantedBytes = pool.isExempt(holder) ? announcedBytes : arrivedBytes;
     }
-    // Only now have the commands before this one freed their memory.
     long moreBytes = wantedBytes - checkedBytes;
     if (moreBytes <= 0 || ledger.checkLimit(moreBytes)) {
       checkedBytes = wantedBytes;
@@ -91,10 +125,11 @@ public final class Reservation {
     return ledger.mayWaitAtLimit(moreBytes) ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
   }
 
-  /** Takes memory only if it is within the budget. */
+  /** Takes memory that the client can do without, if half of the budget stays free. */
   public boolean tryReserve(long wantedBytes) {
     synchronized (ledger) {
-      boolean fits = pool.fits(this, wantedBytes);
+      announcedBytes = 0;
+      boolean fits = pool.fits(this, wantedBytes, Long.MAX_VALUE);
       if (fits) {
         pool.resize(this, wantedBytes);
       }
@@ -102,13 +137,25 @@ public final class Reservation {
     }
   }
 
-  /** Records memory that is already in use. That can revoke this or another reservation. */
+  /** Records input that is already in use. */
   public void charge(long usedBytes) {
     synchronized (ledger) {
-      boolean grows = usedBytes > bytes;
       pool.resize(this, usedBytes);
-      if (grows && (kind == MemoryKind.REPLIES || kind == MemoryKind.MESSAGES)) {
-        ledger.onOutputGrown(this);
+    }
+  }
+
+  /**
+   * Records unsent output. That can revoke this or another reservation.
+   *
+   * @param sharedBytes further output, which is {@linkplain MemoryLedger#addBroadcast counted once}
+   */
+  public void chargeOutput(long ownBytes, long sharedBytes) {
+    synchronized (ledger) {
+      boolean grows = ownBytes > bytes;
+      broadcastBytes = sharedBytes;
+      pool.resize(this, ownBytes);
+      if (grows) {
+        ledger.outputLimit.onGrown(this);
       }
     }
   }
@@ -133,6 +180,8 @@ public final class Reservation {
     limitTicks += limitTicks == NOT_AT_LIMIT ? 0 : 1;
     synchronized (ledger) {
       stalledTicks = isIdle && bytes > 0 ? stalledTicks + 1 : 0;
+      ledger.outputLimit.onTick(this);
+      pool.retry(this);
       if (isStalled()) {
         pool.revokeStalled();
       }
@@ -141,6 +190,14 @@ public final class Reservation {
 
   public boolean isRevoked() {
     return isRevoked;
+  }
+
+  long totalBytes() {
+    return bytes + broadcastBytes;
+  }
+
+  boolean hasPriority() {
+    return ledger.hasPriority(holder);
   }
 
   boolean isStalled() {
@@ -154,7 +211,7 @@ public final class Reservation {
   void revoke() {
     if (isRevocable()) {
       isRevoked = true;
-      holder.onRevoked(kind, bytes);
+      holder.onRevoked(kind, totalBytes());
     }
   }
 }

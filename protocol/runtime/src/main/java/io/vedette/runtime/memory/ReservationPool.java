@@ -1,6 +1,6 @@
 package io.vedette.runtime.memory;
 
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -12,11 +12,17 @@ import java.util.Set;
  * right in the order of their requests. Guarded by the ledger's lock.
  */
 final class ReservationPool {
+
   private final long budgetBytes;
   private final Set<Reservation> reservations = new LinkedHashSet<>();
   private final Map<Reservation, Long> waiting = new LinkedHashMap<>();
+  private final Map<Object, Long> bytesByGroup = new HashMap<>();
   private volatile long bytes;
+  private volatile int size;
   private volatile boolean hasWaiters;
+
+  /** The used part of the budget. A group uses at most its share, whatever it holds. */
+  private long usedBytes;
 
   /** The reservation that does not count toward the budget, or null. */
   private Reservation exempt;
@@ -30,24 +36,54 @@ final class ReservationPool {
     return bytes;
   }
 
+  /** Returns the number of reservations that hold memory. Needs no lock. */
+  int size() {
+    return size;
+  }
+
   /** Needs no lock. */
   boolean hasWaiters() {
     return hasWaiters;
   }
 
-  /** Sums the waiting requests, each up to this size. */
+  /** Sums the announced sizes of the waiting requests, each up to this size. */
   long waitingBytes(long maxEachBytes) {
-    return waiting.values().stream().mapToLong(wanted -> Math.min(wanted, maxEachBytes)).sum();
+    return waiting.keySet().stream()
+        .mapToLong(it -> Math.min(it.announcedBytes, maxEachBytes))
+        .sum();
   }
 
   Set<Reservation> reservations() {
     return reservations;
   }
 
-  /** A reservation must leave a quarter of its size free, so that smaller ones need not wait. */
-  boolean fits(Reservation one, long wantedBytes) {
-    long otherBytes = bytes - one.bytes - (exempt == null || exempt == one ? 0 : exempt.bytes);
-    return otherBytes + wantedBytes + wantedBytes / 4 <= budgetBytes;
+  boolean isExempt(Reservation.Holder holder) {
+    return exempt != null && exempt.holder.client() == holder.client();
+  }
+
+  /**
+   * Whether a reservation may have this size within the budget and its group's share.
+   *
+   * @param finalBytes the size that it must reach before it frees anything
+   */
+  boolean fits(Reservation one, long wantedBytes, long finalBytes) {
+    long ownBytes = one == exempt ? 0 : one.bytes;
+    long groupBytes = bytesByGroup.getOrDefault(one.group, 0L);
+    return fits(wantedBytes, finalBytes, usedBytes - ownBytes, budgetBytes)
+        && fits(wantedBytes, finalBytes, groupBytes - ownBytes, shareBytes(one.group));
+  }
+
+  /**
+   * The first half of a budget is open to all. The second half is for requests that can finish in
+   * it and leave a quarter of their size free, so that smaller ones need not wait.
+   */
+  private static boolean fits(long wantedBytes, long finalBytes, long otherBytes, long maxBytes) {
+    return otherBytes + wantedBytes <= maxBytes / 2
+        || Math.max(wantedBytes, finalBytes) <= (maxBytes - otherBytes) / 5 * 4;
+  }
+
+  private long shareBytes(Object group) {
+    return group == null ? budgetBytes : budgetBytes / 2;
   }
 
   MemoryGrant reserve(Reservation one, long wantedBytes) {
@@ -62,11 +98,14 @@ final class ReservationPool {
   }
 
   private boolean tryAdmit(Reservation one, long wantedBytes) {
-    if (wantedBytes <= one.bytes || fits(one, wantedBytes)) {
+    if (wantedBytes <= one.bytes || fits(one, wantedBytes, one.announcedBytes)) {
       return true;
     }
-    exempt = exempt == null ? one : exempt;
-    return exempt == one;
+    if (exempt == null) {
+      use(one, -one.bytes);
+      exempt = one;
+    }
+    return exempt == one || one.hasPriority();
   }
 
   void cancelWait(Reservation one) {
@@ -74,17 +113,31 @@ final class ReservationPool {
     hasWaiters = !waiting.isEmpty();
   }
 
+  void setGroup(Reservation one, Object group) {
+    use(one, -one.bytes);
+    one.group = group;
+    use(one, one.bytes);
+  }
+
   /** Sets the size regardless of the budget, and passes freed memory on. */
   void resize(Reservation one, long newBytes) {
     boolean hasFreed = newBytes < one.bytes;
     count(one, newBytes);
-    if (exempt == one && (newBytes == 0 || fits(one, newBytes))) {
+    if (exempt == one && (newBytes == 0 || fits(one, newBytes, one.announcedBytes))) {
       exempt = null;
+      use(one, newBytes);
       hasFreed = true;
     }
     if (hasFreed && !waiting.isEmpty()) {
       waiting.entrySet().removeIf(next -> tryGrant(next.getKey(), next.getValue()));
       hasWaiters = !waiting.isEmpty();
+    }
+  }
+
+  /** Grants a waiting request if that has become possible. */
+  void retry(Reservation one) {
+    if (waiting.get(one) instanceof Long wantedBytes && tryGrant(one, wantedBytes)) {
+      cancelWait(one);
     }
   }
 
@@ -104,10 +157,24 @@ final class ReservationPool {
     } else if (one.bytes == 0) {
       reservations.add(one);
     }
+    size = reservations.size();
     one.largestGrowthBytes =
         Math.min(newBytes, Math.max(one.largestGrowthBytes, newBytes - one.bytes));
+    use(one, newBytes - one.bytes);
     bytes += newBytes - one.bytes;
     one.bytes = newBytes;
+  }
+
+  private void use(Reservation one, long moreBytes) {
+    if (one == exempt || moreBytes == 0) {
+      return;
+    }
+    long groupBytes = bytesByGroup.merge(one.group, moreBytes, Long::sum);
+    long shareBytes = shareBytes(one.group);
+    usedBytes += Math.min(groupBytes, shareBytes) - Math.min(groupBytes - moreBytes, shareBytes);
+    if (groupBytes == 0) {
+      bytesByGroup.remove(one.group);
+    }
   }
 
   /** Revokes the largest stalled reservation if a client that is not stalled waits for memory. */
@@ -115,7 +182,7 @@ final class ReservationPool {
     if (!waiting.keySet().stream().allMatch(Reservation::isStalled)) {
       reservations.stream()
           .filter(it -> it.isStalled() && it.isRevocable())
-          .max(Comparator.comparingLong(it -> it.bytes))
+          .max(Reservation.BY_SIZE)
           .ifPresent(Reservation::revoke);
     }
   }

@@ -13,6 +13,11 @@ public interface ClientOutput {
     append(copy, 0, copy.length);
   }
 
+  /** Appends a push message, which other clients may get too. */
+  default void appendMessage(byte[] bytes, int from, int to) {
+    append(bytes, from, to);
+  }
+
   /** Whether there is room for more replies, so that the client's next command may run. */
   boolean hasOutputCapacity();
 
@@ -22,13 +27,23 @@ public interface ClientOutput {
   /** Counts the session's buffers after a reply or a message, which may close the connection. */
   default void countMemory() {}
 
-  /**
-   * Reserves memory for a reply. After false, {@code onTurn} runs when the memory is reserved or no
-   * longer needed.
-   */
-  default boolean reserveReply(long bytes, Runnable onTurn) {
+  /** Whether a reply fits beside the unread ones, without waiting for a turn. */
+  default boolean hasRoomFor(long replyBytes) {
     return true;
   }
+
+  /** Reserves memory for a reply. After false, call {@link #awaitReplyMemory}. */
+  default boolean reserveReply(long bytes) {
+    return true;
+  }
+
+  /** Runs a task when memory for a reply is reserved or no longer needed. */
+  default void awaitReplyMemory(long bytes, Runnable onTurn) {
+    onTurn.run();
+  }
+
+  /** Ends the reservation of {@link #awaitReplyMemory}. */
+  default void releaseReply() {}
 
   /** Whether the client has closed the connection, even if the session has not been told yet. */
   default boolean hasClientClosed() {

@@ -4,6 +4,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -25,6 +26,10 @@ public final class CommandErrors {
   /** The commands that change a copy's role or stop it. */
   private static final Set<String> OF_SENTINELS =
       Set.of("failover", "replicaof", "slaveof", "shutdown");
+
+  /** Starts with Redis's text, which clients match. */
+  public static final String OUT_OF_MEMORY =
+      Refusals.OUT_OF_MEMORY.reply() + " The command is too large for the proxy's memory.";
 
   private CommandErrors() {}
 

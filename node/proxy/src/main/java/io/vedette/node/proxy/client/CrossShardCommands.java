@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.upstream.codec.BufferedRequest;
+import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
 
 /**
@@ -26,8 +27,7 @@ public record CrossShardCommands(
 
   /** Whether this is a transaction with a PUBLISH. */
   public boolean publishes() {
-    return isTransaction
-        && BufferedRequest.publishes(BufferedRequest.parse(requests, 0, requests.length, -1));
+    return isTransaction && BufferedRequest.publishes(CommandBatch.wrap(requests));
   }
 
   /** One command that names all its keys. */

@@ -14,11 +14,11 @@ public final class InFlightWindow {
   /** The initial window, used until reply sizes are known. */
   public static final int FIRST_COMMANDS = 64;
 
-  /** The target for the total reply size of the commands in flight. Several clients must fit. */
-  private static final int EXPECTED_BYTES =
-      (int) Math.min(32 << 20, MemoryLedger.ofProcess().budgets().outputBytes() / 8);
+  /** The largest target for the total reply size of the commands in flight. */
+  private static final long MAX_EXPECTED_BYTES = 32 << 20;
 
-  private static final int SMALL_REPLY_BYTES = EXPECTED_BYTES / MAX_COMMANDS;
+  /** Replies up to this size never narrow the window. */
+  private static final int SMALL_REPLY_BYTES = 256;
 
   private int commands = FIRST_COMMANDS;
 
@@ -27,10 +27,10 @@ public final class InFlightWindow {
   }
 
   void onReply(int bytes) {
+    commands = Math.min(commands + 1, MAX_COMMANDS);
     if (bytes > SMALL_REPLY_BYTES) {
-      commands = Math.min(commands, Math.max(1, EXPECTED_BYTES / bytes));
-    } else if (commands < MAX_COMMANDS) {
-      commands++;
+      long expectedBytes = Math.min(MAX_EXPECTED_BYTES, MemoryLedger.ofProcess().replyShareBytes());
+      commands = Math.clamp(expectedBytes / bytes, 1, commands);
     }
   }
 }

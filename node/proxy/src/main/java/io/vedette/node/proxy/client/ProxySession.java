@@ -240,6 +240,7 @@ public final class ProxySession implements SessionReads.Client {
 
   /** Resumes the session when the connection has room for replies again. */
   public void onWritable() {
+    output.repeatNextRead();
     input.scheduleResume();
   }
 
@@ -328,8 +329,13 @@ public final class ProxySession implements SessionReads.Client {
   }
 
   @Override
-  public boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
-    return output.acceptsReply(pending, bytes, retry);
+  public boolean hasRoomFor(PendingCommand read, long replyBytes) {
+    return output.hasRoomFor(read, replyBytes);
+  }
+
+  @Override
+  public boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
+    return output.tryPostpone(read, replyBytes, repeat);
   }
 
   /** Returns the size of the replies that wait for earlier ones. */
@@ -354,6 +360,7 @@ public final class ProxySession implements SessionReads.Client {
     }
     input.resumeIfPossible();
     output.enforceOutputLimit();
+    output.repeatNextRead();
   }
 
   /** Returns whether {@link SessionSnapshot} can describe the session once it is quiescent. */

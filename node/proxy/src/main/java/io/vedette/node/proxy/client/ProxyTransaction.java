@@ -3,7 +3,6 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandBatch;
@@ -11,7 +10,6 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -26,9 +24,8 @@ public final class ProxyTransaction {
   /** The maximum total size of the queued commands. */
   static final int MAX_BYTES = 512 << 20;
 
-  private static final String TOO_LARGE = "ERR the transaction is too large";
-  private static final byte[] MULTI = CommandText.of("MULTI");
-  private static final byte[] EXEC = CommandText.of("EXEC");
+  private static final String TOO_LARGE =
+      "ERR the transaction is too large for the proxy; split it, or give the proxy more memory";
 
   private final ProxyCore core;
   private final ProxySession session;
@@ -66,7 +63,7 @@ public final class ProxyTransaction {
   /** The number of commands in the MULTI/EXEC block for the shards. */
   private int count;
 
-  private ReplyBuffer block;
+  private final QueuedCommands queued = new QueuedCommands();
 
   /** The value of {@link ProxyCore#handovers} when {@link #shard} was resolved. */
   private int handovers;
@@ -143,6 +140,7 @@ public final class ProxyTransaction {
   /** Answers a command with an error; inside MULTI, EXEC will then discard the transaction. */
   public void refuse(String error) {
     hasQueueError |= open;
+    queued.clear();
     session.error(error);
   }
 
@@ -150,9 +148,8 @@ public final class ProxyTransaction {
   private void followKeys() {
     if (handovers != core.handovers()) {
       handovers = core.handovers();
-      if (shard >= 0) {
-        shard =
-            core.shardResolver().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
+      if (shard >= 0 && !hasQueueError) {
+        shard = core.shardResolver().shardOf(CommandBatch.wrap(queued.join()));
       }
     }
   }
@@ -162,24 +159,13 @@ public final class ProxyTransaction {
     followKeys();
     boolean isCrossShard =
         toShard != SlotRouting.ANY_SHARD && shard != SlotRouting.ANY_SHARD && shard != toShard;
-    int start = batch.rawStart(command);
-    int length = batch.rawEnd(command) - start;
-    byte[] bytes = batch.bytes();
-    if (length == 0 || batch.largeArgument(command) > 0) {
-      ReplyBuffer request = core.request(batch, command);
-      bytes = request.bytes();
-      start = 0;
-      length = request.size();
-    }
-    if (block == null) {
-      block = new ReplyBuffer();
-      block.raw(MULTI);
-    }
-    if (!hasRoomFor(length)) {
+    if (!hasRoomFor(CommandText.length(batch, command))) {
       refuse(TOO_LARGE);
       return;
     }
-    block.raw(bytes, start, length);
+    if (!hasQueueError) {
+      queued.add(batch, command);
+    }
     if (toShard != SlotRouting.ANY_SHARD) {
       shard = isCrossShard ? SlotRouting.CROSS : toShard;
     }
@@ -230,14 +216,14 @@ public final class ProxyTransaction {
     return deferred;
   }
 
-  private boolean hasRoomFor(int bytes) {
+  private boolean hasRoomFor(long bytes) {
     long total = queuedBytes() + bytes;
     return total <= MAX_BYTES
         && MemoryLedger.ofProcess().hasHeapFor(MemoryBudgets.COPIES_PER_COMMAND * total);
   }
 
   public long queuedBytes() {
-    return (block == null ? 0L : block.size()) + (deferred == null ? 0 : deferred.bytes());
+    return queued.memoryBytes() + (deferred == null ? 0 : deferred.bytes());
   }
 
   private void replyQueued() {
@@ -360,12 +346,9 @@ public final class ProxyTransaction {
     return count > 0 && deferred == null && watches.isIdle() && !needsAllShards;
   }
 
-  /** Returns the queued commands without the leading MULTI. */
   private CrossShardCommands joint() {
-    byte[] requests =
-        block == null ? new byte[0] : Arrays.copyOfRange(block.bytes(), MULTI.length, block.size());
     return new CrossShardCommands(
-        requests,
+        queued.join(),
         true,
         writes || changesAllShards,
         callsScripts,
@@ -388,11 +371,7 @@ public final class ProxyTransaction {
   }
 
   private void send() {
-    if (block == null) {
-      block = new ReplyBuffer();
-      block.raw(MULTI);
-    }
-    block.raw(EXEC);
+    byte[] block = queued.takeBlock();
     Kind kind = writes ? Kind.WRITE : Kind.READ;
     UpstreamConnection upstream = watches.only();
     if (upstream != null) {
@@ -401,10 +380,10 @@ public final class ProxyTransaction {
       upstream = upstreamFor(core.shard(Math.max(0, shard)));
     }
     PendingCommand pending =
-        deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
+        deferred == null ? session.begin(kind, block.length) : deferred.beginBlock(kind, count);
     pending.blockReplies = count + 1;
     int target = onlyShard();
-    upstream.add(pending, block.bytes(), 0, block.size());
+    upstream.add(pending, block, 0, block.length);
     if (writes) {
       session.order.onWrite(target);
     }
@@ -433,7 +412,7 @@ public final class ProxyTransaction {
     writes = false;
     shard = SlotRouting.ANY_SHARD;
     count = 0;
-    block = null;
+    queued.clear();
     session.info().queuedCommands = -1;
     session.info().queuedDatabase = -1;
   }
@@ -485,7 +464,7 @@ public final class ProxyTransaction {
   }
 
   void onClosed() {
-    block = null;
+    queued.clear();
     deferred = null;
     watches.onClosed();
   }

@@ -36,6 +36,11 @@ final class ReplyOrder {
     return head == null;
   }
 
+  /** Returns the oldest command whose reply has not been sent to the client, or null. */
+  PendingCommand first() {
+    return head;
+  }
+
   /** Returns the newest command whose reply has not been sent to the client, or null. */
   PendingCommand last() {
     return tail;

@@ -20,6 +20,9 @@ final class SessionOutput {
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 
+  /** For smaller replies, the {@link InFlightWindow} is enough. */
+  private static final int MIN_POSTPONED_BYTES = 8 * 1024;
+
   private final ProxySession session;
   private final ProxyCore core;
   private final ReplyOrder replies;
@@ -29,6 +32,9 @@ final class SessionOutput {
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
   private ReplyCollector capture;
+
+  /** Null while there is memory for all replies. */
+  private PostponedReads postponed;
 
   SessionOutput(ProxySession session, ReplyOrder replies, ClientOutput output) {
     this.session = session;
@@ -100,7 +106,7 @@ final class SessionOutput {
   }
 
   void answer(PendingCommand pending, byte[] bytes, int from, int to) {
-    recordLatency(pending);
+    onAnswered(pending);
     if (!session.state().deliversReplies()) {
       UndeliveredPops.onDiscarded(session, pending, bytes, from, to);
     } else if (pending.hasBlocked && pending.popSource != null && output.hasClientClosed()) {
@@ -119,7 +125,7 @@ final class SessionOutput {
   }
 
   void answer(PendingCommand pending, PagedBytes reply) {
-    recordLatency(pending);
+    onAnswered(pending);
     try {
       replies.answer(pending, reply);
     } catch (RuntimeException | Error e) {
@@ -134,33 +140,37 @@ final class SessionOutput {
         held -> UndeliveredPops.onDiscarded(session, held, held.reply, 0, held.reply.length));
   }
 
-  private void recordLatency(PendingCommand pending) {
+  private void onAnswered(PendingCommand pending) {
+    if (postponed != null) {
+      postponed.onAnswered(pending);
+    }
     if (pending.isTimed()) {
       core.replyLatencies().onReply(pending, core.nowNs());
     }
   }
 
-  /**
-   * A read can be repeated only if no later command has started, and nothing depends on where it
-   * ran.
-   */
-  boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
-    boolean isRepeatable =
-        replies.last() == pending
-            && replies.isNext(pending)
-            && session.reads() == null
-            && session.transaction.isIdle()
-            && !session.info().isTracking();
-    if (!isRepeatable || output.reserveReply(bytes, retry)) {
-      return true;
+  boolean hasRoomFor(PendingCommand read, long replyBytes) {
+    return (postponed == null || !postponed.contains(read))
+        && (replyBytes < MIN_POSTPONED_BYTES || output.hasRoomFor(replyBytes));
+  }
+
+  boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
+    if (postponed == null) {
+      postponed = new PostponedReads(session, replies, output);
     }
-    session.pauseUntilAnswered();
-    return false;
+    return postponed.tryPostpone(read, replyBytes, repeat);
+  }
+
+  void repeatNextRead() {
+    if (postponed != null) {
+      postponed.repeatNext();
+      postponed = replies.isEmpty() ? null : postponed;
+    }
   }
 
   void push(byte[] bytes, int from, int to) {
     if (session.state().deliversReplies()) {
-      output.append(bytes, from, to);
+      output.appendMessage(bytes, from, to);
       output.countMemory();
       if (exceedsPushLimit(output.queuedBytes())) {
         output.close();

@@ -11,7 +11,8 @@ import java.util.List;
 /** Reports the proxy's Prometheus metrics. */
 public final class ProxyMetrics {
   static final List<MemoryKind> BUFFERS =
-      List.of(MemoryKind.PROXY_INPUT, MemoryKind.REPLIES, MemoryKind.MESSAGES);
+      List.of(
+          MemoryKind.PROXY_INPUT, MemoryKind.READ_AHEAD, MemoryKind.REPLIES, MemoryKind.MESSAGES);
 
   private ProxyMetrics() {}
 
@@ -66,7 +67,7 @@ public final class ProxyMetrics {
     for (MemoryKind kind : BUFFERS) {
       out.gauge(
           "vedette_proxy_buffer_bytes",
-          "Large client buffers by kind: proxy_input, replies or messages",
+          "Large client buffers by kind: proxy_input, read_ahead, replies or messages",
           MemoryLedger.ofProcess().bytes(kind),
           "kind",
           kind.label());

@@ -23,9 +23,9 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryBudgets;
@@ -90,7 +90,7 @@ public final class CommandRouter implements CommandDispatch {
     if (spec == null || spec.isInternal()) {
       session.transaction.refuse(
           batch.isDiscarded(command)
-              ? Refusals.OUT_OF_MEMORY.reply()
+              ? CommandErrors.OUT_OF_MEMORY
               : CommandErrors.unknownCommand(batch, command));
       return true;
     }
@@ -315,7 +315,7 @@ public final class CommandRouter implements CommandDispatch {
     if (!PipelineRules.behavesAlikeInGroup(session, spec)) {
       return false;
     }
-    byte[] request = core.request(batch, command).toByteArray();
+    byte[] request = CommandText.of(batch, command);
     CrossShardCommands plain =
         new CrossShardCommands(request, false, spec.mayReplicate(), false, List.of(), null, 1);
     return session.crossShard.openGroup().tryAddPlain(plain, shard);
@@ -336,11 +336,11 @@ public final class CommandRouter implements CommandDispatch {
             || routes.of(spec) == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch judged =
         hasUndeclaredKeys ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
-    ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
+    byte[] request = judged == null ? CommandText.of(batch, command) : CommandText.of(judged, 0);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
     CrossShardCommands joint =
         new CrossShardCommands(
-            request.toByteArray(),
+            request,
             false,
             writes,
             spec.runsScript(),

@@ -14,6 +14,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Decimal;
 import java.util.Locale;
 
@@ -169,7 +170,7 @@ final class TransactionRouter {
       session.crossShard.requireAppliedCommits();
     }
     // The batch is reused for the client's next read, so the command is copied.
-    byte[] request = core.request(batch, command).toByteArray();
+    byte[] request = CommandText.of(batch, command);
     session.transaction.defer(
         () -> runDeferred(session, BufferedRequest.parse(request, 0, request.length, -1), spec),
         request.length);

@@ -12,8 +12,10 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.transport.BroadcastBuffer;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
@@ -48,7 +50,13 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
    */
   private static final int READ_QUIESCE_MS = 10;
 
+  /**
+   * Messages are sent at this size, because a burst to many subscribers would not fit into memory.
+   */
+  private static final int FLUSH_MESSAGES_BYTES = 16 * 1024;
+
   private final ProxyLoop loop;
+  private final InputGroup inputGroup = new InputGroup();
 
   /** The session state handed over by another process; null for a newly connected client. */
   private final SessionSnapshot handoffSnapshot;
@@ -185,6 +193,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
       onParseError(e, input.size() > 0);
     }
     loop.processInfo().commands().add(input.size() - before);
+    inputGroup.onParsed(loop.core(), input);
     boolean done = session.isPaused() ? false : input.size() == 0 || session.run(input);
     if (done) {
       keepPartial(input);
@@ -210,25 +219,30 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void updateInput() {
-    boolean wasPaused = inputMemory.isPaused();
+
     long unstartedBytes = batch == null ? 0 : batch.completeBytes();
     inputMemory.update(
         batch, unstartedBytes + session.inFlightBytes(), session.transaction.queuedBytes());
-    if (inputMemory.isPaused()) {
-      session.info().markActive(loop.core().nowMs());
-      channel.config().setAutoRead(false);
-    } else if (wasPaused
-        && !session.isPaused()
-        && !isInputRejected()
-        && !closeAfterOutput
-        && channel.isOpen()) {
-      channel.config().setAutoRead(true);
-    }
   }
 
   @Override
-  protected boolean isBlockedByClient() {
-    return session.info().isWaitingForKeys() || !channel.isWritable();
+  protected boolean isBlocked() {
+    return session.info().isWaitingForKeys();
+  }
+
+  @Override
+  protected void markActive() {
+    session.info().markActive(loop.core().nowMs());
+  }
+
+  @Override
+  protected long maxReadAheadBytes() {
+    return session.info().authenticated() ? RespLimits.MAX_QUERY_BUFFER_BYTES : 0;
+  }
+
+  @Override
+  protected Object inputGroup() {
+    return inputGroup.current(loop.core());
   }
 
   /** Keeps only the incomplete command, if any, after all complete commands have run. */
@@ -252,9 +266,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
       keepPartial(batch);
     }
     updateInput();
-    if (channel.isOpen()) {
-      channel.config().setAutoRead(on && !isInputRejected() && !inputMemory.isPaused());
-    }
+    setWantsInput(on && !isInputRejected() && !closeAfterOutput);
     if (on && awaitsLogin()) {
       take(batch);
     }
@@ -302,6 +314,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
       loop.updateClock();
       loop.remove(this);
       session.onClosed(loop.registry());
+      session.onWritable();
       if (batch != null) {
         batch.discardPartial();
       }
@@ -362,10 +375,10 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   void move(SocketHandoffChannel way) throws IOException {
     loop.core().maintenance().close();
     long nowMs = loop.core().nowMs();
-    if (batch != null || !session.isQuiescent()) {
+    if (batch != null || hasDeferredInput() || !session.isQuiescent()) {
       readAgain();
     } else if (stoppedMs == 0 || channel.config().isAutoRead()) {
-      channel.config().setAutoRead(false);
+      setWantsInput(false);
       stoppedMs = nowMs;
     } else if (nowMs - stoppedMs >= READ_QUIESCE_MS
         && !session.hasUnanswered()
@@ -378,12 +391,16 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private void readAgain() {
     if (stoppedMs != 0) {
       stoppedMs = 0;
-      channel.config().setAutoRead(!session.isPaused() && !inputMemory.isPaused());
+      setWantsInput(!session.isPaused());
     }
   }
 
   private void closeIfAnswered() {
-    boolean answered = batch == null && !session.hasUnanswered() && !session.transaction.isOpen();
+    boolean answered =
+        batch == null
+            && !hasDeferredInput()
+            && !session.hasUnanswered()
+            && !session.transaction.isOpen();
     if (answered && !closeAfterOutput) {
       session.closeAfterReplies();
     }
@@ -402,6 +419,22 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   public void append(PagedBytes pages) {
     if (tryBeginOutput()) {
       out.append(pages);
+    }
+  }
+
+  @Override
+  public void appendMessage(byte[] bytes, int from, int to) {
+    if (!tryBeginOutput()) {
+      return;
+    }
+    if (to - from >= BroadcastBuffer.MIN_BYTES) {
+      out.appendBroadcast(outputMemory, bytes, from, to - from);
+    } else {
+      out.append(bytes, from, to - from);
+    }
+    if (out.bufferedBytes() >= FLUSH_MESSAGES_BYTES && !closeAfterOutput) {
+      outputMemory.onWritten(out.write());
+      channel.flush();
     }
   }
 
@@ -454,23 +487,34 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   public void countMemory() {
-    if (!session.hasUnanswered()) {
-      postponedBytes = 0;
-      if (inputMemory.isCounted()) {
-        updateInput();
-      }
+    if (!session.hasUnanswered() && inputMemory.isCounted()) {
+      updateInput();
     }
     outputMemory.update();
   }
 
   @Override
-  public boolean reserveReply(long bytes, Runnable onTurn) {
-    if (postponedBytes > 0 || outputMemory.reserve(bytes)) {
-      return true;
-    }
+  public boolean hasRoomFor(long replyBytes) {
+    return unsentBytes() + replyBytes <= MemoryBudgets.SMALL_BYTES
+        || outputMemory.allowsBacklog(replyBytes);
+  }
+
+  @Override
+  public boolean reserveReply(long bytes) {
+    return outputMemory.reserve(bytes);
+  }
+
+  @Override
+  public void awaitReplyMemory(long bytes, Runnable onTurn) {
+    outputMemory.reserve(bytes);
     postponedRead = onTurn;
     postponedBytes = bytes;
-    return false;
+    repeatPostponedRead();
+  }
+
+  @Override
+  public void releaseReply() {
+    postponedBytes = 0;
   }
 
   private void repeatPostponedRead() {
@@ -483,7 +527,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   @Override
   public void closeAfterOutput() {
     closeAfterOutput = true;
-    channel.config().setAutoRead(false);
+    setWantsInput(false);
     if (out.isEmpty()) {
       flushAndClose();
     }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.vedette.offheap.PagedBytes;
+import io.vedette.transport.OutputMemory;
 import io.vedette.transport.PagesBuf;
 
 /** Collects what a client is sent in one loop iteration, so that it takes one flush. */
@@ -45,6 +46,12 @@ final class UnflushedOutput {
     writeBuffer();
     PagesBuf.write(channel, pages, 0, pages.length());
     totalBytes += pages.length();
+  }
+
+  void appendBroadcast(OutputMemory memory, byte[] bytes, int from, int length) {
+    writeBuffer();
+    memory.writeBroadcast(bytes, from, length);
+    totalBytes += length;
   }
 
   /** Writes the rest to the channel, and returns the size of all output since the last call. */

@@ -5,7 +5,6 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
-import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
@@ -21,7 +20,6 @@ import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -37,11 +35,6 @@ import java.util.List;
  * <p>Confined to one event loop.
  */
 final class ForwardedTransaction {
-  /**
-   * The size of the pieces in which commands are sent; below the smallest {@code
-   * proto-max-bulk-len}.
-   */
-  private static final int CHUNK_BYTES = 512 * 1024;
 
   private static final long FIRST_PAUSE_MS = 2;
   private static final long MAX_PAUSE_MS = 50;
@@ -103,7 +96,7 @@ final class ForwardedTransaction {
     this.session = session;
     this.place = place;
     this.commands = commands;
-    this.parsed = BufferedRequest.parse(commands.requests(), 0, commands.requests().length, -1);
+    this.parsed = CommandBatch.wrap(commands.requests());
     this.requester =
         new InternalRequester(
             session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
@@ -208,7 +201,7 @@ final class ForwardedTransaction {
     PendingCommand part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
     part.carried = parsed;
-    byte[] payload =
+    byte[] request =
         new TransactionRequest(
                 commands.requests(),
                 commands.isTransaction(),
@@ -217,16 +210,7 @@ final class ForwardedTransaction {
                 watchToken,
                 watchConnections,
                 mayAnswerEarly)
-            .encode();
-    RespArrayBuilder words =
-        new RespArrayBuilder()
-            .add(ProxyCommands.VEDETTE)
-            .add(ProxyCommands.TRANSACT)
-            .add(part.waitId);
-    for (int from = 0; from < payload.length; from += CHUNK_BYTES) {
-      words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
-    }
-    byte[] request = words.toBytes();
+            .toCommand(part.waitId);
     session
         .transaction
         .upstreamForCoordinator(coordinator)

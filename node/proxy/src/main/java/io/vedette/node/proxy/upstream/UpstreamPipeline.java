@@ -14,7 +14,6 @@ import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;
-import io.vedette.runtime.memory.MemoryBudgets;
 import java.util.List;
 
 /**
@@ -277,16 +276,16 @@ final class UpstreamPipeline {
   }
 
   /**
-   * Drops a large reply that has to wait for memory, because the shared socket cannot wait. The
-   * read is repeated later.
+   * Drops a reply that has to wait for memory, because the shared socket cannot wait. The read is
+   * repeated later.
    */
   private boolean tryPostpone(PendingCommand pending, int replyBytes) {
-    return replyBytes > MemoryBudgets.SMALL_BYTES
-        && pending.kind == Kind.READ
+    return pending.kind == Kind.READ
         && pending.isPlain()
         && !pending.callsScript
+        && !pending.client.hasRoomFor(pending, replyBytes)
         && !pending.publishes()
-        && !pending.client.acceptsReply(pending, replyBytes, () -> repeat(pending));
+        && pending.client.tryPostpone(pending, replyBytes, () -> repeat(pending));
   }
 
   private void repeat(PendingCommand pending) {

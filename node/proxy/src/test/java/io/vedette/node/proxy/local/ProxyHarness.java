@@ -506,8 +506,18 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
 
     @Override
-    public boolean reserveReply(long bytes, Runnable onTurn) {
-      return postponed == null || !postponed.add(onTurn);
+    public boolean hasRoomFor(long replyBytes) {
+      return postponed == null;
+    }
+
+    @Override
+    public boolean reserveReply(long bytes) {
+      return postponed == null;
+    }
+
+    @Override
+    public void awaitReplyMemory(long bytes, Runnable onTurn) {
+      postponed.add(onTurn);
     }
 
     @Override

@@ -67,4 +67,21 @@ class LargeRequestsTest {
     assertThat(client.postponed).isEmpty();
     assertThat(client.replies()).hasSize(LARGE.length() + 1);
   }
+
+  @Test
+  void theReadsAfterAPostponedOneAreRepeatedInOrder() {
+    client.postponed = new ArrayList<>();
+    client.send("STRLEN a");
+    shared.reply("+" + LARGE);
+    assertThat(shared.received()).endsWith("STRLEN a");
+    shared.reply(":1");
+    client.postponed.removeFirst().run();
+    proxy.iterate();
+    assertThat(shared.received()).isEqualTo("GET a");
+    shared.reply("+new");
+    client.postponed.removeFirst().run();
+    proxy.iterate();
+    shared.reply(":3");
+    assertThat(client.replies()).isEqualTo("+new|:3");
+  }
 }

@@ -22,6 +22,7 @@ public final class BufferedRequest {
    */
   public static CommandBatch parse(byte[] bytes, int from, int to, int gap) {
     CommandBatch commands = new CommandBatch();
+    commands.reserve(to - from);
     int at = from;
     while (at < to) {
       int arguments = (int) ReplyBytes.numberOf(bytes, at);

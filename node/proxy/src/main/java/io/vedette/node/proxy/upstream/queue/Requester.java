@@ -31,12 +31,14 @@ public interface Requester {
 
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);
 
-  /**
-   * Returns false if there is no memory for the large reply to a read. The requester runs {@code
-   * retry} when there is.
-   */
-  default boolean acceptsReply(PendingCommand pending, long bytes, Runnable retry) {
+  /** Whether the reply to a read can be delivered now. */
+  default boolean hasRoomFor(PendingCommand read, long replyBytes) {
     return true;
+  }
+
+  /** Returns true if the reply is dropped. The requester runs {@code repeat} when it has room. */
+  default boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
+    return false;
   }
 
   /** Delivers a large reply. The receiver must retain it to keep it. */

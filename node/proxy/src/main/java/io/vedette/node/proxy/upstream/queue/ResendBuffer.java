@@ -15,8 +15,8 @@ public final class ResendBuffer {
     private int limit;
     private int live;
 
-    private Chunk(int capacity) {
-      bytes = new byte[capacity];
+    private Chunk(byte[] bytes) {
+      this.bytes = bytes;
     }
   }
 
@@ -34,11 +34,19 @@ public final class ResendBuffer {
 
   /** Copies a command's bytes and notes in {@code pending} where they are. */
   public void store(PendingCommand pending, byte[] source, int offset, int length) {
-    if (current == null || current.bytes.length - current.limit < length) {
-      startChunk(length);
+    Chunk chunk;
+    if (length > CHUNK_BYTES
+        && length == source.length
+        && pending.kind == PendingCommand.Kind.TRANSACTION) {
+      // Its array has no other user.
+      chunk = new Chunk(source);
+    } else {
+      if (current == null || current.bytes.length - current.limit < length) {
+        startChunk(length);
+      }
+      chunk = current;
+      System.arraycopy(source, offset, chunk.bytes, chunk.limit, length);
     }
-    Chunk chunk = current;
-    System.arraycopy(source, offset, chunk.bytes, chunk.limit, length);
     pending.chunk = chunk;
     pending.offset = chunk.limit;
     pending.length = length;
@@ -79,7 +87,7 @@ public final class ResendBuffer {
       current = spare;
       spare = null;
     } else {
-      current = new Chunk(Math.max(CHUNK_BYTES, length));
+      current = new Chunk(new byte[Math.max(CHUNK_BYTES, length)]);
     }
   }
 }
