@@ -33,7 +33,7 @@ import org.slf4j.Logger;
  *       commands before it, because one of them may be AUTH.
  *   <li>Backpressure: commands run only while the unsent replies fit into the channel or into the
  *       budget of the {@link MemoryLedger}. Large commands and replies wait for their turn. A
- *       client that does not read yet can still finish its pipeline; see {@link ReadAhead}.
+ *       client that does not read yet can still finish its pipeline; see {@link ReadAheadBuffer}.
  * </ul>
  */
 public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter {
@@ -65,7 +65,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   protected InputMemory inputMemory;
 
   protected OutputMemory outputMemory;
-  ReadAhead readAhead;
+  ReadAheadBuffer readAhead;
 
   protected ClientChannelHandler(Logger log, MemoryLedger ledger, MemoryKind inputKind) {
     this.inputKind = inputKind;
@@ -107,7 +107,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
   /** Restarts the idle timeout. */
   protected abstract void markActive();
 
-  /** Returns the client's own limit for {@link ReadAhead}; 0 if it gets only backpressure. */
+  /** Returns the client's own limit for {@link ReadAheadBuffer}; 0 if it gets only backpressure. */
   protected abstract long maxReadAheadBytes();
 
   /**
@@ -131,7 +131,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     channel = context.channel();
     inputMemory = new InputMemory(this, ledger, inputKind);
     outputMemory = new OutputMemory(this, ledger);
-    readAhead = new ReadAhead(this, ledger);
+    readAhead = new ReadAheadBuffer(this, ledger);
     onConnected();
   }
 
@@ -182,7 +182,9 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return hasDeferredInput;
   }
 
-  private boolean acceptsInput() {
+  protected final boolean isReadingAhead() { return readAhead.isReading(); }
+
+private boolean acceptsInput() {
     return wantsInput && !inputMemory.isPaused();
   }
 
@@ -203,7 +205,10 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return isBlocked() || outputMemory.isStopped();
   }
 
-  private void deliverDeferred() {
+  /** As in Redis, a command does not block for a client that has gone, and the later ones do not run. */
+final void closeIfEndedWhileBlocked() { if (isEndDeferred && isBlocked()) { flushAndClose(); } }
+
+private void deliverDeferred() {
     try {
       for (int i = 0; i < CHUNKS_PER_TURN && hasDeferredInput && acceptsInput(); i++) {
         ByteBuf bytes = readAhead.isEmpty() ? Unpooled.EMPTY_BUFFER : readAhead.remove();

@@ -78,7 +78,7 @@ public final class InputMemory extends ConnectionMemory {
       reservation.charge(wantedBytes);
     } else if (transactionBytes == 0 && queuedBytes > 0) {
       // The queued commands free their memory without further input.
-      isPaused = !reservation.tryReserve(wantedBytes);
+      isPaused = !reservation.tryReserve(wantedBytes, true);
       if (isPaused) {
         reservation.charge(queuedBytes);
       }

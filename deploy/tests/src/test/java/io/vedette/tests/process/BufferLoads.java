@@ -80,7 +80,7 @@ record BufferLoads(PressureTarget target) {
                             field
                                 .getKey()
                                 .matches(
-                                    "(mem_ledger|proxy_mem)_(input|replies|messages|transactions)"))
+                                    "(mem_ledger|proxy_mem)_(input|read_ahead|replies|messages|transactions)"))
                     .isNotEmpty()
                     .allMatch(field -> field.getValue().equals("0")));
   }

@@ -63,9 +63,11 @@ final class OutputLimit {
     Optional<Reservation> stopped =
         all.stream().filter(OutputLimit::hasStopped).max(Reservation.BY_SIZE);
     mayHaveStoppedClient = stopped.isPresent();
-    if (stopped.isPresent() && bytes - revokedBytes > budgets.outputBytes()) {
+    // One script can publish any amount before the revoked connections have closed.
+long peakBytes = grown.kind() == MemoryKind.MESSAGES ? bytes : bytes - revokedBytes;
+if (stopped.isPresent() && bytes - revokedBytes > budgets.outputBytes()) {
       stopped.get().revoke();
-    } else if (bytes > budgets.peakOutputBytes()
+    } else if (peakBytes > budgets.peakOutputBytes()
         && grown.totalBytes() >= Math.min(unsentBytes / all.size(), budgets.replyBytes() / 2)) {
       // The process is about to run out of memory, so a client that is far behind gets no more.
       grown.revoke();

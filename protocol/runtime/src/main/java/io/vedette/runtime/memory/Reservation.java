@@ -125,11 +125,15 @@ public final class Reservation {
     return ledger.mayWaitAtLimit(moreBytes) ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
   }
 
-  /** Takes memory that the client can do without, if half of the budget stays free. */
-  public boolean tryReserve(long wantedBytes) {
+  /**
+ * Takes memory only if it is within the budget.
+ *
+ * @param isOptional whether the client makes progress without it; half of the budget then stays free
+ */
+public boolean tryReserve(long wantedBytes, boolean isOptional) {
     synchronized (ledger) {
       announcedBytes = 0;
-      boolean fits = pool.fits(this, wantedBytes, Long.MAX_VALUE);
+      boolean fits = pool.fits(this, wantedBytes, isOptional ? Long.MAX_VALUE : 0);
       if (fits) {
         pool.resize(this, wantedBytes);
       }
@@ -151,7 +155,7 @@ public final class Reservation {
    */
   public void chargeOutput(long ownBytes, long sharedBytes) {
     synchronized (ledger) {
-      boolean grows = ownBytes > bytes;
+      boolean grows = ownBytes + sharedBytes > totalBytes();
       broadcastBytes = sharedBytes;
       pool.resize(this, ownBytes);
       if (grows) {

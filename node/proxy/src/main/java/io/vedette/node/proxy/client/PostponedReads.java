@@ -31,6 +31,9 @@ final class PostponedReads {
   /** An unanswered command that cannot be repeated, or null. Saves searching for it again. */
   private PendingCommand obstacle;
 
+/** Whether a read has waited in vain for a master, so that the others must not each wait again. */
+private boolean hasTimedOut;
+
   PostponedReads(ProxySession session, ReplyOrder replies, ClientOutput output) {
     this.session = session;
     this.replies = replies;
@@ -54,8 +57,7 @@ final class PostponedReads {
         if (output.reserveReply(replyBytes)) {
           return false;
         }
-        repeating = read;
-        output.awaitReplyMemory(replyBytes, repeat);
+        repeat(read, new DroppedReply(replyBytes, repeat));
       }
       for (PendingCommand later = read.next; later != null; later = later.next) {
         if (!later.answered) {
@@ -114,7 +116,8 @@ final class PostponedReads {
     postponed.remove(command);
     obstacle = command == obstacle ? null : obstacle;
     if (command == repeating) {
-      repeating = null;
+      hasTimedOut |= session.core().nowMs() - command.sinceMs >= session.core().bufferLimit().timeoutMs();
+repeating = null;
       output.releaseReply();
     }
   }
@@ -123,8 +126,15 @@ final class PostponedReads {
   void repeatNext() {
     PendingCommand read = replies.first();
     if (repeating == null && postponed.get(read) instanceof DroppedReply dropped && hasTurn(read)) {
-      repeating = read;
-      output.awaitReplyMemory(dropped.bytes, dropped.repeat);
+      repeat(read, dropped);
     }
   }
+
+private void repeat(PendingCommand read, DroppedReply dropped) {
+repeating = read;
+output.awaitReplyMemory(dropped.bytes, () -> {
+  read.sinceMs = hasTimedOut ? read.sinceMs : session.core().nowMs();
+  dropped.repeat.run();
+});
+}
 }

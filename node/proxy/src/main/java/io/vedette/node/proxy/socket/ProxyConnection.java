@@ -375,7 +375,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   void move(SocketHandoffChannel way) throws IOException {
     loop.core().maintenance().close();
     long nowMs = loop.core().nowMs();
-    if (batch != null || hasDeferredInput() || !session.isQuiescent()) {
+    if (batch != null || hasDeferredInput() || isReadingAhead() || !session.isQuiescent()) {
       readAgain();
     } else if (stoppedMs == 0 || channel.config().isAutoRead()) {
       setWantsInput(false);

@@ -289,7 +289,6 @@ final class UpstreamPipeline {
   }
 
   private void repeat(PendingCommand pending) {
-    pending.sinceMs = core.nowMs();
     if (upstream.ownsKeysOf(pending.commands())) {
       requeue(pending);
     } else {

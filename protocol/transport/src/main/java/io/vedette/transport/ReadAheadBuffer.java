@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
  * them, so the connection keeps reading for as long as its client accepts no output. A socket can
  * also deliver input just after it was paused: megabytes, with io_uring.
  */
-final class ReadAhead extends ConnectionMemory {
+final class ReadAheadBuffer extends ConnectionMemory {
 
   private static final int CHUNK_BYTES = 32 * 1024;
 
@@ -23,7 +23,13 @@ final class ReadAhead extends ConnectionMemory {
 
   private static final long MAX_FULL_MS = 5_000;
 
-  private enum State {
+  /** Less input, such as an occasional PING, does not show that the client is writing a pipeline. */
+private static final int MIN_ACTIVITY_BYTES = 16 * 1024;
+
+/** Shorter than the time after which a client counts as stalled. */
+private static final int MAX_RESTART_DELAY_TICKS = 8;
+
+private enum State {
     /** The client reads its replies, so backpressure is safe. */
     OFF,
     READING,
@@ -38,9 +44,14 @@ final class ReadAhead extends ConnectionMemory {
   private long bytes;
   private long checkedBytes;
   private long fullMs;
-  private boolean hasReceived;
+  private long receivedBytes;
 
-  ReadAhead(ClientChannelHandler connection, MemoryLedger ledger) {
+/** How often the client has begun to read since the stored input was last used up. */
+private int stops;
+
+private int restartDelayTicks;
+
+  ReadAheadBuffer(ClientChannelHandler connection, MemoryLedger ledger) {
     super(connection, ledger);
   }
 
@@ -54,26 +65,26 @@ final class ReadAhead extends ConnectionMemory {
 
   /** Returns whether the client has written since the last call, or has been kept from writing. */
   boolean takeActivity() {
-    boolean isActive = hasReceived || state == State.WAITING;
-    hasReceived = false;
-    return isActive;
+    boolean hasWritten = receivedBytes >= MIN_ACTIVITY_BYTES;
+receivedBytes = hasWritten ? 0 : receivedBytes;
+return hasWritten || state == State.WAITING;
   }
 
-  void start() {
-    if (state == State.OFF && connection.maxReadAheadBytes() > 0) {
+  /** Called at each tick in which the client has read nothing and cannot write. */
+void start() { if (state == State.OFF && restartDelayTicks-- <= 0 && connection.maxReadAheadBytes() > 0) {
       update(true);
     }
   }
 
-  void stop() {
-    if (state != State.OFF) {
-      update(false);
-    }
+  /** A client that reads with pauses must be slowed, so each further start comes later. */
+void stop() {
+restartDelayTicks = Math.min(2 * stops, MAX_RESTART_DELAY_TICKS);
+if (state != State.OFF) { stops++; update(false); }
   }
 
   /** Copies the input, because a receive buffer can be much larger than its content. */
   void add(ByteBuf input) {
-    hasReceived = true;
+    receivedBytes += input.readableBytes();
     while (input.isReadable()) {
       if (chunks.isEmpty() || !chunks.getLast().isWritable()) {
         chunks.add(connection.channel.alloc().directBuffer(CHUNK_BYTES, CHUNK_BYTES));
@@ -108,8 +119,7 @@ final class ReadAhead extends ConnectionMemory {
   /** Adjusts the reservation; no other method changes the state. */
   private void update(boolean isOn) {
     if (bytes == 0) {
-      release();
-      state = isOn ? State.READING : State.OFF;
+      release(); stops = 0; state = isOn ? State.READING : State.OFF;
     } else if (isOn) {
       state = reserve();
     } else {
@@ -145,7 +155,8 @@ final class ReadAhead extends ConnectionMemory {
 
   @Override
   void onTick() {
-    reservation.tick(state != State.FULL && connection.isStoppedByClient());
+reservation.tick(state != State.FULL && connection.isStoppedByClient());
+connection.closeIfEndedWhileBlocked();
     update();
     fullMs = state == State.FULL ? fullMs + Reservation.TICK_MS : 0;
     if (fullMs >= MAX_FULL_MS) {
