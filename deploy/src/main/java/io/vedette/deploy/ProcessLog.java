@@ -15,6 +15,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.status.NopStatusListener;
 import io.vedette.runtime.logging.LogFile;
+import io.vedette.runtime.process.LogRateLimiter;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -86,10 +87,11 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
 
   /**
    * Formats an event as {@code 2026-11-22 02:09:47.123 INFO Proxy - listens}, followed by any stack
-   * trace.
+   * trace. A warning or error that is repeated too often yields no output.
    */
   static final class Line extends LayoutBase<ILoggingEvent> {
     private final DateTimeFormatter time;
+    private final LogRateLimiter warnings = LogRateLimiter.forAllWarnings();
 
     Line(ZoneId zone) {
       time = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
@@ -97,13 +99,20 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
 
     @Override
     public String doLayout(ILoggingEvent event) {
+      String message = String.valueOf(event.getFormattedMessage());
+      return event.getLevel().isGreaterOrEqual(Level.WARN)
+          ? warnings.filter(message).map(text -> format(event, text)).orElse("")
+          : format(event, message);
+    }
+
+    private String format(ILoggingEvent event, String message) {
       String level = event.getLevel().toString();
       String logger = event.getLoggerName();
       return time.format(event.getInstant())
           + (level.length() < "ERROR".length() ? " " + level + "  " : " " + level + " ")
           + logger.substring(logger.lastIndexOf('.') + 1)
           + " - "
-          + event.getFormattedMessage()
+          + message
           + "\n"
           + ThrowableProxyUtil.asString(event.getThrowableProxy());
     }

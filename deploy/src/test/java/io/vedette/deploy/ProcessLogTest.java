@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,21 @@ class ProcessLogTest {
     Thread.ofPlatform().name(WarmUpThreads.NAME + "-1").start(isEnabled);
     assertThat(isEnabled.get()).isFalse();
     assertThat(log.getLogger("Server").isErrorEnabled()).isTrue();
+  }
+
+  @Test
+  void limitsRepeatedWarningsButNoOtherEvents() {
+    assertThat(countLinesOf(Level.WARN, 150)).isEqualTo(100);
+    assertThat(countLinesOf(Level.INFO, 150)).isEqualTo(150);
+  }
+
+  private static long countLinesOf(Level level, int events) {
+    LoggingEvent event =
+        new LoggingEvent("", new LoggerContext().getLogger("Proxy"), level, "again", null, null);
+    return Collections.nCopies(events, event).stream()
+        .map(new ProcessLog.Line(ZoneOffset.UTC)::doLayout)
+        .flatMap(String::lines)
+        .count();
   }
 
   @Test

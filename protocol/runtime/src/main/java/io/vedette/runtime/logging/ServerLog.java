@@ -1,5 +1,6 @@
 package io.vedette.runtime.logging;
 
+import io.vedette.runtime.process.LogRateLimiter;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,6 +38,8 @@ public final class ServerLog implements SLF4JServiceProvider {
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
   };
   private static final long PID = ProcessHandle.current().pid();
+
+  private static final LogRateLimiter WARNINGS = LogRateLimiter.forAllWarnings();
 
   private static volatile LogLevel level = LogLevel.NOTICE;
 
@@ -184,6 +187,14 @@ public final class ServerLog implements SLF4JServiceProvider {
         Level at, Marker marker, String pattern, Object[] arguments, Throwable cause) {
       String text = MessageFormatter.basicArrayFormat(pattern, arguments);
       String fullMessage = cause == null ? text : text + ": " + cause;
+      if (at.toInt() < Level.WARN.toInt()) {
+        write(at, fullMessage, cause);
+      } else {
+        WARNINGS.filter(fullMessage).ifPresent(message -> write(at, message, cause));
+      }
+    }
+
+    private static void write(Level at, String fullMessage, Throwable cause) {
       LocalDateTime now = LocalDateTime.now();
       String trace = cause != null && at == Level.ERROR ? stackTrace(cause) : "";
       System.out.println(line(PID, now, at, fullMessage) + trace);

@@ -1,6 +1,5 @@
 package io.vedette.runtime.process;
 
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,13 +11,9 @@ import org.slf4j.LoggerFactory;
 public final class PeriodicTask implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** The minimum interval between logged failures. */
-  private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-
   private final String name;
   private final Runnable work;
-  private boolean isLogged;
-  private long loggedNs;
+  private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
 
   /**
    * @param name the task's name in log messages
@@ -39,15 +34,12 @@ public final class PeriodicTask implements Runnable {
   }
 
   private void logFailure(Throwable failure) {
-    long nowNs = System.nanoTime();
-    if (!isLogged || nowNs - loggedNs >= LOG_INTERVAL_NS) {
-      isLogged = true;
-      loggedNs = nowNs;
-      try {
-        LOG.error("Background task '{}' failed; later runs are not affected", name, failure);
-      } catch (RuntimeException | Error _) {
-        // Logging can fail when memory is exhausted. The next run must still happen.
-      }
+    try {
+      logLimiter
+          .filter("Background task '" + name + "' failed; later runs are not affected")
+          .ifPresent(line -> LOG.error(line, failure));
+    } catch (RuntimeException | Error _) {
+      // Logging can fail when memory is exhausted. The next run must still happen.
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.node.subsystem.replication.replica;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.vedette.runtime.process.LogRateLimiter;
 import java.util.regex.Pattern;
 
 /**
@@ -9,29 +8,19 @@ import java.util.regex.Pattern;
  * once per {@link #LOG_INTERVAL_MS}. Errors that differ only in numbers count as the same.
  */
 final class LinkErrorLogFilter {
-  static final long LOG_INTERVAL_MS = 60_000;
-  private static final int MAX_KINDS = 32;
+  static final long LOG_INTERVAL_MS = LogRateLimiter.WINDOW_MS;
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
-  /** When each error was last logged. */
-  private final Map<String, Long> loggedAtMs = new HashMap<>();
+  private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
 
   /** Returns whether to log this error, and if so records it as logged. */
   boolean tryRecordError(String reason, long nowMs) {
     String kind = NUMBER.matcher(reason).replaceAll("0");
-    Long lastLoggedMs = loggedAtMs.get(kind);
-    if (lastLoggedMs != null && nowMs - lastLoggedMs < LOG_INTERVAL_MS) {
-      return false;
-    }
-    if (loggedAtMs.size() >= MAX_KINDS) {
-      loggedAtMs.clear();
-    }
-    loggedAtMs.put(kind, nowMs);
-    return true;
+    return logLimiter.filter(kind, reason, nowMs).isPresent();
   }
 
   /** Resets the filter after a successful connection or a change of master. */
   void forget() {
-    loggedAtMs.clear();
+    logLimiter.reset();
   }
 }
