@@ -1,82 +1,70 @@
 package io.vedette.transport.tls;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.FastThreadLocal;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 
 /**
- * Limits the time that an event loop spends on TLS handshakes in each iteration. Creating the TLS
- * handler and each handshake step cost time on the loop, even though signing runs elsewhere.
- * Without a limit, a burst of new clients would delay those that are already connected.
+ * Holds back the input of an accepted TLS connection until a {@link HandshakeQueue} gives it a
+ * turn. It creates the TLS handler, and stays in front of it until the handshake completes.
+ * Confined to the connection's event loop.
  *
- * <p>This handler creates the TLS handler when the first bytes arrive, and stays in front of it
- * until the handshake completes. Confined to the connection's event loop.
+ * <p>The timeout counts only the time spent waiting for the client. It starts with the first read
+ * or write, because some connection pools connect long before they begin the handshake.
  *
  * @param <H> the type of the TLS handler
  */
 final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHandler {
-  /** The time budget for handshakes in one event loop iteration. */
-  private static final long MAX_TURN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+  static final long TIMEOUT_SECONDS = 10;
 
-  private static final FastThreadLocal<Turns> TURNS =
-      new FastThreadLocal<>() {
-        @Override
-        protected Turns initialValue() {
-          return new Turns();
-        }
-      };
+  /** Twice the size of the largest TLS record. */
+  static final int MAX_HELLO_BYTES = 32 * 1024;
 
-  private final Supplier<H> handlerFactory;
+  /** An event loop's queues. The cluster's own connections do not wait behind those of clients. */
+  record Queues(HandshakeQueue clients, HandshakeQueue cluster) {}
+
+  private final Queues queues;
+  private final Function<Executor, H> handlerFactory;
   private final Predicate<H> isDone;
-  private final Queue<Object> received = new ArrayDeque<>();
+  private final Runnable step = this::runStep;
+  private final Queue<ByteBuf> received = new ArrayDeque<>();
   private ChannelHandlerContext context;
+  private HandshakeQueue queue;
+  private int signerTasks;
 
-  /** The TLS handler; null until the first read or write. */
+  /** The input before the first turn, copied to free the receive buffers; null after that turn. */
+  private ByteBuf hello = Unpooled.buffer(0);
+
+  /** The TLS handler; null until the first turn or write. */
   private H encryption;
 
+  /** Null unless the handshake waits for the client. */
+  private Future<?> timeout;
+
+  private long timeoutStartNs;
+  private long remainingNs = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+
   /**
-   * @param handlerFactory creates the connection's TLS handler
+   * @param handlerFactory creates the TLS handler, given the executor for its delegated tasks
    * @param isDone tests whether the handshake is complete
    */
-  HandshakeThrottle(Supplier<H> handlerFactory, Predicate<H> isDone) {
+  HandshakeThrottle(Queues queues, Function<Executor, H> handlerFactory, Predicate<H> isDone) {
+    this.queues = queues;
+    this.queue = queues.clients();
     this.handlerFactory = handlerFactory;
     this.isDone = isDone;
-  }
-
-  /** An event loop's queue of connections with pending handshake input. */
-  private static final class Turns implements Runnable {
-    private final Queue<HandshakeThrottle<?>> waiting = new ArrayDeque<>();
-
-    void add(HandshakeThrottle<?> connection) {
-      waiting.add(connection);
-      if (waiting.size() == 1) {
-        connection.context.executor().execute(this);
-      }
-    }
-
-    @Override
-    public void run() {
-      long startedNs = System.nanoTime();
-      EventExecutor loop = null;
-      while (!waiting.isEmpty() && (loop == null || System.nanoTime() - startedNs < MAX_TURN_NS)) {
-        HandshakeThrottle<?> next = waiting.element();
-        loop = next.context.executor();
-        next.resumeHandshake();
-        waiting.remove();
-      }
-      if (!waiting.isEmpty()) {
-        // A scheduled task runs in the next loop iteration; a plain task would run in this one.
-        loop.schedule(this, 1, TimeUnit.NANOSECONDS);
-      }
-    }
   }
 
   @Override
@@ -86,72 +74,154 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
 
   @Override
   public void channelRead(ChannelHandlerContext from, Object message) {
-    received.add(message);
-    if (received.size() == 1) {
-      TURNS.get().add(this);
+    ByteBuf bytes = (ByteBuf) message;
+    if (hello == null) {
+      received.add(bytes);
+      queue.addLaterStep(step);
+    } else {
+      appendToHello(bytes);
+      bytes.release();
+    }
+    updateTimeout();
+  }
+
+  private void appendToHello(ByteBuf bytes) {
+    if (hello.readableBytes() + bytes.readableBytes() > MAX_HELLO_BYTES) {
+      fail(new SSLException("the client sent too much data before the handshake"));
+      return;
+    }
+    hello.writeBytes(bytes);
+    if (!queue.contains(step) && !ClientHello.isPartial(hello)) {
+      queue = ClientHello.isFromCluster(hello) ? queues.cluster() : queues.clients();
+      queue.addFirstStep(step);
     }
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext from) {
-    if (received.isEmpty()) {
+    if (hello == null && received.isEmpty()) {
       from.fireChannelReadComplete();
     }
   }
 
-  private void resumeHandshake() {
-    if (context.isRemoved()) {
-      return;
+  private void runStep() {
+    if (hello != null) {
+      try {
+        addEncryption();
+      } catch (RuntimeException | Error e) {
+        fail(e);
+        return;
+      }
+      received.add(hello);
+      hello = null;
     }
-    begin();
-    pass();
-    if (isDone.test(encryption) && !context.isRemoved()) {
-      context.pipeline().remove(this);
-    }
+    forwardInput();
+    onProgress();
   }
 
-  private void begin() {
+  private void addEncryption() {
     if (encryption == null) {
-      encryption = handlerFactory.get();
+      encryption = handlerFactory.apply(this::delegate);
       context.pipeline().addAfter(context.name(), null, encryption);
     }
   }
 
-  /** Starts TLS early for a client that is rejected before it has sent anything. */
+  private void delegate(Runnable task) {
+    signerTasks++;
+    queue.delegate(
+        task,
+        () -> {
+          signerTasks--;
+          onProgress();
+        });
+  }
+
+  private void onProgress() {
+    if (isDone.test(encryption) && !context.isRemoved()) {
+      context.pipeline().remove(this);
+    } else {
+      updateTimeout();
+    }
+  }
+
+  private void updateTimeout() {
+    if (context.isRemoved() || signerTasks > 0 || queue.contains(step)) {
+      pauseTimeout();
+    } else if (timeout == null) {
+      timeoutStartNs = context.executor().ticker().nanoTime();
+      timeout = context.executor().schedule(this::onTimeout, remainingNs, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void pauseTimeout() {
+    if (timeout != null) {
+      timeout.cancel(false);
+      timeout = null;
+      remainingNs -= context.executor().ticker().nanoTime() - timeoutStartNs;
+    }
+  }
+
+  private void onTimeout() {
+    if (encryption == null || !isDone.test(encryption)) {
+      fail(
+          new SSLException(
+              "the client did not complete the handshake in " + TIMEOUT_SECONDS + " s"));
+    }
+  }
+
+  private void fail(Throwable cause) {
+    context.fireExceptionCaught(cause);
+    context.close();
+  }
+
+  /** Starts TLS early for a client that is rejected before its first turn. */
   @Override
   public void write(ChannelHandlerContext from, Object message, ChannelPromise promise) {
     if (encryption == null) {
-      begin();
+      addEncryption();
+      updateTimeout();
       from.pipeline().writeAndFlush(message, promise);
     } else {
       from.write(message, promise);
     }
   }
 
-  private void pass() {
-    boolean some = !received.isEmpty();
-    for (Object message = received.poll(); message != null; message = received.poll()) {
-      context.fireChannelRead(message);
+  private void forwardInput() {
+    boolean hasInput = !received.isEmpty();
+    for (ByteBuf bytes = received.poll(); bytes != null; bytes = received.poll()) {
+      context.fireChannelRead(bytes);
     }
-    if (some) {
+    if (hasInput) {
       context.fireChannelReadComplete();
     }
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext from, Object event) {
-    pass();
-    from.fireUserEventTriggered(event);
+    if (hello != null && event == ChannelInputShutdownEvent.INSTANCE) {
+      // The client cannot complete the handshake any more, so a signature would be wasted.
+      queue.remove(step);
+      from.close();
+    } else {
+      forwardInput();
+      from.fireUserEventTriggered(event);
+    }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext from) {
-    pass();
+    queue.remove(step);
+    forwardInput();
     from.fireChannelInactive();
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext from) {
-    pass();
+    queue.remove(step);
+    pauseTimeout();
+    if (hello != null) {
+      hello.release();
+    }
+    forwardInput();
   }
 }

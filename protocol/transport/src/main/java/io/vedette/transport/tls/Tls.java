@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -39,9 +39,6 @@ public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final Tls OF_PROCESS = new Tls();
 
-  /** The first byte of a TLS handshake. No command starts with it. */
-  private static final byte HANDSHAKE = 0x16;
-
   /** Whether a port accepts plaintext, TLS or both. */
   public enum Entry {
     PLAIN,
@@ -59,9 +56,19 @@ public final class Tls {
   private final TlsFailures failures = new TlsFailures();
 
   /** Computes handshake signatures, which would otherwise block the event loops. */
-  private volatile ExecutorService signers;
+  private final Executor clientSigner = newSigner("tls");
+
+  /** Signs for the cluster's own connections, both incoming and outgoing. */
+  private final Executor clusterSigner = newSigner("tls-cluster");
+
+  private final ThreadLocal<HandshakeThrottle.Queues> queues = new ThreadLocal<>();
 
   private Tls() {}
+
+  /** Returns an executor whose thread starts with the first task. */
+  private static Executor newSigner(String name) {
+    return Executors.newFixedThreadPool(1, Thread.ofPlatform().name(name).daemon().factory());
+  }
 
   public static Tls ofProcess() {
     return OF_PROCESS;
@@ -100,9 +107,6 @@ public final class Tls {
         config.get(TlsDirectives.PORT) != 0
             || config.get(TlsDirectives.REPLICATION)
             || otherPorts.get() != Entry.PLAIN && !config.get(TlsDirectives.CERT_FILE).isEmpty();
-    if (wanted && signers == null) {
-      signers = Executors.newFixedThreadPool(1, Thread.ofPlatform().name("tls").daemon().factory());
-    }
     contexts = wanted ? TlsContexts.load(config) : null;
   }
 
@@ -206,7 +210,9 @@ public final class Tls {
     if (isOff() || contexts.client() == null) {
       plain.run();
     } else {
-      connecting.pipeline().addFirst(handler(connecting, fresh().client()), failures);
+      connecting
+          .pipeline()
+          .addFirst(handler(connecting, fresh().client(), clusterSigner), failures);
     }
   }
 
@@ -218,19 +224,31 @@ public final class Tls {
   }
 
   private ChannelHandler pace(Channel accepted) {
+    if (queues.get() == null) {
+      queues.set(
+          new HandshakeThrottle.Queues(
+              new HandshakeQueue(accepted.eventLoop(), clientSigner),
+              new HandshakeQueue(accepted.eventLoop(), clusterSigner)));
+    }
     return new HandshakeThrottle<>(
-        () -> handler(accepted, fresh().server()),
+        queues.get(),
+        signer -> {
+          SslHandler handler = handler(accepted, fresh().server(), signer);
+          // Netty's timeout would include the time in the queue.
+          handler.setHandshakeTimeoutMillis(0);
+          return handler;
+        },
         encryption -> encryption.handshakeFuture().isDone());
   }
 
-  private SslHandler handler(Channel channel, SslContext context) {
+  private SslHandler handler(Channel channel, SslContext context, Executor signer) {
     SSLEngine engine = context.newEngine(channel.alloc());
     if (context.isServer()) {
       SSLParameters parameters = engine.getSSLParameters();
       parameters.setUseCipherSuitesOrder(config.get(TlsDirectives.PREFER_SERVER));
       engine.setSSLParameters(parameters);
     }
-    return new SslHandler(engine, signers);
+    return new SslHandler(engine, signer);
   }
 
   /** Detects TLS from a connection's first byte, and then removes itself from the pipeline. */
@@ -244,7 +262,7 @@ public final class Tls {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       ByteBuf bytes = (ByteBuf) message;
-      if (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
+      if (ClientHello.isHandshake(bytes)) {
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), null, failures);
         pipeline.addAfter(context.name(), null, pace(context.channel()));

@@ -1,5 +1,9 @@
 package io.vedette.transport.tls;
 
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -140,6 +144,12 @@ record TlsContexts(
               // As in Redis, any certificate signed by these CAs is trusted, whatever its host
               // name.
               .endpointIdentificationAlgorithm(null)
+              .applicationProtocolConfig(
+                  new ApplicationProtocolConfig(
+                      Protocol.ALPN,
+                      SelectorFailureBehavior.NO_ADVERTISE,
+                      SelectedListenerFailureBehavior.ACCEPT,
+                      ClientHello.CLUSTER_PROTOCOL))
               .build();
       return new TlsContexts(
           server,
