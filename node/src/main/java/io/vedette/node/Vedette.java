@@ -14,6 +14,7 @@ import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.CpuList;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,7 @@ public final class Vedette implements AutoCloseable {
 
   Vedette(ConfigSet config, Optional<Path> ownDirectory) throws Exception {
     this.config = config;
+    FileDescriptorBudget.ofProcess().constrain(config, LoginDirectives.MAXCLIENTS);
     this.ownDirectory = ownDirectory;
     this.loops =
         new EventLoops(

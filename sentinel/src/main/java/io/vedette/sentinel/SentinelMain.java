@@ -117,6 +117,7 @@ public final class SentinelMain {
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
     PeerAuthentication peerAuth = settings.peerAuthentication();
     settings.configureTls();
+    settings.constrainMaxClients();
     DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
     new RemovalMarker(directory.path()).requireAbsent();
     SentinelConfig config = settings.core(id(directory.path()), incarnation, pid);

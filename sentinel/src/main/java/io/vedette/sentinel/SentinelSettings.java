@@ -22,6 +22,7 @@ import io.vedette.runtime.process.Watchdog;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
@@ -172,6 +173,10 @@ public final class SentinelSettings {
 
   void configureTls() throws ConfigException {
     Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
+  }
+
+  void constrainMaxClients() {
+    FileDescriptorBudget.ofProcess().constrain(values, LoginDirectives.MAXCLIENTS);
   }
 
   /** Opens the HTTP port if one is configured. */

@@ -9,6 +9,7 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
@@ -53,6 +54,7 @@ import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.CpuList;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
@@ -96,6 +98,7 @@ public final class NodeProcess {
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);
     CopyDirectives.idle(config).forEach(LoggerFactory.getLogger("Node")::info);
     config.warnings().forEach(LoggerFactory.getLogger("Node")::warn);
+    FileDescriptorBudget.ofProcess().constrain(config, LoginDirectives.MAXCLIENTS);
     SentinelDiscovery.check(config, NodeDirectives.SENTINELS);
     NodeIdentity identity = identity(config);
     if (config.get(DrillSubsystem.ENABLE_DRILLS)) {

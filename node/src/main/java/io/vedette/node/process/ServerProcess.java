@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.settings.ServerDirectives;
@@ -14,6 +15,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.logging.ServerLog;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.CpuList;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
 import java.io.ByteArrayInputStream;
@@ -66,6 +68,7 @@ public final class ServerProcess {
         ProcessHandle.current().pid());
     CopyDirectives.idle(config).forEach(log::info);
     config.warnings().forEach(log::warn);
+    FileDescriptorBudget.ofProcess().constrain(config, LoginDirectives.MAXCLIENTS);
     EventLoops loops =
         new EventLoops(
             Transport.best(),

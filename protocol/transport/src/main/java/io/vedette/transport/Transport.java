@@ -4,6 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoopGroup;
@@ -88,10 +89,17 @@ public enum Transport {
    */
   private static final String MULTISHOT_POLL_PROPERTY = "io.netty.iouring.pollAddMultishotEnabled";
 
+  /**
+   * Controls multishot accept in io_uring. It opens a descriptor for the whole backlog before any
+   * connection can be rejected, and Netty resubmits it after a failure even if the listener is
+   * paused.
+   */
+  private static final String MULTISHOT_ACCEPT_PROPERTY = "io.netty.iouring.acceptMultiShotEnabled";
+
   private static volatile boolean hasIoUringFailed;
 
   static {
-    for (String choice : List.of(RECORDED, MULTISHOT_POLL_PROPERTY)) {
+    for (String choice : List.of(RECORDED, MULTISHOT_POLL_PROPERTY, MULTISHOT_ACCEPT_PROPERTY)) {
       if (System.getProperty(choice) == null) {
         System.setProperty(choice, "false");
       }
@@ -240,9 +248,7 @@ public enum Transport {
     ServerBootstrap listener =
         new ServerBootstrap()
             .group(loops)
-            .channelFactory(
-                FaultPoints.network()
-                    .accepting(new ReflectiveChannelFactory<>(channels.get().server())))
+            .channelFactory(FaultPoints.network().accepting(withBackoff(channels.get().server())))
             .option(ChannelOption.SO_REUSEADDR, true);
     if (this == IO_URING) {
       ReceiveRing.options().forEach(listener::childOption);
@@ -252,7 +258,18 @@ public enum Transport {
 
   /** Returns a bootstrap for a Unix domain socket listener. */
   public ServerBootstrap unixListener(EventLoopGroup loops) {
-    return new ServerBootstrap().group(loops).channel(channels.get().unixServer());
+    return new ServerBootstrap()
+        .group(loops)
+        .channelFactory(withBackoff(channels.get().unixServer()));
+  }
+
+  private static ChannelFactory<ServerChannel> withBackoff(Class<? extends ServerChannel> type) {
+    ChannelFactory<ServerChannel> factory = new ReflectiveChannelFactory<>(type);
+    return () -> {
+      ServerChannel listener = factory.newChannel();
+      listener.pipeline().addLast(new AcceptBackoff());
+      return listener;
+    };
   }
 
   /** Returns a Unix domain socket address of the type that this transport needs. */

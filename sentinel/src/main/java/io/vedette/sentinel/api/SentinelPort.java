@@ -10,6 +10,8 @@ import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.User;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionLimiter;
+import io.vedette.transport.FileDescriptorBudget.Peers;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
@@ -140,6 +142,9 @@ public final class SentinelPort implements AutoCloseable {
   private ServerBootstrap bootstrap() {
     return transport
         .listener(loop)
+        .handler(
+            new ConnectionLimiter(
+                Peers.CLIENTS_AND_CLUSTER, () -> context.traffic().rejectedConnections++))
         .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(

@@ -23,6 +23,7 @@ import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.redis.core.FailoverWarmup;
 import io.vedette.sentinel.redis.core.LocalSentinel;
 import io.vedette.sentinel.redis.core.RedisSentinelCore;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
@@ -83,6 +84,7 @@ public final class RedisSentinelMain {
   private ActorSystem<?> start() throws ConfigException, IOException {
     Service service = service();
     Tls.ofProcess().configure(settings.values, () -> Tls.Entry.PLAIN);
+    FileDescriptorBudget.ofProcess().constrain(settings.values, LoginDirectives.MAXCLIENTS);
     String id = id();
     RedisSentinelCore sentinelCore = sentinelCore(id);
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();

@@ -122,8 +122,9 @@ class BadInputIT {
 
   @Test
   void idleConnectionsUseLittleMemoryAndMaxclientsIsEnforced() throws IOException {
-    int maximum = Math.min(10_000, openFilesAllowed() - OTHER_FILES);
     try (RespClient client = server.connect()) {
+      String allowed = client.call("CONFIG", "GET", "maxclients").items().getLast().text();
+      int maximum = Math.min(Integer.parseInt(allowed), openFilesAllowed() - OTHER_FILES);
       client.call("CONFIG", "SET", "maxclients", Integer.toString(maximum));
       long before = residentBytes();
       for (int i = 1; i < maximum; i++) {

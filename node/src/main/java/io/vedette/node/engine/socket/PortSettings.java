@@ -26,4 +26,15 @@ public final class PortSettings {
 
   /** Set before the port opens. */
   public MemoryLedger ledger = MemoryLedger.ofProcess();
+
+  private Runnable rejectionCounter = () -> {};
+
+  /** Sets the counter of connections that are rejected before they reach the copy. */
+  public void setRejectionCounter(Runnable counter) {
+    rejectionCounter = counter;
+  }
+
+  void recordRejection() {
+    rejectionCounter.run();
+  }
 }

@@ -8,6 +8,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionLimiter;
+import io.vedette.transport.FileDescriptorBudget.Peers;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.Transport;
 import io.vedette.transport.mux.MuxPorts;
@@ -69,6 +71,9 @@ public final class ShardPort {
 
   private ServerBootstrap accepting(ServerBootstrap bootstrap, Consumer<Channel> accepted) {
     return bootstrap
+        .handler(
+            new ConnectionLimiter(
+                Peers.CLIENTS_AND_CLUSTER, portContext.settings()::recordRejection))
         .option(ChannelOption.SO_BACKLOG, backlog)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, REPLY_LIMITS)
         // Read all input, even after the client disconnects or half-closes.

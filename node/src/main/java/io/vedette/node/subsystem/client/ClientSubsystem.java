@@ -45,6 +45,7 @@ public final class ClientSubsystem implements Subsystem {
     this.blocked = blocked;
     ProxyOutputLimits.register(copy);
     port.traffic = copy.stats().traffic();
+    port.setRejectionCounter(copy.stats()::recordRejectedConnection);
     follow(copy.settings(), copy.policy(), port);
     copy.settings()
         .subscribe(

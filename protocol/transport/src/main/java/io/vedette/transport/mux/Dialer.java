@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
@@ -90,6 +91,7 @@ public final class Dialer {
 
     @Override
     protected void initChannel(Channel socket) {
+      FileDescriptorBudget.ofProcess().addConnection(socket);
       Tls.ofProcess().dial(socket, () -> ReceiveBuffers.install(socket, this::incomplete));
       socket
           .pipeline()

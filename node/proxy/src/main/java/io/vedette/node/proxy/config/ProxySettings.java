@@ -6,6 +6,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.glob.Glob;
+import io.vedette.transport.FileDescriptorBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class ProxySettings {
     changeable.put(LoginDirectives.MAXCLIENTS, config.maxClients());
     changeable.put(ProxyDirectives.TIMEOUT, config.timeoutSeconds());
     changeable.onChange(LoginDirectives.MAXCLIENTS, clients::maxClients);
+    FileDescriptorBudget.ofProcess().constrain(changeable, LoginDirectives.MAXCLIENTS);
   }
 
   /** Sets the callback that publishes database-wide settings to all processes. */

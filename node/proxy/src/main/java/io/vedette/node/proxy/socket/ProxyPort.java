@@ -26,6 +26,9 @@ import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionLimiter;
+import io.vedette.transport.FileDescriptorBudget;
+import io.vedette.transport.FileDescriptorBudget.Peers;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SharedPort;
 import io.vedette.transport.SocketHandoffChannel;
@@ -195,6 +198,7 @@ public final class ProxyPort implements AutoCloseable {
   private ServerBootstrap listener() {
     return transport
         .listener(group)
+        .handler(new ConnectionLimiter(Peers.CLIENTS, processInfo.rejected()::increment))
         .option(ChannelOption.SO_BACKLOG, config.backlog())
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(
@@ -227,6 +231,7 @@ public final class ProxyPort implements AutoCloseable {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel adopted) {
+                FileDescriptorBudget.ofProcess().addConnection(adopted);
                 ProxyConnection connection = connection(adopted, handedOffSession);
                 ReceiveBuffers.install(adopted, connection::incomplete);
                 adopted.pipeline().addLast(connection);
