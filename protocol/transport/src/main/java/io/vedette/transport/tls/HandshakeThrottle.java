@@ -44,6 +44,9 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
   private HandshakeQueue queue;
   private int signerTasks;
 
+  /** Whether the end of input is held back. It would make the TLS handler drop undecoded bytes. */
+  private boolean hasInputEnded;
+
   /** The input before the first turn, copied to free the receive buffers; null after that turn. */
   private ByteBuf hello = Unpooled.buffer(0);
 
@@ -137,15 +140,27 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
   }
 
   private void onProgress() {
-    if (isDone.test(encryption) && !context.isRemoved()) {
+    if (context.isRemoved()) {
+      return;
+    }
+    if (isDone.test(encryption)) {
       context.pipeline().remove(this);
+      if (hasInputEnded) {
+        context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+      }
+    } else if (hasInputEnded && !isWaitingForServer()) {
+      context.close();
     } else {
       updateTimeout();
     }
   }
 
+  private boolean isWaitingForServer() {
+    return signerTasks > 0 || queue.contains(step);
+  }
+
   private void updateTimeout() {
-    if (context.isRemoved() || signerTasks > 0 || queue.contains(step)) {
+    if (context.isRemoved() || isWaitingForServer()) {
       pauseTimeout();
     } else if (timeout == null) {
       timeoutStartNs = context.executor().ticker().nanoTime();
@@ -198,13 +213,15 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
 
   @Override
   public void userEventTriggered(ChannelHandlerContext from, Object event) {
-    if (hello != null && event == ChannelInputShutdownEvent.INSTANCE) {
+    if (event != ChannelInputShutdownEvent.INSTANCE) {
+      from.fireUserEventTriggered(event);
+    } else if (hello != null) {
       // The client cannot complete the handshake any more, so a signature would be wasted.
       queue.remove(step);
       from.close();
     } else {
-      forwardInput();
-      from.fireUserEventTriggered(event);
+      hasInputEnded = true;
+      onProgress();
     }
   }
 

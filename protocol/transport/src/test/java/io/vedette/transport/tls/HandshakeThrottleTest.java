@@ -64,6 +64,15 @@ class HandshakeThrottleTest {
   }
 
   @Test
+  void theEndOfInputWaitsForTheSignerAndClosesAnIncompleteHandshake() {
+    Client client = new Client().send(HELLO);
+    client.channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+    assertThat(client.channel.isOpen()).isTrue();
+    sign();
+    assertThat(client.channel.isOpen()).isFalse();
+  }
+
+  @Test
   void encryptsAWriteBeforeTheFirstRead() {
     Client client = new Client();
     assertThat(client.handlers).isZero();
