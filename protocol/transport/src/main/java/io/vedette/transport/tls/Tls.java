@@ -115,11 +115,17 @@ public final class Tls {
     return isOff() ? 0 : config.get(TlsDirectives.PORT);
   }
 
-  /** Returns the days until a certificate or its CA expires; empty if the process uses no TLS. */
+  /**
+   * Returns the days until a certificate in use or its CA expires; empty if the process uses no
+   * TLS. Changed files are loaded in the background, because heartbeats call this method.
+   */
   public OptionalDouble certificateDaysLeft() {
-    return contexts == null
-        ? OptionalDouble.empty()
-        : OptionalDouble.of(fresh().expiry().daysLeft(Instant.now()));
+    TlsContexts known = contexts;
+    if (known == null) {
+      return OptionalDouble.empty();
+    }
+    changedFiles(known).ifPresent(files -> clientSigner.execute(() -> renew(files)));
+    return OptionalDouble.of(known.expiry().daysLeft(Instant.now()));
   }
 
   /** The warm-up has its own ports and event loops, and its client has no certificate. */
@@ -128,17 +134,18 @@ public final class Tls {
   }
 
   private TlsContexts fresh() {
-    TlsContexts known = contexts;
-    FileFingerprints current = known.files().renewed();
-    if (!current.equals(known.files()) && !current.equals(unusable)) {
-      renew(current);
-    }
+    changedFiles(contexts).ifPresent(this::renew);
     return contexts;
   }
 
+  private Optional<FileFingerprints> changedFiles(TlsContexts known) {
+    return Optional.of(known.files().renewed())
+        .filter(current -> !current.equals(known.files()) && !current.equals(unusable));
+  }
+
   private synchronized void renew(FileFingerprints newUnusable) {
-    if (newUnusable.equals(contexts.files()) || newUnusable.equals(unusable)) {
-      return; // Another event loop has already handled the change.
+    if (contexts == null || newUnusable.equals(contexts.files()) || newUnusable.equals(unusable)) {
+      return; // Another thread has already handled the change.
     }
     try {
       load();
