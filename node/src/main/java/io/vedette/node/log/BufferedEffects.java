@@ -11,7 +11,9 @@ import java.util.List;
  */
 public final class BufferedEffects {
   private static final int PIECE_BYTES = 16 * 1024;
-  private static final int LARGE_PIECE_BYTES = 1024 * 1024;
+
+  /** On a small heap, ZGC rounds an array above 256 KiB up to 2 MiB. */
+  private static final int LARGE_PIECE_BYTES = 64 * 1024;
 
   /** Consecutive writes to the same database. */
   private static final class Run {
@@ -112,7 +114,8 @@ public final class BufferedEffects {
       log.select(run.database);
       for (long left = run.bytes; left > 0; ) {
         if (at == pieces.get(piece).length) {
-          piece++;
+          // The log now has this piece, and a large transaction does not fit twice.
+          pieces.set(piece++, first);
           at = 0;
         }
         int part = (int) Math.min(left, pieces.get(piece).length - at);

@@ -63,9 +63,14 @@ public final class CommandBatch {
 
   /** Parses valid RESP commands without copying them. */
   public static CommandBatch wrap(byte[] commands) {
+    return wrap(commands, commands.length);
+  }
+
+  /** Parses the valid RESP commands at the start of an array without copying them. */
+  public static CommandBatch wrap(byte[] commands, int length) {
     CommandBatch batch = new CommandBatch();
     batch.bytes = commands;
-    batch.limit = commands.length;
+    batch.limit = length;
     try {
       new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
     } catch (ProtocolException e) {

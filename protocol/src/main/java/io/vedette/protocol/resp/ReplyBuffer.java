@@ -118,6 +118,13 @@ public final class ReplyBuffer {
     }
   }
 
+  /** Frees unused capacity, if there is much of it. */
+  public void trim() {
+    if (bytes.length - size > KEEP_BYTES) {
+      bytes = Arrays.copyOf(bytes, size);
+    }
+  }
+
   /** Discards everything written since the buffer had this size. */
   public void truncate(int toSize) {
     size = toSize;

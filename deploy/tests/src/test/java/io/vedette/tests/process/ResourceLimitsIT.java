@@ -9,19 +9,22 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.transport.Transport;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server under the limits that a container or a service manager imposes. */
 class ResourceLimitsIT {
   private static final long LIMIT_BYTES = 512L << 20;
+  private static final int MIB = 1 << 20;
   private static final int VALUE_BYTES = 60_000;
 
   @Test
   void dataFillsOverHalfOfTheMemoryLimitBeforeWritesGetOom() throws IOException {
-    Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES);
+
     String lastByte = Integer.toString(VALUE_BYTES - 1);
-    try (TestServer server =
-            TestServer.startIn(launcher, TestDirectory.of("memory-limit"), "--save", "");
+    try (TestServer server = startLimited("memory-limit");
         RespClient client = server.connect()) {
       long keys = 0;
       Reply reply;
@@ -32,6 +35,64 @@ class ResourceLimitsIT {
       assertThat(keys * VALUE_BYTES).isGreaterThan(LIMIT_BYTES / 2);
       assertThat(server.peakResidentBytes()).isLessThan(LIMIT_BYTES);
     }
+  }
+
+  @Test
+  void aCacheWhoseValuesGrowStaysWithinTheLimit() throws IOException {
+    try (TestServer server = startLimited("growing-values");
+        RespClient client = server.connect()) {
+      client.require("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      for (int valueBytes : new int[] {1_000, 4_000, 16_000, 64_000}) {
+        String value = "v".repeat(valueBytes);
+        for (int megabyte = 0; megabyte < 310; megabyte++) {
+          String prefix = valueBytes + ":" + megabyte + ":";
+          assertThat(
+                  client.callAll(
+                      IntStream.range(0, MIB / valueBytes)
+                          .mapToObj(i -> List.of("SET", prefix + i, value))
+                          .toList()))
+              .allMatch(reply -> reply.is("OK"));
+        }
+      }
+      assertStayedWithinTheLimit(server);
+    }
+  }
+
+  /** The free heap of this server is 336 MiB. */
+  @Test
+  void commandsAndTransactionsFitUpToTheirPartOfTheFreeHeap() throws IOException {
+    try (TestServer server = startLimited("large-commands");
+        RespClient client = server.connect()) {
+      assertThat(client.call("HSET", "h", "f", "v".repeat(114 * MIB)).text()).startsWith("OOM");
+      assertThat(client.call("HSET", "h", "f", "v".repeat(108 * MIB)))
+          .isEqualTo(new Reply.Number(1));
+      client.require("FLUSHALL");
+      assertThat(runTransaction(client, 86).text()).startsWith("EXECABORT");
+      assertThat(runTransaction(client, 80)).isInstanceOf(Reply.Many.class);
+      assertStayedWithinTheLimit(server);
+    }
+  }
+
+  private static Reply runTransaction(RespClient client, int megabytes) throws IOException {
+    client.require("MULTI");
+    client.callAll(
+        Collections.nCopies(32 * megabytes, List.of("RPUSH", "k", "v".repeat(MIB / 32))));
+    return client.call("EXEC");
+  }
+
+  private static TestServer startLimited(String name) {
+    return TestServer.startIn(
+        Launcher.ofCheckout().withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES),
+        TestDirectory.of(name),
+        "--save",
+        "");
+  }
+
+  private static void assertStayedWithinTheLimit(TestServer server) throws IOException {
+    long peakBytes = server.peakResidentBytes() - Servers.mappedFileBytes(server.process());
+    System.out.println("peak memory without mapped files: " + peakBytes / MIB + " MiB");
+    assertThat(server.log()).doesNotContain("OutOfMemoryError");
+    assertThat(peakBytes).isLessThan(LIMIT_BYTES);
   }
 
   @Test

@@ -87,9 +87,18 @@ public final class Servers {
   }
 
   static long peakResidentBytes(ProcessId process) throws IOException {
+    return statusBytes(process, "VmHWM:");
+  }
+
+  /** Returns the resident pages of mapped files, which the kernel evicts at a memory limit. */
+  static long mappedFileBytes(ProcessId process) throws IOException {
+    return statusBytes(process, "RssFile:");
+  }
+
+  private static long statusBytes(ProcessId process, String field) throws IOException {
     Path status = Path.of("/proc/" + process.pid() + "/status");
     return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith("VmHWM:"))
+        .filter(line -> line.startsWith(field))
         .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
         .findFirst()
         .orElseThrow();

@@ -5,9 +5,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
@@ -146,13 +144,8 @@ public final class Transaction {
 
   /** The queued commands, in order; command {@code i} is of {@link #spec spec(i)}. */
   public CommandBatch commands() {
-    CommandBatch batch = new CommandBatch();
-    batch.append(encoded.bytes(), 0, encoded.size());
-    try {
-      new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
-    } catch (ProtocolException e) {
-      throw new IllegalStateException("a queued command does not parse", e);
-    }
+    encoded.trim();
+    CommandBatch batch = CommandBatch.wrap(encoded.bytes(), encoded.size());
     if (batch.size() != specs.size()) {
       throw new IllegalStateException(batch.size() + " commands parsed, expected " + specs.size());
     }
