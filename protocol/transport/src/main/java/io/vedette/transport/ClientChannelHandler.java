@@ -182,9 +182,11 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return hasDeferredInput;
   }
 
-  protected final boolean isReadingAhead() { return readAhead.isReading(); }
+  protected final boolean isReadingAhead() {
+    return readAhead.isReading();
+  }
 
-private boolean acceptsInput() {
+  private boolean acceptsInput() {
     return wantsInput && !inputMemory.isPaused();
   }
 
@@ -205,10 +207,17 @@ private boolean acceptsInput() {
     return isBlocked() || outputMemory.isStopped();
   }
 
-  /** As in Redis, a command does not block for a client that has gone, and the later ones do not run. */
-final void closeIfEndedWhileBlocked() { if (isEndDeferred && isBlocked()) { flushAndClose(); } }
+  /**
+   * As in Redis, a command does not block for a client that has gone, and the later ones do not
+   * run.
+   */
+  final void closeIfEndedWhileBlocked() {
+    if (isEndDeferred && isBlocked()) {
+      flushAndClose();
+    }
+  }
 
-private void deliverDeferred() {
+  private void deliverDeferred() {
     try {
       for (int i = 0; i < CHUNKS_PER_TURN && hasDeferredInput && acceptsInput(); i++) {
         ByteBuf bytes = readAhead.isEmpty() ? Unpooled.EMPTY_BUFFER : readAhead.remove();

@@ -10,7 +10,8 @@ import io.vedette.runtime.memory.Reservation;
 /** Counts a client's unsent output, and reserves memory for its large replies. */
 public final class OutputMemory extends ConnectionMemory {
   /**
-   * The unread replies up to which a client's commands keep running; see also {@link ReadAheadBuffer}.
+   * The unread replies up to which a client's commands keep running; see also {@link
+   * ReadAheadBuffer}.
    */
   private static final long MAX_BACKLOG_BYTES = 64L << 20;
 
@@ -58,7 +59,9 @@ public final class OutputMemory extends ConnectionMemory {
   public boolean allowsBacklog(long moreBytes) {
     long bytes = ownBytes() + moreBytes;
     return connection.discardsOutput()
-        || isOpen() && bytes <= MAX_BACKLOG_BYTES && current().tryReserve(bytes, !connection.channel.isWritable());
+        || isOpen()
+            && bytes <= MAX_BACKLOG_BYTES
+            && current().tryReserve(bytes, !connection.channel.isWritable());
   }
 
   /** Whether the client has neither read its output nor continued a pipeline in the last tick. */

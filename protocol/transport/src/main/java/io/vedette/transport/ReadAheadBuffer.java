@@ -23,13 +23,15 @@ final class ReadAheadBuffer extends ConnectionMemory {
 
   private static final long MAX_FULL_MS = 5_000;
 
-  /** Less input, such as an occasional PING, does not show that the client is writing a pipeline. */
-private static final int MIN_ACTIVITY_BYTES = 16 * 1024;
+  /**
+   * Less input, such as an occasional PING, does not show that the client is writing a pipeline.
+   */
+  private static final int MIN_ACTIVITY_BYTES = 16 * 1024;
 
-/** Shorter than the time after which a client counts as stalled. */
-private static final int MAX_RESTART_DELAY_TICKS = 8;
+  /** Shorter than the time after which a client counts as stalled. */
+  private static final int MAX_RESTART_DELAY_TICKS = 8;
 
-private enum State {
+  private enum State {
     /** The client reads its replies, so backpressure is safe. */
     OFF,
     READING,
@@ -46,10 +48,10 @@ private enum State {
   private long fullMs;
   private long receivedBytes;
 
-/** How often the client has begun to read since the stored input was last used up. */
-private int stops;
+  /** How often the client has begun to read since the stored input was last used up. */
+  private int stops;
 
-private int restartDelayTicks;
+  private int restartDelayTicks;
 
   ReadAheadBuffer(ClientChannelHandler connection, MemoryLedger ledger) {
     super(connection, ledger);
@@ -66,20 +68,24 @@ private int restartDelayTicks;
   /** Returns whether the client has written since the last call, or has been kept from writing. */
   boolean takeActivity() {
     boolean hasWritten = receivedBytes >= MIN_ACTIVITY_BYTES;
-receivedBytes = hasWritten ? 0 : receivedBytes;
-return hasWritten || state == State.WAITING;
+    receivedBytes = hasWritten ? 0 : receivedBytes;
+    return hasWritten || state == State.WAITING;
   }
 
   /** Called at each tick in which the client has read nothing and cannot write. */
-void start() { if (state == State.OFF && restartDelayTicks-- <= 0 && connection.maxReadAheadBytes() > 0) {
+  void start() {
+    if (state == State.OFF && restartDelayTicks-- <= 0 && connection.maxReadAheadBytes() > 0) {
       update(true);
     }
   }
 
   /** A client that reads with pauses must be slowed, so each further start comes later. */
-void stop() {
-restartDelayTicks = Math.min(2 * stops, MAX_RESTART_DELAY_TICKS);
-if (state != State.OFF) { stops++; update(false); }
+  void stop() {
+    restartDelayTicks = Math.min(2 * stops, MAX_RESTART_DELAY_TICKS);
+    if (state != State.OFF) {
+      stops++;
+      update(false);
+    }
   }
 
   /** Copies the input, because a receive buffer can be much larger than its content. */
@@ -119,7 +125,9 @@ if (state != State.OFF) { stops++; update(false); }
   /** Adjusts the reservation; no other method changes the state. */
   private void update(boolean isOn) {
     if (bytes == 0) {
-      release(); stops = 0; state = isOn ? State.READING : State.OFF;
+      release();
+      stops = 0;
+      state = isOn ? State.READING : State.OFF;
     } else if (isOn) {
       state = reserve();
     } else {
@@ -155,8 +163,8 @@ if (state != State.OFF) { stops++; update(false); }
 
   @Override
   void onTick() {
-reservation.tick(state != State.FULL && connection.isStoppedByClient());
-connection.closeIfEndedWhileBlocked();
+    reservation.tick(state != State.FULL && connection.isStoppedByClient());
+    connection.closeIfEndedWhileBlocked();
     update();
     fullMs = state == State.FULL ? fullMs + Reservation.TICK_MS : 0;
     if (fullMs >= MAX_FULL_MS) {

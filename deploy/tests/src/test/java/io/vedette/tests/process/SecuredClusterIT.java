@@ -186,6 +186,27 @@ class SecuredClusterIT {
     }
   }
 
+  @Test
+  @Order(1)
+  void subscribersShareLargeMessagesUnderTls() throws IOException {
+    try (RespClient first = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first"));
+        RespClient second = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first"));
+        RespClient publisher = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("first"))) {
+      first.require("SUBSCRIBE", "news");
+      second.require("SUBSCRIBE", "news");
+      List<String> messages = List.of("a", "b".repeat(5_000), "c", "d".repeat(900_000), "e");
+      publisher.callAll(
+          messages.stream().map(message -> List.of("PUBLISH", "news", message)).toList());
+      for (RespClient subscriber : List.of(first, second)) {
+        for (String message : messages) {
+          assertThat(subscriber.read().items().getLast().text()).isEqualTo(message);
+        }
+        assertThat(subscriber.call("QUIT").text()).isEqualTo("OK");
+        assertThat(subscriber.input().read()).isNegative();
+      }
+    }
+  }
+
   private static String whoAmI(Address at) {
     try (Jedis jedis = connect(at, null)) {
       return jedis.aclWhoAmI();

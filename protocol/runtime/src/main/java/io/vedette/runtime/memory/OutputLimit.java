@@ -64,8 +64,8 @@ final class OutputLimit {
         all.stream().filter(OutputLimit::hasStopped).max(Reservation.BY_SIZE);
     mayHaveStoppedClient = stopped.isPresent();
     // One script can publish any amount before the revoked connections have closed.
-long peakBytes = grown.kind() == MemoryKind.MESSAGES ? bytes : bytes - revokedBytes;
-if (stopped.isPresent() && bytes - revokedBytes > budgets.outputBytes()) {
+    long peakBytes = grown.kind() == MemoryKind.MESSAGES ? bytes : bytes - revokedBytes;
+    if (stopped.isPresent() && bytes - revokedBytes > budgets.outputBytes()) {
       stopped.get().revoke();
     } else if (peakBytes > budgets.peakOutputBytes()
         && grown.totalBytes() >= Math.min(unsentBytes / all.size(), budgets.replyBytes() / 2)) {

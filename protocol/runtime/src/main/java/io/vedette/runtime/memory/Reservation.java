@@ -126,11 +126,12 @@ public final class Reservation {
   }
 
   /**
- * Takes memory only if it is within the budget.
- *
- * @param isOptional whether the client makes progress without it; half of the budget then stays free
- */
-public boolean tryReserve(long wantedBytes, boolean isOptional) {
+   * Takes memory only if it is within the budget.
+   *
+   * @param isOptional whether the client makes progress without it; half of the budget then stays
+   *     free
+   */
+  public boolean tryReserve(long wantedBytes, boolean isOptional) {
     synchronized (ledger) {
       announcedBytes = 0;
       boolean fits = pool.fits(this, wantedBytes, isOptional ? Long.MAX_VALUE : 0);

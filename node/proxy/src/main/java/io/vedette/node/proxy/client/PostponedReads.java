@@ -31,8 +31,10 @@ final class PostponedReads {
   /** An unanswered command that cannot be repeated, or null. Saves searching for it again. */
   private PendingCommand obstacle;
 
-/** Whether a read has waited in vain for a master, so that the others must not each wait again. */
-private boolean hasTimedOut;
+  /**
+   * Whether a read has waited in vain for a master, so that the others must not each wait again.
+   */
+  private boolean hasTimedOut;
 
   PostponedReads(ProxySession session, ReplyOrder replies, ClientOutput output) {
     this.session = session;
@@ -116,8 +118,9 @@ private boolean hasTimedOut;
     postponed.remove(command);
     obstacle = command == obstacle ? null : obstacle;
     if (command == repeating) {
-      hasTimedOut |= session.core().nowMs() - command.sinceMs >= session.core().bufferLimit().timeoutMs();
-repeating = null;
+      hasTimedOut |=
+          session.core().nowMs() - command.sinceMs >= session.core().bufferLimit().timeoutMs();
+      repeating = null;
       output.releaseReply();
     }
   }
@@ -130,11 +133,13 @@ repeating = null;
     }
   }
 
-private void repeat(PendingCommand read, DroppedReply dropped) {
-repeating = read;
-output.awaitReplyMemory(dropped.bytes, () -> {
-  read.sinceMs = hasTimedOut ? read.sinceMs : session.core().nowMs();
-  dropped.repeat.run();
-});
-}
+  private void repeat(PendingCommand read, DroppedReply dropped) {
+    repeating = read;
+    output.awaitReplyMemory(
+        dropped.bytes,
+        () -> {
+          read.sinceMs = hasTimedOut ? read.sinceMs : session.core().nowMs();
+          dropped.repeat.run();
+        });
+  }
 }

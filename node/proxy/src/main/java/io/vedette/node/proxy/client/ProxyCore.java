@@ -38,6 +38,11 @@ public final class ProxyCore implements UpstreamContext {
     /** Opens a socket to the owner's target and reports the outcome to the owner. */
     UpstreamSocket connect(SocketOwner upstream);
 
+    /** See {@link UpstreamContext#hasRoomForConnection}. */
+    default boolean hasRoomForConnection() {
+      return true;
+    }
+
     /** Schedules a call of {@link ProxyCore#flush} at the end of this loop iteration. */
     @Override
     void scheduleFlush();
@@ -495,5 +500,10 @@ public final class ProxyCore implements UpstreamContext {
   @Override
   public void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to) {
     subscribers.deliver(kind, name, bytes, from, to);
+  }
+
+  @Override
+  public boolean hasRoomForConnection() {
+    return shell.hasRoomForConnection();
   }
 }

@@ -25,6 +25,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
@@ -450,5 +451,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   @Override
   public int randomBelow(int bound) {
     return ThreadLocalRandom.current().nextInt(bound);
+  }
+
+  @Override
+  public boolean hasRoomForConnection() {
+    return FileDescriptorBudget.ofProcess().hasRoomFor(FileDescriptorBudget.Peers.CLIENTS);
   }
 }

@@ -229,7 +229,7 @@ public final class ShardState extends KnownMaster {
         return upstream;
       }
     }
-    if (watchUpstreams.size() >= MAX_WATCH_CONNECTIONS) {
+    if (watchUpstreams.size() >= MAX_WATCH_CONNECTIONS || !core.hasRoomForConnection()) {
       return null;
     }
     UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);

@@ -17,6 +17,9 @@ public interface UpstreamContext extends SubscriptionContext, QueueContext {
 
   FailoverBufferLimit bufferLimit();
 
+  /** Whether a connection for one client leaves enough file descriptors for the cluster. */
+  boolean hasRoomForConnection();
+
   /** Returns a new id for a request that a push frame answers. */
   long nextWaitId();
 
