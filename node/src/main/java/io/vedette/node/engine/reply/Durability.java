@@ -88,6 +88,11 @@ public interface Durability {
   /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
   default void requestWrite(long offset) {}
 
+  /** Returns a timeout for a wait that spans disk operations, extended while the disk is slow. */
+  default long extendTimeoutMs(long timeoutMs) {
+    return timeoutMs;
+  }
+
   /** Returns why clients' writes are refused, or null. */
   Refusal writeRefusal();
 

@@ -84,4 +84,9 @@ public final class AofAdapter implements AofDisk {
       timer = loop.schedule(wake, delayNs, TimeUnit.NANOSECONDS);
     }
   }
+
+  @Override
+  public long completedFsyncs() {
+    return files.completedFsyncs();
+  }
 }

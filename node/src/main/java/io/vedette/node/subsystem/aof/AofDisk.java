@@ -24,4 +24,7 @@ public interface AofDisk {
    * commands already received. Any other delay may replace an earlier call's timer.
    */
   void wakeAfter(long delayNs);
+
+  /** Returns a count that grows with each fsync, and so shows progress within a task. */
+  long completedFsyncs();
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ final class AofFiles {
   private final Path directory;
   private final String fileName;
   private final List<Path> unlisted = new ArrayList<>();
+  private final AtomicLong fsyncs = new AtomicLong();
   private AofManifest activeManifest = AofManifest.empty();
   private IncrAofFile open;
   private boolean seen;
@@ -64,6 +66,11 @@ final class AofFiles {
     return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
   }
 
+  /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
+  long completedFsyncs() {
+    return fsyncs.get();
+  }
+
   private static String reason(IOException e) {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
@@ -94,9 +101,9 @@ final class AofFiles {
       open.complete();
     }
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    IncrAofFile next = IncrAofFile.create(path, task.head());
+    IncrAofFile next = IncrAofFile.create(path, task.head(), fsyncs::incrementAndGet);
     try {
-      DurableFile.syncDirectory(directory);
+      syncDirectory();
       if (task.listed()) {
         commitManifest(task.manifest());
       }
@@ -115,7 +122,7 @@ final class AofFiles {
     activeManifest = task.manifest();
     sweep();
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    open = IncrAofFile.reopen(path, task.validBytes(), task.offset());
+    open = IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet);
     open.sync();
   }
 
@@ -165,11 +172,17 @@ final class AofFiles {
     String name = AofManifest.fileName(fileName);
     Path temporary = directory.resolve(TEMPORARY + name);
     DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
+    fsyncs.incrementAndGet();
     DurableFile.rename(temporary, directory.resolve(name));
     // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
     // both must be kept.
     activeManifest = manifest;
+    syncDirectory();
+  }
+
+  private void syncDirectory() throws IOException {
     DurableFile.syncDirectory(directory);
+    fsyncs.incrementAndGet();
   }
 
   /** Finds the AOF files that the active manifest does not list. */

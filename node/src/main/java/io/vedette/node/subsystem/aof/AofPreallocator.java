@@ -18,14 +18,16 @@ final class AofPreallocator {
   private static final ByteBuffer FILL = AofPreallocation.bytes();
 
   private final FileChannel channel;
+  private final Runnable onFsync;
 
   /** The end of the preallocated space; 0 if there is none. */
   private long end;
 
   private int smallBlocks;
 
-  AofPreallocator(FileChannel channel) {
+  AofPreallocator(FileChannel channel, Runnable onFsync) {
     this.channel = channel;
+    this.onFsync = onFsync;
   }
 
   /** Counts a block; returns false if the preallocated space must be released before it. */
@@ -53,6 +55,7 @@ final class AofPreallocator {
         at += channel.write(fill, at);
       }
       channel.force(false);
+      onFsync.run();
       end = bytes + AofPreallocation.BYTES;
     } catch (IOException _) {
       // The disk is full or failing. The next block truncates the file and reports any error.

@@ -40,14 +40,19 @@ final class AofTaskScheduler {
     return syncTask != 0;
   }
 
-  /** Returns the number of the oldest task in flight; 0 if there is none. */
-  long runningTask() {
-    return syncTask != 0 ? syncTask : writeTask;
+  /** Identifies the current disk operation of the oldest task in flight; 0 if there is none. */
+  long runningOperation() {
+    return operationOf(syncTask != 0 ? syncTask : writeTask);
   }
 
-  /** Returns the number of the task that prevents a write; 0 if there is none. */
+  /** Identifies the disk operation that prevents a write; 0 if there is none. */
   long runningWrite() {
-    return writeTask;
+    return operationOf(writeTask);
+  }
+
+  /** Both terms only grow, so the sum changes with each task and with each fsync inside a task. */
+  private long operationOf(long task) {
+    return task == 0 ? 0 : task + disk.completedFsyncs();
   }
 
   void submit(AofTask task) {

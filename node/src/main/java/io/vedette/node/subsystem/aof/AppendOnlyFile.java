@@ -7,6 +7,7 @@ import io.vedette.protocol.aof.AofManifest;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
@@ -22,6 +23,12 @@ public final class AppendOnlyFile implements Durability {
   private static final Refusal HUNG =
       Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
+  /**
+   * A write can wait for a running fsync, five that start a rewrite, three that end it, and its
+   * own.
+   */
+  private static final int MAX_FSYNCS_PER_WAIT = 10;
+
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
@@ -31,6 +38,10 @@ public final class AppendOnlyFile implements Durability {
   private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
   private final AofWriter writer;
+
+  /** Evaluated only for a stalled disk, because it reads a counter of the disk thread. */
+  private final LongSupplier runningOperation;
+
   private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
   private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
   private final RetryThrottle writeWaits = new RetryThrottle();
@@ -56,6 +67,7 @@ public final class AppendOnlyFile implements Durability {
     this.lifecycle = new AofLifecycle(settings, log, context, bases, listener, this::pump);
     this.tasks = new AofTaskScheduler(lifecycle, disk, listener);
     this.writer = lifecycle.writer();
+    this.runningOperation = tasks::runningOperation;
   }
 
   // ---- startup
@@ -148,7 +160,7 @@ public final class AppendOnlyFile implements Durability {
   private void monitorDisk(long nowNs) {
     boolean wasHung = isHung();
     monitor.tick(
-        tasks.runningTask(),
+        tasks.runningOperation(),
         !lifecycle.errorState().isHealthy(),
         TimeUnit.NANOSECONDS.toMillis(nowNs));
     writeMonitor.tick(tasks.runningWrite(), false, TimeUnit.NANOSECONDS.toMillis(nowNs));
@@ -159,12 +171,17 @@ public final class AppendOnlyFile implements Durability {
   }
 
   private boolean isHung() {
-    return settings.refusesWhileHung && monitor.isHung(tasks.runningTask());
+    return settings.refusesWhileHung && monitor.isHung(runningOperation);
   }
 
   /** Whether nothing could be written for seconds, as opposed to an fsync that is slow. */
   public boolean areWritesBlocked() {
     return !writeMonitor.health().isWorking();
+  }
+
+  @Override
+  public long extendTimeoutMs(long timeoutMs) {
+    return Math.max(timeoutMs, MAX_FSYNCS_PER_WAIT * monitor.slowestOperationMs());
   }
 
   public DiskHealth diskHealth() {

@@ -1,13 +1,15 @@
 package io.vedette.node.subsystem.aof;
 
 import io.vedette.control.message.DiskHealth;
+import java.util.function.LongSupplier;
 
 /**
- * Judges a disk by how long its tasks take. Time is counted in ticks, so that the write path reads
- * no clock and a pause of the process is not blamed on the disk. Confined to the shard's thread.
+ * Judges a disk by how long its operations take. Time is counted in ticks, so that the write path
+ * reads no clock and a pause of the process is not blamed on the disk. Confined to the shard's
+ * thread.
  */
 final class DiskMonitor {
-  /** A task that takes this long marks the disk as slow. */
+  /** An operation that takes this long marks the disk as slow. */
   private static final long SLOW_MS = 500;
 
   /**
@@ -16,14 +18,16 @@ final class DiskMonitor {
    */
   private static final long SLOW_MEMORY_MS = 30_000;
 
-  /** A task that takes this long marks the disk as stalled. Writers are held from then on. */
+  /** An operation that takes this long marks the disk as stalled. Writers are held from then on. */
   private static final long STALLED_MS = 2_000;
 
-  /** A task that takes this long counts like an error. A blocked thread gets the same time. */
+  /**
+   * An operation that takes this long counts like an error. A blocked thread gets the same time.
+   */
   private static final long FAILED_MS = 10_000;
 
   /**
-   * A task that takes this long marks the disk as hung. By then, the sentinels have moved the
+   * An operation that takes this long marks the disk as hung. By then, the sentinels have moved the
    * master role if any replica has a working disk.
    */
   private static final long HUNG_MS = 4_000;
@@ -31,23 +35,34 @@ final class DiskMonitor {
   private static final long MAX_TICK_MS = 200;
 
   private long tickedMs;
-  private long seenTask;
+  private long seenOperation;
   private long stalledMs;
   private long slowForMs;
+  private long slowestMs;
   private boolean hasError;
 
   /**
-   * @param runningTask the number of the task in flight, counted from 1; 0 if the disk is idle
-   * @param isFailing whether the last task has failed
+   * @param runningOperation identifies the operation in flight; 0 if the disk is idle
+   * @param isFailing whether the last operation has failed
    */
-  void tick(long runningTask, boolean isFailing, long nowMs) {
+  void tick(long runningOperation, boolean isFailing, long nowMs) {
     long passedMs = Math.clamp(nowMs - tickedMs, 0, MAX_TICK_MS);
     tickedMs = nowMs;
-    stalledMs = runningTask != 0 && runningTask == seenTask ? stalledMs + passedMs : 0;
-    seenTask = runningTask;
+    if (runningOperation != seenOperation && stalledMs < HUNG_MS) {
+      slowestMs = Math.max(slowestMs, stalledMs);
+    }
+    stalledMs =
+        runningOperation != 0 && runningOperation == seenOperation ? stalledMs + passedMs : 0;
+    seenOperation = runningOperation;
     hasError = isFailing;
     slowForMs =
         isFailing || stalledMs >= SLOW_MS ? SLOW_MEMORY_MS : Math.max(0, slowForMs - passedMs);
+    slowestMs = slowForMs > 0 ? slowestMs : 0;
+  }
+
+  /** Returns the longest operation that has ended without hanging; 0 unless the disk is slow. */
+  long slowestOperationMs() {
+    return slowestMs;
   }
 
   DiskHealth health() {
@@ -61,10 +76,10 @@ final class DiskMonitor {
   }
 
   /**
-   * Returns whether the task in flight has taken so long that clients should stop waiting. This
-   * ends with that task, not with the next tick.
+   * Returns whether the operation in flight has taken so long that clients should stop waiting.
+   * This ends with that operation, not with the next tick.
    */
-  boolean isHung(long runningTask) {
-    return stalledMs >= HUNG_MS && runningTask == seenTask;
+  boolean isHung(LongSupplier runningOperation) {
+    return stalledMs >= HUNG_MS && runningOperation.getAsLong() == seenOperation;
   }
 }

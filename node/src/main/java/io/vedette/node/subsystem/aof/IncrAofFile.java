@@ -30,6 +30,7 @@ final class IncrAofFile {
   private final byte[] line = new byte[AofAnnotation.HISTORY_BYTES];
   private final AofPreallocator reserve;
 
+  private final Runnable onFsync;
   private AofBlock block;
   private volatile long wholeBytes;
   private long syncNs;
@@ -38,16 +39,18 @@ final class IncrAofFile {
   /** Whether the file may end with an incomplete block. */
   private boolean mayHaveTornTail;
 
-  private IncrAofFile(FileChannel channel, AofBlock block) {
+  private IncrAofFile(FileChannel channel, AofBlock block, Runnable onFsync) {
+    this.onFsync = onFsync;
     this.channel = channel;
-    this.reserve = new AofPreallocator(channel);
+    this.reserve = new AofPreallocator(channel, onFsync);
     this.block = block;
     this.wholeBytes = block.fileBytes();
     this.wholeOffset = block.streamOffset();
   }
 
   /** Creates a file, writes its header as a separate block, and fsyncs it. */
-  static IncrAofFile create(Path path, AofAnnotation.History head) throws IOException {
+  static IncrAofFile create(Path path, AofAnnotation.History head, Runnable onFsync)
+      throws IOException {
     FileChannel channel =
         FileChannel.open(
             path,
@@ -59,11 +62,12 @@ final class IncrAofFile {
       // before the start offset.
       byte[] select = select(head.database());
       long start = head.streamOffset() - select.length;
-      IncrAofFile file = new IncrAofFile(channel, new AofBlock(start));
+      IncrAofFile file = new IncrAofFile(channel, new AofBlock(start), onFsync);
       file.annotation(at(head, start));
       file.stream(select, 0, select.length);
       file.end();
       channel.force(true);
+      onFsync.run();
       return file;
     } catch (IOException e) {
       channel.close();
@@ -92,7 +96,8 @@ final class IncrAofFile {
    *
    * @param offset the replication offset at that point
    */
-  static IncrAofFile reopen(Path path, long bytes, long offset) throws IOException {
+  static IncrAofFile reopen(Path path, long bytes, long offset, Runnable onFsync)
+      throws IOException {
     FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
     try {
       if (channel.size() < bytes) {
@@ -100,7 +105,7 @@ final class IncrAofFile {
       }
       channel.truncate(bytes);
       channel.position(bytes);
-      return new IncrAofFile(channel, new AofBlock(offset, bytes));
+      return new IncrAofFile(channel, new AofBlock(offset, bytes), onFsync);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -205,6 +210,7 @@ final class IncrAofFile {
     long startNs = System.nanoTime();
     try {
       channel.force(metadata);
+      onFsync.run();
     } catch (IOException e) {
       throw new SyncFailedException(e);
     } finally {

@@ -325,7 +325,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   private long inSyncTimeoutMs() {
-    return timeoutMs + (hasEnoughCopies() ? EXCLUSION_MS : RECONNECT_MS);
+    return timeoutMs + (hasEnoughCopies() ? disk.extendTimeoutMs(EXCLUSION_MS) : RECONNECT_MS);
   }
 
   private boolean hasEnoughCopies() {

@@ -436,4 +436,8 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   public String runId() {
     return state.runId();
   }
+
+  public Durability disk() {
+    return state.disk();
+  }
 }

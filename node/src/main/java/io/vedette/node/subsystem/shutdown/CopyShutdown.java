@@ -147,7 +147,7 @@ public final class CopyShutdown {
   private void sync() {
     transitionTo(State.SYNCING);
     offset = replication.offset();
-    deadlineMs = clock.monotonicMs() + MAX_SYNC_MS;
+    deadlineMs = clock.monotonicMs() + disk.extendTimeoutMs(MAX_SYNC_MS);
     saves.abort("the server is shutting down");
     boolean aof = disk.isEnabled();
     if (!aof || disk.durableOffset() != Durability.NOTHING) {

@@ -20,7 +20,7 @@ import java.util.Optional;
  * </ol>
  */
 final class ImportDurability {
-  /** The leading sentinel abandons a slot handover after this time. */
+  /** The leading sentinel may abandon a slot handover after this time. */
   private static final long FENCE_TIMEOUT_MS = 500;
 
   /**
@@ -88,7 +88,7 @@ final class ImportDurability {
       beforeHandover.tick();
     }
     if (pending != null && nowMs - pending.sinceMs >= FENCE_TIMEOUT_MS) {
-      pending = null;
+      // Keep the request. Its repetition would wait for later writes, and so for another fsync.
       hasTimedOut = true;
     }
     if (afterHandover != null && (replication.isReplica() || afterHandover.isComplete())) {
@@ -145,8 +145,8 @@ final class ImportDurability {
   void replyIfConfirmed() {
     if (pending != null && beforeHandover.isCompleteUpTo(pending.offset)) {
       Runnable reply = pending.reply;
+      hasTimedOut = copy.clock().monotonicMs() - pending.sinceMs >= FENCE_TIMEOUT_MS;
       pending = null;
-      hasTimedOut = false;
       reply.run();
     }
   }

@@ -242,6 +242,11 @@ class AppendOnlyFileSimTest {
     }
 
     @Override
+    public long completedFsyncs() {
+      return 0;
+    }
+
+    @Override
     public void wakeAfter(long delayNs) {
       assertThat(delayNs).isNotNegative();
     }

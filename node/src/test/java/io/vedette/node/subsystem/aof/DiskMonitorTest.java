@@ -18,11 +18,11 @@ class DiskMonitorTest {
     assertThat(monitor.health()).isEqualTo(DiskHealth.SLOW);
     run(1, 2_000);
     assertThat(monitor.health()).isEqualTo(DiskHealth.STALLED);
-    assertThat(monitor.isHung(1)).isFalse();
+    assertThat(monitor.isHung(() -> 1)).isFalse();
     run(1, 2_000);
-    assertThat(monitor.isHung(1)).isTrue();
-    assertThat(monitor.isHung(2)).isFalse();
-    assertThat(monitor.isHung(IDLE)).isFalse();
+    assertThat(monitor.isHung(() -> 1)).isTrue();
+    assertThat(monitor.isHung(() -> 2)).isFalse();
+    assertThat(monitor.isHung(() -> IDLE)).isFalse();
     run(1, 4_500);
     assertThat(monitor.health()).isEqualTo(DiskHealth.STALLED);
     run(1, 1_000);
@@ -53,6 +53,17 @@ class DiskMonitorTest {
     nowMs += 60_000;
     run(1, TICK_MS);
     assertThat(monitor.health()).isEqualTo(DiskHealth.OK);
+  }
+
+  @Test
+  void theSlowestOperationIsRememberedUnlessItHung() {
+    run(1, 3_000);
+    run(2, 1_000);
+    run(3, 9_000);
+    run(IDLE, 1_000);
+    assertThat(monitor.slowestOperationMs()).isEqualTo(3_000 - TICK_MS);
+    run(IDLE, 30_000);
+    assertThat(monitor.slowestOperationMs()).isZero();
   }
 
   private void run(long task, int durationMs) {

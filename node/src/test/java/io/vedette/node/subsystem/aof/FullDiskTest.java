@@ -77,6 +77,22 @@ class FullDiskTest {
     assertThat(aof.holdsClients()).isTrue();
   }
 
+  @Test
+  void eachFsyncOfARewriteHasItsOwnDeadline() {
+    settings.refusesWhileHung = true;
+    begin(FsyncPolicy.EVERYSEC);
+    aof.requestRewrite();
+    aof.afterBatch();
+    assertThat(around.submitted.element().task()).isInstanceOf(AofTask.Increment.class);
+    for (int i = 1; i < 150; i++) {
+      around.nowNs += STEP_NS;
+      around.fsyncs = i / 30;
+      aof.tick();
+      assertThat(aof.writeRefusal()).isNull();
+    }
+    assertThat(aof.extendTimeoutMs(5_000)).isGreaterThan(15_000);
+  }
+
   /** Until the first file exists, a crash would lose all writes, however old. */
   @Test
   void writesWaitForTheFirstFile() {
@@ -194,6 +210,7 @@ class FullDiskTest {
     private Runnable snapshot;
     private long nowNs = 1_000_000_000;
     private int losses;
+    private long fsyncs;
     private boolean isReplica;
 
     void answerNext() {
@@ -225,6 +242,11 @@ class FullDiskTest {
     public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
       submit(chain, task);
       return false;
+    }
+
+    @Override
+    public long completedFsyncs() {
+      return fsyncs;
     }
 
     @Override

@@ -186,6 +186,11 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
   }
 
   @Override
+  public long completedFsyncs() {
+    return 0;
+  }
+
+  @Override
   public void wakeAfter(long delayNs) {
     // The test ticks explicitly.
   }

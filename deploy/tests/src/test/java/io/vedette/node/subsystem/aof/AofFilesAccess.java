@@ -25,4 +25,8 @@ public final class AofFilesAccess {
     }
     return done;
   }
+
+  public long completedFsyncs() {
+    return files.completedFsyncs();
+  }
 }

@@ -13,6 +13,7 @@ final class SimAofDisk implements AofDisk {
   private final SimCopy copy;
   private final AofFilesAccess files;
   private long timers;
+  private long completedFsyncs;
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
@@ -33,12 +34,32 @@ final class SimAofDisk implements AofDisk {
           long lateUs = copy.node().scheduler().nowUs() - dueUs;
           long waitedForLoopUs = copy.node().totalBusyUs() - loopBusyUs;
           long stalledUs = isSynced ? Math.max(0, lateUs - waitedForLoopUs) : 0;
+          long fsyncsBefore = files.completedFsyncs();
           AofTaskResult done = files.run(chain, task);
           if (done.separateSync() != null) {
             submit(chain, done.separateSync());
           }
-          complete(done, syncUs + stalledUs);
+          afterFsyncs(
+              files.completedFsyncs() - fsyncsBefore, () -> complete(done, syncUs + stalledUs));
         });
+  }
+
+  /**
+   * Counts the first fsync of a task, whose time has passed, and waits for the others on a slow
+   * disk.
+   */
+  private void afterFsyncs(long fsyncs, Runnable then) {
+    completedFsyncs += Math.min(1, fsyncs);
+    if (fsyncs > 1 && copy.node().slowFsyncUs() > 0) {
+      copy.afterDiskAccess(copy.node().slowFsyncUs(), () -> afterFsyncs(fsyncs - 1, then));
+    } else {
+      then.run();
+    }
+  }
+
+  @Override
+  public long completedFsyncs() {
+    return completedFsyncs;
   }
 
   /** Reports the result with the virtual duration of the fsync in place of the measured one. */

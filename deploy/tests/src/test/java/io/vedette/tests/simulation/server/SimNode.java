@@ -79,6 +79,7 @@ public final class SimNode extends SimStatefulProcess {
   private SimShutdown shutdown;
   private final Map<String, ByteBuffer> sharedMemory = new HashMap<>();
   private long fsyncsStalledUntilUs;
+  private long slowFsyncUs;
   private boolean isDiskHung;
   private long diskChangedMs;
   private boolean isTicking = true;
@@ -234,7 +235,7 @@ public final class SimNode extends SimStatefulProcess {
 
   /** The latest time at which the disk was hung, full or slow. */
   public long lastDiskFaultMs() {
-    return isDiskHung || disk.isFull()
+    return isDiskHung || disk.isFull() || slowFsyncUs > 0
         ? scheduler.nowMs()
         : Math.max(diskChangedMs, fsyncsStalledUntilUs / 1000);
   }
@@ -242,6 +243,16 @@ public final class SimNode extends SimStatefulProcess {
   /** Delays the fsyncs of append-only files that start within this time until its end. */
   public void stallFsyncs(long durationMs) {
     fsyncsStalledUntilUs = scheduler.nowUs() + durationMs * 1000;
+  }
+
+  /** Adds this time to each fsync of an append-only file or a snapshot; 0 ends the fault. */
+  public void slowDownFsyncs(long delayMs) {
+    slowFsyncUs = delayMs * 1000;
+    diskChangedMs = scheduler.nowMs();
+  }
+
+  long slowFsyncUs() {
+    return slowFsyncUs;
   }
 
   long fsyncStallUs() {
@@ -284,7 +295,7 @@ public final class SimNode extends SimStatefulProcess {
 
   /** Draws the duration of one fsync. */
   long fsyncUs() {
-    return scheduler.random().nextInt(100, layout.maxDiskLatencyUs());
+    return scheduler.random().nextInt(100, layout.maxDiskLatencyUs()) + slowFsyncUs;
   }
 
   /** Creates an empty key space whose hash seed comes from the simulation's seed. */

@@ -142,11 +142,11 @@ public final class TransactionContext {
 
   /** Returns when a step that begins now times out. */
   public long stepDeadlineMs() {
-    return nowMs() + stepTimeoutMs;
+    return nowMs() + stepTimeoutMs();
   }
 
   public long stepTimeoutMs() {
-    return stepTimeoutMs;
+    return replication.disk().extendTimeoutMs(stepTimeoutMs);
   }
 
   public void send(String to, PeerMessage message) {
