@@ -152,8 +152,8 @@ class DiskFaultIT {
         }
       }
       assertThat(reply.text())
-          .isEqualTo(
-              "UNKNOWN This command was executed, but it could not be written to the append-only file.");
+          .as("the write that met the full disk got the reserved space")
+          .startsWith("MISCONF");
       assertThat(client.call("SET", "refused", VALUE).text())
           .isEqualTo("MISCONF Errors writing to the AOF file: No space left on device");
       assertThat(client.call("GET", "key:0").is(VALUE)).as("reads go on").isTrue();

@@ -35,6 +35,8 @@ final class ReplyFlusher {
   /** The reply bytes produced since {@link #begin}. */
   private long sentBytes;
 
+  private boolean hasDiskError;
+
   ReplyFlusher(
       ShardCopyContext of, CommandPipeline pipeline, WriteStream stream, ReplyBuffer reply) {
     this.reply = reply;
@@ -50,6 +52,7 @@ final class ReplyFlusher {
   void begin(Session session) {
     reply.protocol(session.protocol());
     sentBytes = 0;
+    hasDiskError = copy.diskRefusal() != null;
   }
 
   /**
@@ -65,9 +68,13 @@ final class ReplyFlusher {
 
   /**
    * Whether the buffered replies may need another confirmation policy than those after a command.
+   * After a disk error, each reply is flushed alone, so that one that cannot be confirmed fails no
+   * others.
    */
   boolean mustFlushBefore(CommandSpec spec) {
-    return spec != null && spec.changesClient() && held.isConfirming() && !reply.isEmpty();
+    return (hasDiskError || spec != null && spec.changesClient())
+        && held.isConfirming()
+        && !reply.isEmpty();
   }
 
   void flush(ClientInputQueue client) {

@@ -96,6 +96,21 @@ public interface Durability {
   /** Returns why clients' writes are refused, or null. */
   Refusal writeRefusal();
 
+  /**
+   * Returns why the disk does not work, or null. A full disk works until its reserved space is used
+   * up.
+   */
+  default Refusal failure() {
+    return writeRefusal();
+  }
+
+  /**
+   * Returns the offset that this copy cannot store or fsync beyond until its {@link #failure} ends.
+   */
+  default long reachableOffset(boolean needsFsync) {
+    return Long.MAX_VALUE;
+  }
+
   /** Returns the number of stream bytes that have not been written yet. */
   long unwrittenBytes();
 

@@ -276,6 +276,12 @@ public final class HeldReplies {
     storedOffset = awaitsFsync ? Durability.NOTHING : storedOffset;
   }
 
+  /** Replaces the replies that wait for more than this offset with an error. */
+  public void refuseBeyond(ConfirmPolicy policy, long offset, Refusal refusal) {
+    of(policy).takeRepliesBeyond(offset).forEach(held -> refuse(held, refusal, false));
+    release(of(policy));
+  }
+
   /** Advances the clock that measures how long replies have been held. */
   public void advanceTime(long ms) {
     nowMs += ms;

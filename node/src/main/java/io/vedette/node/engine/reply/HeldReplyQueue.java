@@ -186,6 +186,16 @@ final class HeldReplyQueue {
     return taken;
   }
 
+  /** Removes and returns the unconfirmed replies, but no push messages, beyond this offset. */
+  List<Held> takeRepliesBeyond(long offset) {
+    Predicate<Held> isTaken =
+        held -> !held.isPush && held.offset > offset && !isConfirmed(held.offset);
+    List<Held> taken = Stream.concat(overdue.stream(), waiting.stream()).filter(isTaken).toList();
+    overdue.removeIf(isTaken);
+    waiting.removeIf(isTaken);
+    return taken;
+  }
+
   /** Moves the selected clients' replies to another queue and restarts their timeouts. */
   void move(HeldReplyQueue to, Predicate<Session> sessionFilter, long nowMs) {
     mergeOverdue();

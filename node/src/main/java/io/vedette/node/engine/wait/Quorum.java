@@ -19,6 +19,9 @@ public interface Quorum {
   /** Returns the offset up to which the policy is met; -1 if too few copies are available. */
   long confirmedOffset(ConfirmPolicy policy);
 
+  /** Returns whether the policy waits for the master's own fsync. */
+  boolean needsOwnDisk(ConfirmPolicy policy);
+
   /** Returns whether enough replicas for the policy follow and have acknowledged recently. */
   boolean hasEnoughReplicas(ConfirmPolicy policy, long nowMs);
 

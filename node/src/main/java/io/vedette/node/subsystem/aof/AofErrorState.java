@@ -19,6 +19,7 @@ final class AofErrorState {
   private static final long MAX_RETRY_NS = 1_000_000_000;
 
   private String error;
+  private String spaceShortage;
   private long retryAtNs;
   private long freshDelayNs = FIRST_RETRY_NS;
   private boolean lost;
@@ -63,10 +64,29 @@ final class AofErrorState {
     return retryAtNs;
   }
 
+  /** See {@link AofTaskResult#spaceShortage}. */
+  void setSpaceShortage(String reason) {
+    spaceShortage = reason;
+  }
+
+  /** Whether the file has only the space left that was reserved for executed writes. */
+  boolean lacksSpace() {
+    return spaceShortage != null;
+  }
+
+  /** Returns why the file cannot be written, or null. */
+  Refusal failure() {
+    return refusal(error);
+  }
+
   /** Returns why clients' writes are refused; null if they are allowed. */
   Refusal writeRefusal() {
-    return error == null
+    return refusal(error == null ? spaceShortage : error);
+  }
+
+  private static Refusal refusal(String reason) {
+    return reason == null
         ? null
-        : Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: " + error);
+        : Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: " + reason);
   }
 }

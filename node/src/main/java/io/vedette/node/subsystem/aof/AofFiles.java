@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,7 @@ final class AofFiles {
 
   private final Path directory;
   private final String fileName;
+  private final SpaceReserve reserve;
   private final List<Path> unlisted = new ArrayList<>();
   private final AtomicLong fsyncs = new AtomicLong();
   private AofManifest activeManifest = AofManifest.empty();
@@ -32,6 +34,11 @@ final class AofFiles {
   private boolean seen;
 
   AofFiles(Path directory, String fileName) {
+    this(directory, fileName, () -> directory.toFile().getUsableSpace());
+  }
+
+  AofFiles(Path directory, String fileName, LongSupplier freeBytes) {
+    this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes);
     this.directory = directory;
     this.fileName = fileName;
   }
@@ -49,6 +56,7 @@ final class AofFiles {
         case AofTask.Install install -> install(install);
         case AofTask.Close _ -> close();
         case AofTask.Prepare _ -> prepare();
+        case AofTask.Reserve _ -> reserve.retry();
       }
     } catch (SyncFailedException e) {
       failure = e.getMessage();
@@ -63,7 +71,8 @@ final class AofFiles {
     AofManifest found = task instanceof AofTask.Prepare ? activeManifest : null;
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null || !task.syncs() ? 0 : open.takeSyncNs();
-    return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
+    return new AofTaskResult(
+        chain, task, failure, syncFailed, syncNs, fileBytes, found, reserve.shortage());
   }
 
   /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
@@ -71,13 +80,13 @@ final class AofFiles {
     return fsyncs.get();
   }
 
-  private static String reason(IOException e) {
+  static String reason(IOException e) {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
   /** Preallocates space for the next block. Call it after sending the result of an fsync. */
   void prepareNext(AofTask done) {
-    if (open != null && done instanceof AofTask.Write) {
+    if (open != null && done instanceof AofTask.Write && reserve.shortage() == null) {
       open.reserve();
     }
   }
@@ -90,7 +99,17 @@ final class AofFiles {
   }
 
   private void write(AofTask.Write write) throws IOException {
-    open.append(write);
+    long bytesBefore = open.bytes();
+    try {
+      open.append(write);
+    } catch (IOException e) {
+      // Java does not expose the error number, so any error may mean a full disk.
+      if (!reserve.release(e)) {
+        throw e;
+      }
+      open.append(write);
+    }
+    reserve.onWritten(open.bytes() - bytesBefore);
     if (write.fsync() == AofTask.Fsync.INLINE) {
       open.sync();
     }
@@ -116,6 +135,7 @@ final class AofFiles {
     }
     closeOpen();
     open = next;
+    reserve.open();
   }
 
   private void reopen(AofTask.Reopen task) throws IOException {
@@ -124,6 +144,7 @@ final class AofFiles {
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     open = IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet);
     open.sync();
+    reserve.open();
   }
 
   private void install(AofTask.Install task) throws IOException {
@@ -140,11 +161,13 @@ final class AofFiles {
       }
     } finally {
       closeOpen();
+      reserve.close();
     }
   }
 
   private void prepare() throws IOException {
     closeOpen();
+    reserve.close();
     Files.createDirectories(directory);
     activeManifest = read(directory.resolve(AofManifest.fileName(fileName)));
     sweep();

@@ -41,7 +41,7 @@ public final class AofInfo {
     out.text("aof_last_bgrewrite_status", rewrite.lastFailed() ? "err" : "ok");
     out.count("aof_rewrites", rewrite.completed());
     out.count("aof_rewrites_consecutive_failures", rewrite.failuresInRow());
-    out.text("aof_last_write_status", aof.errorState().isHealthy() ? "ok" : "err");
+    out.text("aof_last_write_status", aof.errorState().writeRefusal() == null ? "ok" : "err");
     out.count("aof_last_cow_size", 0);
     if (enabled) {
       out.count("aof_current_size", aof.chain().size());

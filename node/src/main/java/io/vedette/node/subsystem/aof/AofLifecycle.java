@@ -258,6 +258,7 @@ final class AofLifecycle {
     cancelRewrite();
     writer.close();
     prepared = false;
+    errorState.setSpaceShortage(null);
     unwrittenHistory = null;
     durableOffset = Durability.NOTHING;
     listener.onDurabilityLost();

@@ -91,4 +91,12 @@ public sealed interface AofTask {
    * background the files that no manifest lists. The result describes the directory's contents.
    */
   record Prepare() implements AofTask {}
+
+  /** Tries to reserve disk space again after the disk was full. */
+  record Reserve() implements AofTask {
+    @Override
+    public boolean syncs() {
+      return false;
+    }
+  }
 }

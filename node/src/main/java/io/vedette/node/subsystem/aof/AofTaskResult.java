@@ -12,6 +12,7 @@ import io.vedette.protocol.aof.AofManifest;
  * @param syncNs the time spent in fsyncs of the open incremental file; 0 if there was none
  * @param fileBytes the size of the open incremental file
  * @param activeManifest the manifest on disk after {@link AofTask.Prepare}; otherwise null
+ * @param spaceShortage the error that keeps space from being reserved for further writes, or null
  */
 public record AofTaskResult(
     long chain,
@@ -20,7 +21,8 @@ public record AofTaskResult(
     boolean syncFailed,
     long syncNs,
     long fileBytes,
-    AofManifest activeManifest)
+    AofManifest activeManifest,
+    String spaceShortage)
     implements AofMessage {
   boolean succeeded() {
     return failure == null;

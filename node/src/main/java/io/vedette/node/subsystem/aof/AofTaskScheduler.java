@@ -118,6 +118,10 @@ final class AofTaskScheduler {
     if (done.chain() != lifecycle.chainNumber()) {
       return;
     }
+    // The result of a task that runs beside writes may be outdated.
+    if (!allowsWrites(done.task())) {
+      onSpaceReported(done.spaceShortage());
+    }
     if (endsSync && !done.succeeded()) {
       writer.fsyncScheduler().syncFailed();
     }
@@ -125,6 +129,16 @@ final class AofTaskScheduler {
       failed(done.failure());
     } else {
       done(done, done.task());
+    }
+  }
+
+  private void onSpaceReported(String shortage) {
+    boolean lackedSpace = lifecycle.errorState().lacksSpace();
+    lifecycle.errorState().setSpaceShortage(shortage);
+    if (shortage != null && !lackedSpace) {
+      listener.warn("Writes are refused until space can be reserved for the AOF: " + shortage);
+    } else if (shortage == null && lackedSpace) {
+      listener.logInfo("Writes are no longer refused for lack of disk space.");
     }
   }
 
@@ -175,6 +189,7 @@ final class AofTaskScheduler {
         lifecycle.onSynced(reopen.offset());
       }
       case AofTask.Prepare _ -> lifecycle.prepared(done.activeManifest());
+      case AofTask.Reserve _ -> {}
     }
   }
 

@@ -142,6 +142,9 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     reconcile(nowNs);
     pump();
+    if (errorState().lacksSpace() && canSync() && !tasks.isBusy()) {
+      tasks.submit(new AofTask.Reserve());
+    }
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
@@ -153,7 +156,10 @@ public final class AppendOnlyFile implements Durability {
   boolean isIdle() {
     return !tasks.isBusy()
         && (settings.enabled
-            ? lifecycle.isOn() && monitor.health() == DiskHealth.OK && !writer.holdsWrites()
+            ? lifecycle.isOn()
+                && monitor.health() == DiskHealth.OK
+                && !errorState().lacksSpace()
+                && !writer.holdsWrites()
             : !writer.isOpen());
   }
 
@@ -161,7 +167,7 @@ public final class AppendOnlyFile implements Durability {
     boolean wasHung = isHung();
     monitor.tick(
         tasks.runningOperation(),
-        !lifecycle.errorState().isHealthy(),
+        errorState().writeRefusal() != null,
         TimeUnit.NANOSECONDS.toMillis(nowNs));
     writeMonitor.tick(tasks.runningWrite(), false, TimeUnit.NANOSECONDS.toMillis(nowNs));
     if (isHung() && !wasHung) {
@@ -340,7 +346,7 @@ public final class AppendOnlyFile implements Durability {
   /** Whether a reply to a write must wait for {@link #replyOffset}. */
   public boolean holdsReplies() {
     // A disk error refuses writes. Other commands that extend the log must not wait for the repair.
-    return lifecycle.isOn() && writeRefusal() == null || awaitsFsync();
+    return lifecycle.isOn() && failure() == null || awaitsFsync();
   }
 
   /** Returns the offset up to which this disk allows replies to writes. */
@@ -376,6 +382,26 @@ public final class AppendOnlyFile implements Durability {
       return null;
     }
     return isHung() ? HUNG : lifecycle.errorState().writeRefusal();
+  }
+
+  @Override
+  public Refusal failure() {
+    if (!settings.enabled) {
+      return null;
+    }
+    return isHung() ? HUNG : errorState().failure();
+  }
+
+  @Override
+  public long reachableOffset(boolean needsFsync) {
+    if (failure() == null) {
+      return Long.MAX_VALUE;
+    }
+    if (needsFsync) {
+      return durableOffset();
+    }
+    // Writes continue beside an fsync that hangs.
+    return writer.mustRepeat() || areWritesBlocked() ? storedOffset() : Long.MAX_VALUE;
   }
 
   @Override

@@ -38,4 +38,12 @@ final class ConfirmErrors {
         policy.word(),
         timeoutMs);
   }
+
+  /** Returns the error for a reply that waits for a disk that does not work. */
+  static Refusal notStorable(Refusal diskFailure) {
+    return new Refusal.Unconfirmed(
+        Refusal.Unconfirmed.EXECUTED_FINAL
+            + "its reply depends on a write that cannot be stored. "
+            + diskFailure.reason());
+  }
 }

@@ -369,8 +369,26 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
           changes.settle(written);
         }
         held.settle(written);
+        refuseUnstorable();
       }
     };
+  }
+
+  /**
+   * Fails the replies that wait for a failed disk, because they delay all clients of a proxy's
+   * connection.
+   */
+  private void refuseUnstorable() {
+    Refusal failure = disk.failure();
+    if (failure == null || held.unconfirmed() == 0) {
+      return;
+    }
+    for (ConfirmedOffset each : thresholds) {
+      if (held.isAwaited(each.policy) && !fallbacks.canActivate(each.policy)) {
+        long reachableOffset = disk.reachableOffset(replication.quorum().needsOwnDisk(each.policy));
+        held.refuseBeyond(each.policy, reachableOffset, ConfirmErrors.notStorable(failure));
+      }
+    }
   }
 
   @Override

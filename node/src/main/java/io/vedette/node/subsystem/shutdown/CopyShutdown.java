@@ -163,9 +163,9 @@ public final class CopyShutdown {
 
   private void awaitSync() {
     boolean synced = !disk.isEnabled() || disk.durableOffset() >= offset;
-    if (synced || request.force() && disk.writeRefusal() != null) {
+    if (synced || request.force() && disk.failure() != null) {
       save();
-    } else if (disk.writeRefusal() != null || clock.monotonicMs() >= deadlineMs) {
+    } else if (disk.failure() != null || clock.monotonicMs() >= deadlineMs) {
       fail("the append-only file cannot be synced to disk");
     }
   }

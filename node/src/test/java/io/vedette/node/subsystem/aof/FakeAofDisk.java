@@ -49,7 +49,7 @@ final class FakeAofDisk {
     boolean syncs = !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
     if (fate == Fate.CANNOT_WRITE && writes) {
       return new AofTaskResult(
-          chain, task, "No space left on device", false, 0, size(), activeManifest);
+          chain, task, "No space left on device", false, 0, size(), activeManifest, null);
     }
     boolean syncFails = fate == Fate.CANNOT_SYNC && syncs && open != null;
     if (syncFails && !(task instanceof AofTask.Prepare)) {
@@ -57,10 +57,11 @@ final class FakeAofDisk {
         write(write);
       }
       open.broken = true;
-      return new AofTaskResult(chain, task, "Input/output error", true, 0, size(), activeManifest);
+      return new AofTaskResult(
+          chain, task, "Input/output error", true, 0, size(), activeManifest, null);
     }
     succeed(task);
-    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest);
+    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest, null);
   }
 
   private long size() {
@@ -97,6 +98,7 @@ final class FakeAofDisk {
         open = null;
       }
       case AofTask.Prepare _ -> open = null;
+      case AofTask.Reserve _ -> {}
       case AofTask.Reopen _ -> throw new IllegalStateException("nothing is read in here");
     }
   }

@@ -176,7 +176,7 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    aofResults.add(new AofTaskResult(chain, task, null, false, 0, 0, AofManifest.empty()));
+    aofResults.add(new AofTaskResult(chain, task, null, false, 0, 0, AofManifest.empty(), null));
   }
 
   @Override

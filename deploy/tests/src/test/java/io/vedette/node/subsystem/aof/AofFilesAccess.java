@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /** Gives the cluster simulation access to the package-private {@link AofFiles}. */
 public final class AofFilesAccess {
   private final AofFiles files;
 
-  public AofFilesAccess(Path directory, String fileName) {
-    this.files = new AofFiles(directory, fileName);
+  public AofFilesAccess(Path directory, String fileName, LongSupplier freeBytes) {
+    this.files = new AofFiles(directory, fileName, freeBytes);
   }
 
   /** Runs a task and deletes the files that the manifest no longer lists. */

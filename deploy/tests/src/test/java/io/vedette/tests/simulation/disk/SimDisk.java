@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * An in-memory file system on which the real persistence and recovery code runs. A power loss cuts
@@ -36,6 +37,11 @@ import java.util.random.RandomGenerator;
 public final class SimDisk extends FileSystemProvider {
   private final SimFileSystem fileSystem = new SimFileSystem(this);
   private final Map<Path, SimFile> files = new TreeMap<>();
+
+  /** The files that are open without a name, by their former paths. */
+  private final Map<Path, SimFile> unlinked = new TreeMap<>();
+
+  private long capacityBytes = Long.MAX_VALUE;
   private boolean isFull;
   private long fsyncs;
 
@@ -60,13 +66,37 @@ public final class SimDisk extends FileSystemProvider {
     file.sync();
   }
 
+  /** Whether a write can fail for lack of space. */
   public boolean isFull() {
-    return isFull;
+    return isFull || capacityBytes != Long.MAX_VALUE;
   }
 
-  /** While the disk is full, a write that would extend a file fails. */
+  /**
+   * Leaves this much free space. Unlike with {@link #setFull}, space that is freed can be used
+   * again.
+   */
+  public void limitFreeSpace(long bytes) {
+    capacityBytes = usedBytes() + bytes;
+  }
+
+  public long freeBytes() {
+    if (!isFull()) {
+      return Long.MAX_VALUE;
+    }
+    return isFull ? 0 : capacityBytes - usedBytes();
+  }
+
+  private long usedBytes() {
+    return Stream.concat(files.values().stream(), unlinked.values().stream())
+        .distinct()
+        .mapToLong(SimFile::size)
+        .sum();
+  }
+
+  /** While the disk is full, a write that would extend a file fails. Ends any other limit. */
   public void setFull(boolean isFull) {
     this.isFull = isFull;
+    capacityBytes = Long.MAX_VALUE;
   }
 
   /** Returns an independent disk with the current files, like a snapshot of a virtual machine. */
@@ -114,6 +144,9 @@ public final class SimDisk extends FileSystemProvider {
     SimFile file = find(path);
     if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
       file.truncate(0);
+    }
+    if (options.contains(StandardOpenOption.DELETE_ON_CLOSE)) {
+      unlinked.put(path, files.remove(path));
     }
     return new SimFileChannel(this, file);
   }

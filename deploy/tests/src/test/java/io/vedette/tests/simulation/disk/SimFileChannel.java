@@ -40,7 +40,7 @@ final class SimFileChannel extends FileChannel {
 
   @Override
   public int write(ByteBuffer source, long at) throws IOException {
-    if (disk.isFull() && at + source.remaining() > file.size()) {
+    if (at + source.remaining() - file.size() > disk.freeBytes()) {
       throw new IOException("No space left on device");
     }
     return file.write(source, at);

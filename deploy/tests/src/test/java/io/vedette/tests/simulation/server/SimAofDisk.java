@@ -17,13 +17,15 @@ final class SimAofDisk implements AofDisk {
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
-    this.files = new AofFilesAccess(directory.resolve("appendonlydir"), "appendonly.aof");
+    this.files =
+        new AofFilesAccess(
+            directory.resolve("appendonlydir"), "appendonly.aof", copy.node().disk()::freeBytes);
   }
 
   @Override
   public void submit(long chain, AofTask task) {
     boolean isSynced =
-        !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
+        task instanceof AofTask.Write write ? write.fsync() == AofTask.Fsync.INLINE : task.syncs();
     long syncUs = isSynced ? copy.node().fsyncUs() + copy.node().fsyncStallUs() : 0;
     long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
@@ -77,7 +79,8 @@ final class SimAofDisk implements AofDisk {
                 done.syncFailed(),
                 syncUs * 1000,
                 done.fileBytes(),
-                done.activeManifest()));
+                done.activeManifest(),
+                done.spaceShortage()));
   }
 
   /** Submits the task and reports a timeout, because the simulation's only thread cannot block. */

@@ -67,7 +67,8 @@ public final class ReplicaQuorum implements Quorum {
    * applies as soon as a pending change of voters would leave the master as the only voter, because
    * the sentinels can finish that change at any time.
    */
-  boolean needsOwnDisk(ConfirmPolicy policy) {
+  @Override
+  public boolean needsOwnDisk(ConfirmPolicy policy) {
     return policy.wantsDisk()
         || policy == ConfirmPolicy.IN_SYNC
             && (current.size == 1 || next.size == 1)
