@@ -83,6 +83,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** The keys with unconfirmed changes; null if reads never wait. */
   private UnconfirmedKeys changes;
 
+  /** The end of the writes from before this master's promotion, until they are confirmed. */
+  private long inheritedOffset = Durability.NOTHING;
+
   private long tickedAtMs;
   private long timeouts;
   private boolean isClusterReplica;
@@ -204,6 +207,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   /** Resets the confirmed offsets. */
   private void begin() {
+    inheritedOffset = Durability.NOTHING;
     for (ConfirmedOffset each : thresholds) {
       if (each.policy != ConfirmPolicy.NO) {
         each.reset();
@@ -272,7 +276,25 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   public void onAppointed() {
     isClusterReplica = false;
     begin();
-    watch(replication.writtenOffset());
+    inheritedOffset = replication.writtenOffset();
+    watch(inheritedOffset);
+  }
+
+  /**
+   * Confirms the inherited writes as soon as the replicas have connected. Otherwise the first read
+   * would need the replicas, and would have them excluded if they have stopped since.
+   */
+  private void confirmInherited() {
+    boolean isConfirmed = true;
+    for (ConfirmedOffset each : thresholds) {
+      if (each.policy.countsCopies() && policyResolver.isWanted(each.policy)) {
+        advance(each);
+        isConfirmed &= each.confirmedOffset() >= inheritedOffset;
+      }
+    }
+    if (isConfirmed) {
+      inheritedOffset = Durability.NOTHING;
+    }
   }
 
   @Override
@@ -369,6 +391,9 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
           changes.settle(written);
         }
         held.settle(written);
+        if (inheritedOffset != Durability.NOTHING) {
+          confirmInherited();
+        }
         refuseUnstorable();
       }
     };
@@ -465,9 +490,15 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    */
   private void releaseConfirmed() {
     for (ConfirmedOffset each : thresholds) {
-      if (held.isAwaited(each.policy) && each.advance()) {
-        held.onConfirmed(each.policy, each.confirmedOffset());
+      if (held.isAwaited(each.policy)) {
+        advance(each);
       }
+    }
+  }
+
+  private void advance(ConfirmedOffset threshold) {
+    if (threshold.advance()) {
+      held.onConfirmed(threshold.policy, threshold.confirmedOffset());
     }
   }
 

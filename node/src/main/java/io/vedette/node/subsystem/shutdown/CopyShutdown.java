@@ -28,6 +28,9 @@ public final class CopyShutdown {
   /** If the final fsync takes longer than this, the disk is considered failed. */
   private static final long MAX_SYNC_MS = 10_000;
 
+  /** The longest wait of a replica for its first acknowledgment to a new master. */
+  private static final long MAX_REJOIN_MS = 1_000;
+
   private enum State implements ProtocolState<State> {
     SERVING,
     REPLICAS,
@@ -61,6 +64,7 @@ public final class CopyShutdown {
   private Consumer<Optional<String>> done;
   private long offset;
   private long deadlineMs;
+  private long rejoinDeadlineMs;
 
   /** Numbers the shutdowns, because the save of a canceled one may still complete. */
   private int attempt;
@@ -112,6 +116,7 @@ public final class CopyShutdown {
     transitionTo(State.REPLICAS);
     long waitMs = wanted.now() ? 0 : timeoutMs.getAsLong();
     deadlineMs = clock.monotonicMs() + waitMs;
+    rejoinDeadlineMs = clock.monotonicMs() + Math.min(waitMs, MAX_REJOIN_MS);
     if (waitMs > 0 && !replicasHaveAll()) {
       log.accept("Waiting for replicas before shutting down.");
       replication.replicas().requestAcks();
@@ -123,6 +128,14 @@ public final class CopyShutdown {
     return replication.isReplica() || replication.replicas().offsets().haveAllAcknowledged(offset);
   }
 
+  /** Whether a new master may still need this copy to confirm the writes that it has inherited. */
+  private boolean owesAcknowledgment() {
+    return replication.isReplica()
+        && replication.epoch() > 0
+        && clock.monotonicMs() < rejoinDeadlineMs
+        && (replication.history().epoch() < replication.epoch() || disk.storedOffset() < offset);
+  }
+
   /** Advances to the next step if possible. Call it after every message. */
   public void proceed() {
     if (state != State.SERVING && state != State.READY && replication.isDataReleased()) {
@@ -131,7 +144,8 @@ public final class CopyShutdown {
     }
     if (state == State.REPLICAS) {
       boolean all = replicasHaveAll();
-      if ((!all || hasUnsentMessages.getAsBoolean()) && clock.monotonicMs() < deadlineMs) {
+      if ((!all || owesAcknowledgment() || hasUnsentMessages.getAsBoolean())
+          && clock.monotonicMs() < deadlineMs) {
         return;
       }
       if (!all) {

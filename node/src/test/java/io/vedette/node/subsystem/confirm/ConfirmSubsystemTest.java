@@ -98,6 +98,18 @@ class ConfirmSubsystemTest {
   }
 
   @Test
+  void aNewMasterConfirmsItsDataBeforeTheFirstRead() throws Exception {
+    client.send("SET k a");
+    vote(voters("master", "101"));
+    confirm("in-sync");
+    rig.confirm.onAppointed();
+    first.has(rig.log.offset());
+    client.send("PING");
+    first.leave();
+    assertThat(client.send("GET k")).isEqualTo("$1 a");
+  }
+
+  @Test
   void readsDoNotWaitWhenConfirmReadsIsOff() throws Exception {
     rig.config.change(List.of("confirm-reads", "no"), false);
     confirm("replica");

@@ -80,6 +80,19 @@ class InSyncSimTest {
   }
 
   @Test
+  void readsKeepAMajorityOfVotersWhileMastersAreShutDownInTurn() {
+    start(3);
+    for (int turn = 0; turn < 2; turn++) {
+      SimNode master = master();
+      master.terminate();
+      assertThat(scheduler.runUntil(() -> !master.isAlive(), TIMEOUT_MS)).isTrue();
+      assertThat(call("GET counter").text()).isEqualTo("1");
+      scheduler.runFor(OUTAGE_MS);
+      assertThat(shard().voters().nodes()).hasSize(2);
+    }
+  }
+
+  @Test
   void aDisconnectedReplicaOfAnIdleMasterStaysExcluded() {
     start(3);
     SimNode replica = replicas().getFirst();
