@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CrashRecordFile;
+import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.control.RestartRecords;
 import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
@@ -32,6 +33,7 @@ import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
+import io.vedette.node.subsystem.lostwrites.DamagedFilesSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
 import io.vedette.node.subsystem.lostwrites.PreservationQueue;
 import io.vedette.node.subsystem.lostwrites.ReplacedFilesSubsystem;
@@ -210,14 +212,7 @@ public final class CopyAssembly {
                   adapters.imports(),
                   new SlotsCommandPath()));
       slotGuard = slots.guard();
-      DataFileGuard fileGuard =
-          new DataFileGuard(
-              membership.node().database(),
-              membership.shard(),
-              copy.keyspace(),
-              environment.host()::fail);
-      recovery.setGuard(fileGuard);
-      control.setTopologyGuard(fileGuard::admit);
+      DataFileGuard fileGuard = guardDataFiles(membership, preservation);
       replicationSubsystem.snapshots().setShardOrigin(fileGuard::origin);
       add(new DrillSubsystem(copy, appendOnly));
       add(DatabaseConfigCommand.of(copy.commands(), copy.settings().config()));
@@ -330,6 +325,33 @@ public final class CopyAssembly {
   private <P extends Subsystem> P add(P subsystem) {
     subsystems.add(subsystem);
     return subsystem;
+  }
+
+  /** Keeps a cluster member from serving files that are damaged or belong to other slots. */
+  private DataFileGuard guardDataFiles(CopyMembership membership, PreservationQueue preservation) {
+    NodeIdentity node = membership.node();
+    DataFileGuard guard =
+        new DataFileGuard(
+            node.database(), membership.shard(), copy.keyspace(), environment.host()::fail);
+    DamagedFilesSubsystem damaged =
+        add(
+            new DamagedFilesSubsystem(
+                copy,
+                environment.descriptor().directory(),
+                environment.host(),
+                replication.replicaRole(),
+                appendOnly,
+                preservation));
+    recovery.setGuard(guard);
+    recovery.setDamageHandler(damaged::onDamage);
+    control.setTopologyGuard(
+        topology ->
+            guard.admit(topology)
+                && topology
+                    .shard(membership.shard())
+                    .map(shard -> damaged.admit(shard, node.name(), node.incarnation()))
+                    .orElse(true));
+    return guard;
   }
 
   private PeerConnector peerConnector() {

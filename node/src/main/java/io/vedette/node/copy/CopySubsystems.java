@@ -9,6 +9,7 @@ import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.ConditionReporter;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
+import io.vedette.node.subsystem.lostwrites.DamagedFilesSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
 import io.vedette.node.subsystem.lostwrites.ReplacedFilesSubsystem;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
@@ -46,6 +47,7 @@ public final class CopySubsystems {
           AofSubsystem.DESCRIPTOR,
           LostWritesSubsystem.DESCRIPTOR,
           ReplacedFilesSubsystem.DESCRIPTOR,
+          DamagedFilesSubsystem.DESCRIPTOR,
           RecoverySubsystem.DESCRIPTOR,
           MemorySubsystem.DESCRIPTOR,
           PubSubSubsystem.DESCRIPTOR,

@@ -137,7 +137,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   // ---- subsystem lifecycle
 
-  /** Continues the loaded AOF if possible, and otherwise replaces it. */
+  /** Continues the loaded AOF if possible, and otherwise replaces it, unless it is damaged. */
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
@@ -148,7 +148,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
           read.baseBytes(),
           read.incrementBytes(),
           read.checksummed());
-    } else {
+    } else if (!stream.isDataReleased()) {
       aof.start();
     }
   }

@@ -141,7 +141,9 @@ public final class ConditionReporter implements Subsystem {
 
   CopyCondition condition() {
     boolean isLoading =
-        copy.state().isLoading() || replication.replicaRole().released().isReloadPending();
+        copy.state().isLoading()
+            || replication.replicaRole().released().isReloadPending()
+            || replication.replicaRole().released().hasDamagedFiles();
     // Files stay when persistence is turned off, so the retention never decreases.
     boolean saves =
         savesAtShutdown.getAsBoolean() || saver.isInUse() || saver.saving().isInProgress();

@@ -380,6 +380,11 @@ public final class ControlSubsystem implements Subsystem {
   }
 
   private void onFence(Fence fence) {
+    if (replication.replicaRole().released().hasDamagedFiles()) {
+      // An answer would report an empty copy, although a repair may recover writes that no other
+      // copy has.
+      return;
+    }
     if (fence.handover()) {
       if (subscribers.tryDelayFence(control.shardName(), fence.epoch())
           || !slots.mayHandOver(fence.mayMoveSlots())) {

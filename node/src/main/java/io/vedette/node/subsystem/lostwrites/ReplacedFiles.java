@@ -6,6 +6,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class ReplacedFiles {
   static final String DIRECTORY = "replaced";
+  private static final String DAMAGED_DIRECTORY = "damaged";
 
   private ReplacedFiles() {}
 
@@ -29,12 +32,32 @@ final class ReplacedFiles {
    * @return the directory that holds the files; empty if there were none
    */
   static Optional<Path> keep(Path directory, Path snapshot, Path aofDirectory) throws IOException {
+    return linkInto(directory.resolve(DIRECTORY), snapshot, aofDirectory);
+  }
+
+  /** Moves the current files to the subdirectory {@value #DAMAGED_DIRECTORY}, and returns it. */
+  static Path moveDamaged(Path directory, Path snapshot, Path aofDirectory) throws IOException {
+    Path kept = directory.resolve(DAMAGED_DIRECTORY);
+    linkInto(kept, snapshot, aofDirectory);
+    Files.deleteIfExists(snapshot);
+    // The manifest goes first. Otherwise a restart could find damage again, and replace the kept
+    // files.
+    List<Path> aofFiles = new ArrayList<>(list(aofDirectory));
+    aofFiles.sort(Comparator.comparing(file -> !file.toString().endsWith(".manifest")));
+    for (Path file : aofFiles) {
+      Files.delete(file);
+    }
+    return kept;
+  }
+
+  private static Optional<Path> linkInto(Path kept, Path snapshot, Path aofDirectory)
+      throws IOException {
     List<Path> aofFiles = list(aofDirectory);
     boolean hasSnapshot = Files.exists(snapshot);
     if (!hasSnapshot && aofFiles.isEmpty()) {
       return Optional.empty();
     }
-    Path kept = directory.resolve(DIRECTORY);
+
     deleteContent(kept);
     Files.createDirectories(kept);
     if (hasSnapshot) {
@@ -48,7 +71,7 @@ final class ReplacedFiles {
       DurableFile.syncDirectory(keptAof);
     }
     DurableFile.syncDirectory(kept);
-    DurableFile.syncDirectory(directory);
+    DurableFile.syncDirectory(kept.getParent());
     return Optional.of(kept);
   }
 

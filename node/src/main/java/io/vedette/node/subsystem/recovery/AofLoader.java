@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -71,7 +72,10 @@ final class AofLoader {
       try {
         sum += Files.size(path);
       } catch (IOException e) {
-        throw new LoadException(path, "the file is listed in the manifest but can't be read: " + e);
+        String reason = "the file is listed in the manifest but can't be read: " + e;
+        throw e instanceof NoSuchFileException
+            ? LoadException.damaged(path, reason)
+            : new LoadException(path, reason);
       }
     }
     return sum;
@@ -161,7 +165,7 @@ final class AofLoader {
         yield kept;
       }
       case AofScanResult.Damaged damage ->
-          throw new LoadException(
+          throw LoadException.damaged(
               path,
               damage.position(),
               damage.reason()
@@ -174,7 +178,7 @@ final class AofLoader {
   private long cut(Path path, AofScanResult.Torn torn, boolean last)
       throws IOException, LoadException {
     if (!last) {
-      throw new LoadException(
+      throw LoadException.damaged(
           path,
           torn.keepBytes(),
           torn.reason() + ", but this is not the last AOF file; the valid part ends");

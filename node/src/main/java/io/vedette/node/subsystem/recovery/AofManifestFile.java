@@ -43,7 +43,7 @@ final class AofManifestFile {
     try {
       return AofManifest.parse(Files.readAllBytes(file));
     } catch (AofException e) {
-      throw new LoadException(file, e.getMessage());
+      throw LoadException.damaged(file, e.getMessage());
     }
   }
 

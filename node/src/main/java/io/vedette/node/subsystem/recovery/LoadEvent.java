@@ -28,5 +28,9 @@ public sealed interface LoadEvent extends SubsystemMessage {
   record Done(RecoveredState recovered) implements LoadEvent {}
 
   /** The load has failed. The reason includes the file and position. */
-  record Failed(String reason) implements LoadEvent {}
+  record Failed(String reason, boolean isDamage) implements LoadEvent {
+    public Failed(String reason) {
+      this(reason, false);
+    }
+  }
 }

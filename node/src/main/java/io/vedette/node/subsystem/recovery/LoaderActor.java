@@ -40,7 +40,7 @@ public final class LoaderActor {
       return new LoadEvent.Done(
           new DataLoader(request, new Reporter(shard, request.keyDelayMicros())).load());
     } catch (LoadException e) {
-      return new LoadEvent.Failed(e.getMessage());
+      return new LoadEvent.Failed(e.getMessage(), e.isDamage());
     } catch (OutOfMemoryError e) {
       return new LoadEvent.Failed("the dataset does not fit in the heap: " + e.getMessage());
     } catch (RuntimeException | Error e) {

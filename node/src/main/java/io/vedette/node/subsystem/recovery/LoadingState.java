@@ -27,6 +27,11 @@ public final class LoadingState {
     /** The load has failed. The reason includes the file and position. */
     void failed(String reason);
 
+    /** The load has failed because a file is corrupt, truncated or missing. */
+    default void damaged(String reason) {
+      failed(reason);
+    }
+
     /** Reports a warning for the operator. The load continues. */
     void warned(String text);
   }
@@ -77,6 +82,7 @@ public final class LoadingState {
         lastEntries = done.recovered().entries();
         end().loaded(done.recovered());
       }
+      case LoadEvent.Failed failed when failed.isDamage() -> end().damaged(failed.reason());
       case LoadEvent.Failed failed -> end().failed(failed.reason());
     }
   }

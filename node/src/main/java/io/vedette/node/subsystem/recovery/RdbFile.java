@@ -61,7 +61,7 @@ public final class RdbFile {
       block.clear();
       int count = channel.read(block);
       if (count < 0) {
-        throw new LoadException(
+        throw LoadException.damaged(
             file, reader.consumedBytes(), "the file ends in the middle of the data");
       }
       block.flip();
@@ -69,7 +69,7 @@ public final class RdbFile {
       try {
         fed += reader.feed(bytes, 0, count);
       } catch (RdbException e) {
-        throw new LoadException(file, reader.consumedBytes(), e.getMessage());
+        throw LoadException.damaged(file, reader.consumedBytes(), e.getMessage());
       }
       observer.onProgress(fed);
     }

@@ -43,6 +43,9 @@ public final class RecoverySubsystem
   /** Null in a standalone server, which has no slots. */
   private DataFileGuard guard;
 
+  /** Null in a standalone server, and once the copy has started. */
+  private Consumer<String> damageHandler;
+
   private long startedAtMs;
   private long droppedFlushedMs;
 
@@ -70,6 +73,13 @@ public final class RecoverySubsystem
   /** Sets the check that a cluster member's files must pass at startup. */
   public void setGuard(DataFileGuard guard) {
     this.guard = guard;
+  }
+
+  /**
+   * Lets a cluster member start without its files if they are damaged. The handler gets the reason.
+   */
+  public void setDamageHandler(Consumer<String> handler) {
+    damageHandler = handler;
   }
 
   private void load(LoadRequest request) {
@@ -117,6 +127,7 @@ public final class RecoverySubsystem
   }
 
   private void startSubsystems(Optional<RecoveredState> data) {
+    damageHandler = null;
     copy.subsystems().forEach(subsystem -> subsystem.onStart(data));
     host.onServing();
   }
@@ -137,6 +148,16 @@ public final class RecoverySubsystem
   @Override
   public void failed(String reason) {
     host.fail(reason);
+  }
+
+  @Override
+  public void damaged(String reason) {
+    if (damageHandler == null) {
+      failed(reason);
+    } else {
+      damageHandler.accept(reason);
+      startSubsystems(Optional.empty());
+    }
   }
 
   @Override

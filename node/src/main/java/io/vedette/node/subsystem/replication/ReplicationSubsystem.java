@@ -169,7 +169,11 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
    * the copy starts.
    */
   public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
-    snapshots.holdWhile(() -> scriptScheduler.isPaused() || replication.isDataReleased());
+    snapshots.holdWhile(
+        () ->
+            scriptScheduler.isPaused()
+                || replication.isDataReleased()
+                || replication.replicaRole().released().hasDamagedFiles());
     // Abort a running save when the data is released, because it would keep the data in memory.
     replication.addListener(
         new ReplicationListener() {

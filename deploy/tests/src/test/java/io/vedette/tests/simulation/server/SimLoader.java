@@ -36,7 +36,7 @@ final class SimLoader implements LoadingState.Port, LoadObserver {
               // Repairing a torn AOF needs space. A real node exits, and is started again.
               load(request);
             } else {
-              report(new LoadEvent.Failed(e.getMessage()));
+              report(new LoadEvent.Failed(e.getMessage(), e.isDamage()));
             }
           }
         });

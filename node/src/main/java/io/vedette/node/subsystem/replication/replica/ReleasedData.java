@@ -41,6 +41,7 @@ public final class ReleasedData {
   private ReloadableFiles files = ReloadableFiles.NONE;
   private State state = State.PRESENT;
   private long releasedBytes;
+  private boolean hasDamagedFiles;
   private Runnable afterReload = NOTHING;
 
   ReleasedData(ReplicationPort port, Consumer<RecoveredState> restore) {
@@ -71,6 +72,20 @@ public final class ReleasedData {
     releasedBytes = bytes;
   }
 
+  /** Treats the data as released from the start, because its files cannot be loaded. */
+  public void onFilesDamaged() {
+    release(0);
+    hasDamagedFiles = true;
+  }
+
+  public void onDamagedFilesRemoved() {
+    hasDamagedFiles = false;
+  }
+
+  public boolean hasDamagedFiles() {
+    return hasDamagedFiles;
+  }
+
   public void markPresent() {
     transitionTo(State.PRESENT);
     afterReload = NOTHING;
@@ -87,7 +102,7 @@ public final class ReleasedData {
    * @return false if there is nothing to reload
    */
   public boolean reloadThen(Runnable action) {
-    boolean isNew = state == State.RELEASED && files.hasFiles();
+    boolean isNew = state == State.RELEASED && !hasDamagedFiles && files.hasFiles();
     if (!isNew && !isReloadPending()) {
       return false;
     }
