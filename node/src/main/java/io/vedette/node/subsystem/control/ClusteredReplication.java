@@ -95,6 +95,11 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
+  public boolean isCreatingAof() {
+    return replication.hasAof() && replication.durableOffset() < 0;
+  }
+
+  @Override
   public boolean isLinkUp() {
     return replication.master().map(MasterView::isUp).orElse(false);
   }

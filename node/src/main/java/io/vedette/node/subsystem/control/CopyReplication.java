@@ -63,4 +63,10 @@ public interface CopyReplication {
 
   /** Returns the connected replicas, if this copy is a master. */
   List<ReplicaReport> replicas();
+
+  /**
+   * Whether the append-only file is enabled but not complete, so that acknowledgments come from
+   * memory.
+   */
+  boolean isCreatingAof();
 }

@@ -357,7 +357,7 @@ public final class CopyRoleController {
         role(),
         promisedEpoch,
         known,
-        data.progressOf(replication),
+        isLearner() ? data.learnerProgressOf(replication) : data.progressOf(replication),
         role instanceof Master || replication.isLinkUp() && !replication.isCatchingUp(),
         role instanceof Replica ? replication.linkDownMs() : 0,
         role instanceof Replica replica ? Optional.of(replica.master()) : Optional.empty(),
@@ -365,6 +365,10 @@ public final class CopyRoleController {
         role instanceof Master && refusal(nowMs) == null,
         role instanceof Master ? replication.replicas() : List.of(),
         new HealthReport.More(announced, List.of(), Optional.empty()));
+  }
+
+  private boolean isLearner() {
+    return knownShard.isPresent() && !knownShard.get().voters().isMember(node);
   }
 
   /** Fences all epochs below the fence's epoch and returns the acknowledgment. */

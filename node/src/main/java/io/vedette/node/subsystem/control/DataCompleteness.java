@@ -131,13 +131,25 @@ final class DataCompleteness {
   }
 
   ReplicationProgress progressOf(CopyReplication replication) {
+    return progressOf(replication, isIntact);
+  }
+
+  /**
+   * A learner counts as syncing until its AOF is complete, so that no new voter confirms from
+   * memory.
+   */
+  ReplicationProgress learnerProgressOf(CopyReplication replication) {
+    return progressOf(replication, isIntact && !replication.isCreatingAof());
+  }
+
+  private ReplicationProgress progressOf(CopyReplication replication, boolean isSynced) {
     return new ReplicationProgress(
         replication.replicationId(),
         replication.dataEpoch(),
         replication.appliedOffset(),
         replication.fsyncedOffset(),
-        isIntact,
-        isIntact ? syncedEpoch : 0,
+        isSynced,
+        isSynced ? syncedEpoch : 0,
         predecessor);
   }
 }

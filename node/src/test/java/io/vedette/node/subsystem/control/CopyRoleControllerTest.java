@@ -257,6 +257,11 @@ class CopyRoleControllerTest {
     }
 
     @Override
+    public boolean isCreatingAof() {
+      return false;
+    }
+
+    @Override
     public boolean isCatchingUp() {
       return false;
     }

@@ -186,6 +186,23 @@ class InSyncSimTest {
   }
 
   @Test
+  void aNewCopyVotesOnlyWhenItsAofIsComplete() {
+    start(3);
+    SimNode leaving = replicas().getFirst();
+    SimNode added = cluster.addNode();
+    added.slowDownFsyncs(400);
+    added.start();
+    assertThat(
+            scheduler.runUntil(
+                () -> cluster.requestLeave(cluster.sentinels().getFirst(), leaving), TIMEOUT_MS))
+        .isTrue();
+    assertThat(scheduler.runUntil(() -> shard().voters().contains(added.host()), TIMEOUT_MS))
+        .isTrue();
+    assertThat(added.storedLists(shard().name(), List.of("list"))).as("files to load").isNotEmpty();
+    assertThat(added.replication(shard().name()).durableOffset()).isPositive();
+  }
+
+  @Test
   void anExcludedCopyCanBeReplaced() {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);
