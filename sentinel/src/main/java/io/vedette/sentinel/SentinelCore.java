@@ -40,6 +40,7 @@ import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
 import io.vedette.sentinel.failover.TopologyRecovery;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.TickScheduler;
@@ -136,7 +137,7 @@ public final class SentinelCore {
       case CaughtUp m -> leader.ifPresent(l -> l.onCaughtUp(m));
       case Accepted m -> {
         ledger.observe(m.epoch());
-        leader.ifPresent(l -> l.onAccepted(m));
+        leader.ifPresent(l -> l.onAccepted(m, nowMs));
       }
       case TopologyUpdate m -> onTopologyUpdate(m, nowMs);
     }
@@ -216,7 +217,7 @@ public final class SentinelCore {
   /** Runs periodic work such as health checks. The first call sends the first messages. */
   public List<Effect> tick(long nowMs) {
     updateTilt(nowMs);
-    writeAhead.tick(nowMs);
+    trackDiskWaits(nowMs);
     monitor.members().forgetRemoved(nowMs);
     if (!monitor.tick(tickScheduler.isIdle(nowMs), nowMs, out)) {
       tickScheduler.alert(nowMs);
@@ -228,6 +229,19 @@ public final class SentinelCore {
     tickScheduler.ticked(nowMs);
     monitor.expectSleep(tickScheduler.dueMs() - nowMs);
     return effects;
+  }
+
+  private void trackDiskWaits(long nowMs) {
+    writeAhead.tick(nowMs);
+    boolean isWriting =
+        writeAhead.pendingMs(nowMs) >= JournalLatency.NEGLIGIBLE_MS && !writeAhead.isStalled();
+    if (isWriting) {
+      monitor.reportPendingWrite();
+      tickScheduler.alert(nowMs);
+    }
+    boolean awaitsPeers =
+        election.awaitsDisks(nowMs) || leader.filter(it -> it.awaitsDisks(nowMs)).isPresent();
+    monitor.journalLatency().tick(isWriting || awaitsPeers, nowMs);
   }
 
   /** Returns when {@link #tick} must be called next. Any input can make that time earlier. */
@@ -248,6 +262,7 @@ public final class SentinelCore {
   /** Handles the notice that the events of the last {@link Effect.Persist} are on disk. */
   public List<Effect> onPersisted(long nowMs) {
     updateTilt(nowMs);
+    monitor.journalLatency().recordWrite(writeAhead.pendingMs(nowMs), nowMs);
     ledger.onPersisted(writeAhead.onPersisted());
     List<Effect> free = writeAhead.release(nowMs);
     free.addAll(act(nowMs));

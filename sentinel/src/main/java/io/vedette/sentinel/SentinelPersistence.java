@@ -33,6 +33,7 @@ public final class SentinelPersistence {
     settings.put(JOURNAL + ".dir", dir.toString());
     // Wait for a slow or full disk, because Akka treats a write timeout as a permanent failure.
     settings.put(JOURNAL + ".circuit-breaker.call-timeout", "100d");
+    settings.put(SNAPSHOTS + ".circuit-breaker.call-timeout", "100d");
     settings.put(SNAPSHOTS + ".class", FileSnapshotStore.class.getName());
     settings.put(SNAPSHOTS + ".plugin-dispatcher", DISPATCHER);
     settings.put(SNAPSHOTS + ".dir", dir.toString());

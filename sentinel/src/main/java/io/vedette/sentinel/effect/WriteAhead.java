@@ -2,8 +2,6 @@ package io.vedette.sentinel.effect;
 
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.ControlMessage;
-import io.vedette.control.message.Propose;
-import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Vote;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import java.util.ArrayDeque;
@@ -15,7 +13,9 @@ import java.util.Map;
 
 /**
  * Enforces the write-ahead rule: holds back votes and acceptances until all earlier ledger events
- * are on disk. Other effects pass through immediately, so a slow disk delays only voting.
+ * are on disk. Other effects pass through immediately, so a slow disk delays only voting. That
+ * includes proposals: the leader writes while its followers do, and counts its own acceptance once
+ * it is durable.
  *
  * <p>One write is in flight at a time. Events that arrive meanwhile are merged into the next write
  * (group commit). Only the newest event of each kind is kept, because a later vote rules out
@@ -25,7 +25,10 @@ import java.util.Map;
  */
 public final class WriteAhead {
   /** How long a message may wait for the disk. After that, the sentinel also stops voting. */
-  static final int WAIT_TIMEOUT_MS = 1_000;
+  public static final int WAIT_TIMEOUT_MS = 10_000;
+
+  /** Replaces {@link #WAIT_TIMEOUT_MS} as the limit for voting while writes fail with an error. */
+  static final int ERROR_TIMEOUT_MS = 1_000;
 
   private record Held(long write, long sinceMs, Effect.Send send) {}
 
@@ -33,8 +36,8 @@ public final class WriteAhead {
   private final Map<Class<?>, LedgerEvent> next = new LinkedHashMap<>();
   private List<LedgerEvent> inFlight = List.of();
   private long writes;
-  private long waitingSinceMs = -1;
-  private long nextSinceMs = -1;
+  private long waitingSinceMs;
+
   private boolean stalled;
   private String problemReason = "";
   private boolean isStallReported;
@@ -44,7 +47,7 @@ public final class WriteAhead {
     List<Effect> ready = new ArrayList<>(effects.size());
     for (Effect effect : effects) {
       if (effect instanceof Effect.Persist(List<LedgerEvent> events)) {
-        nextSinceMs = next.isEmpty() ? nowMs : nextSinceMs;
+
         events.forEach(event -> next.put(event.getClass(), event));
       } else if (effect instanceof Effect.Send send && isPromise(send.message()) && isWriting()) {
         hold(send, nowMs);
@@ -52,13 +55,12 @@ public final class WriteAhead {
         ready.add(effect);
       }
     }
-    write(ready);
+    write(ready, nowMs);
     return ready;
   }
 
   private static boolean isPromise(ControlMessage message) {
     return switch (message) {
-      case RequestVote _, Propose _ -> true;
       case Vote vote -> vote.granted();
       case Accepted accepted -> accepted.granted();
       default -> false;
@@ -76,11 +78,11 @@ public final class WriteAhead {
     }
   }
 
-  private void write(List<Effect> ready) {
+  private void write(List<Effect> ready, long nowMs) {
     if (inFlight.isEmpty() && !next.isEmpty()) {
       inFlight = List.copyOf(next.values());
       next.clear();
-      waitingSinceMs = nextSinceMs;
+      waitingSinceMs = nowMs;
       writes++;
       ready.add(new Effect.Persist(inFlight));
     }
@@ -90,7 +92,7 @@ public final class WriteAhead {
   public List<LedgerEvent> onPersisted() {
     List<LedgerEvent> written = inFlight;
     inFlight = List.of();
-    waitingSinceMs = -1;
+
     stalled = false;
     return written;
   }
@@ -107,7 +109,7 @@ public final class WriteAhead {
         ready.add(free.send);
       }
     }
-    write(ready);
+    write(ready, nowMs);
     return ready;
   }
 
@@ -125,7 +127,12 @@ public final class WriteAhead {
    * messages in the mailbox have been processed, including write completions.
    */
   public void tick(long nowMs) {
-    stalled = waitingSinceMs >= 0 && nowMs - waitingSinceMs >= WAIT_TIMEOUT_MS;
+    stalled = pendingMs(nowMs) >= (problemReason.isEmpty() ? WAIT_TIMEOUT_MS : ERROR_TIMEOUT_MS);
+  }
+
+  /** Returns how long the write in flight has taken so far; 0 if there is none. */
+  public long pendingMs(long nowMs) {
+    return inFlight.isEmpty() ? 0 : nowMs - waitingSinceMs;
   }
 
   /** Returns whether the disk is so slow, or failing, that the sentinel must stop voting. */
@@ -137,7 +144,7 @@ public final class WriteAhead {
   public String stallReason(long nowMs) {
     return stalled
         ? "a disk write has been pending for "
-            + (nowMs - waitingSinceMs) / 1_000
+            + pendingMs(nowMs) / 1_000
             + " s"
             + (problemReason.isEmpty() ? "" : ": " + problemReason)
         : "";

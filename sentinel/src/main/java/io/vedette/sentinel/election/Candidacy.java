@@ -36,7 +36,7 @@ public final class Candidacy {
     this.request = request;
     this.tally = new VoteTally(voters);
     this.timeoutMs = timeoutMs;
-    this.lastRequestMs = nowMs;
+    this.lastRequestMs = nowMs - RESEND_INTERVAL_MS;
   }
 
   RequestVote request() {
@@ -56,11 +56,11 @@ public final class Candidacy {
   }
 
   /**
-   * Returns whether to resend the request now, and if so restarts the interval. Retrying helps
+   * Returns whether to send the request now, and if so restarts the interval. Retrying helps
    * because a rejection can be temporary.
    */
-  boolean tryStartResend(long nowMs) {
-    if (nowMs - lastRequestMs < RESEND_INTERVAL_MS) {
+  boolean tryStartRequest(long nowMs) {
+    if (candidateSinceMs < 0 || nowMs - lastRequestMs < RESEND_INTERVAL_MS) {
       return false;
     }
     lastRequestMs = nowMs;
@@ -89,6 +89,12 @@ public final class Candidacy {
   /** Returns whether a sentinel with a lower address ran in the same epoch. */
   boolean hasLowerAddressRival() {
     return competingCandidates.stream().anyMatch(rival -> rival.compareTo(request.from()) < 0);
+  }
+
+  /** See {@link VoteTally#awaitsDisks}. */
+  boolean awaitsDisks(List<Endpoint> writing, long nowMs) {
+    return candidateSinceMs >= 0
+        && tally.awaitsDisks(request.from(), writing, nowMs - candidateSinceMs);
   }
 
   boolean hasTimedOut(long nowMs) {

@@ -40,6 +40,9 @@ import java.util.random.RandomGenerator;
  * finish. Each failed candidacy doubles the timeout of the next, so that an election also succeeds
  * on a slow machine or network.
  *
+ * <p>A candidacy does not time out while a majority is writing its votes. The candidate writes its
+ * own vote before it asks, so a sentinel whose disk hangs collects no votes.
+ *
  * <table>
  *   <caption>Transitions</caption>
  *   <tr><th>From</th><th>Event</th><th>To</th></tr>
@@ -61,7 +64,6 @@ public final class Election {
   private static final int CANDIDACY_MS = 150;
   private static final int RETRY_MS = 40;
 
-  /** Limits the exponential backoff, so that a candidacy ends well within {@link #HOLD_OFF_MS}. */
   private static final int MAX_DOUBLINGS = 3;
 
   private static final int YIELD_MS = 500;
@@ -76,11 +78,15 @@ public final class Election {
   private static final int CONTESTED_BACKOFF_MS = 300;
 
   /**
-   * How long a voter suspends lease grants to the masters that are to be replaced. This exceeds the
-   * time from a leader's election to its last proposal, so the old master cannot acknowledge writes
-   * that the leader did not see when it fenced the copies.
+   * How long a voter suspends lease grants to the masters that are to be replaced, so that they
+   * acknowledge no writes behind the leader's fences. Each vote request restarts this time, and
+   * grants stop for good when the proposal arrives. It therefore includes no disk write of that
+   * failover.
    */
   private static final int HOLD_OFF_MS = 3_000;
+
+  /** How many writes to allow for a rival's vote: one in flight, the vote, and a margin. */
+  private static final int RIVAL_WRITES = 3;
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
@@ -91,6 +97,9 @@ public final class Election {
   private ElectionState state = new Following(Long.MIN_VALUE);
   private final ElectionBackoff backoff = new ElectionBackoff();
   private int failedCandidacies;
+
+  /** The highest epoch for which another sentinel has requested a vote. */
+  private long requestedEpoch;
 
   /** When this sentinel last voted for another sentinel. */
   private long votedMs = Long.MIN_VALUE / 2;
@@ -182,7 +191,11 @@ public final class Election {
       Candidate candidate, boolean needed, List<String> shards, long nowMs, Outbox out) {
     boolean outdated = candidate.epoch() < ledger.epoch();
     boolean split = !outdated && candidate.candidacy().isSplit(nowMs);
-    if (outdated || split || candidate.candidacy().hasTimedOut(nowMs)) {
+    boolean areMastersDown = shards.containsAll(candidate.shards());
+    boolean timedOut =
+        candidate.candidacy().hasTimedOut(nowMs)
+            && !(areMastersDown && awaitsVotersDisks(candidate, nowMs));
+    if (outdated || split || timedOut) {
       for (String shard : candidate.shards()) {
         ledger
             .committed()
@@ -197,10 +210,9 @@ public final class Election {
         transitionTo(new Waiting(nowMs));
         runForElectionWhenDue(needed, shards, nowMs, out);
       }
-    } else if (shards.containsAll(candidate.shards())
-        && candidate.candidacy().tryStartResend(nowMs)) {
+    } else if (areMastersDown && candidate.candidacy().tryStartRequest(nowMs)) {
       // Skipped if a master has recovered, because each vote would suspend its lease grants.
-      ask(candidate, out);
+      ask(candidate, nowMs, out);
     }
   }
 
@@ -210,9 +222,41 @@ public final class Election {
     }
     if (!needed) {
       transitionTo(new Following(nowMs));
-    } else if (nowMs >= standMs) {
+    } else if (nowMs >= standMs && !awaitsRivalsDisk(standMs, nowMs)) {
       startCandidacy(shards, nowMs, out);
     }
+  }
+
+  /** Returns whether the election is waiting for the disks of other sentinels. */
+  public boolean awaitsDisks(long nowMs) {
+    return switch (state) {
+      case Candidate candidate -> awaitsVotersDisks(candidate, nowMs);
+      case Waiting(long standMs) -> awaitsRivalsDisk(standMs, nowMs);
+      case Following _, Leading _ -> false;
+    };
+  }
+
+  private boolean awaitsVotersDisks(Candidate candidate, long nowMs) {
+    return candidate.candidacy().awaitsDisks(supporters(candidate, nowMs), nowMs);
+  }
+
+  private List<Endpoint> supporters(Candidate candidate, long nowMs) {
+    return monitor.sentinels().votingFor(config.control(), candidate.epoch(), nowMs);
+  }
+
+  /**
+   * Returns whether to wait for a candidate that is still writing its own vote. Otherwise sentinels
+   * with slow disks would keep overtaking each other's epochs. A sentinel with a fast disk does not
+   * wait.
+   */
+  private boolean awaitsRivalsDisk(long standMs, long nowMs) {
+    long knownEpoch = Math.max(requestedEpoch, ledger.state().epoch());
+    return nowMs - standMs < RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs)
+        && monitor.sentinels().running(nowMs).stream()
+            .anyMatch(
+                peer ->
+                    peer.votedEpoch() > knownEpoch
+                        && peer.votedFor().equals(Optional.of(peer.from())));
   }
 
   private int rankDelayMs(List<String> shards, long nowMs) {
@@ -267,7 +311,6 @@ public final class Election {
                 withBackoff(CANDIDACY_MS) + random.nextInt(withBackoff(RETRY_MS)),
                 nowMs));
     transitionTo(candidate);
-    ask(candidate, out);
   }
 
   private void holdOff(List<String> shards, long epoch, long nowMs) {
@@ -277,8 +320,13 @@ public final class Election {
     }
   }
 
-  private void ask(Candidate candidate, Outbox out) {
-    for (Endpoint peer : candidate.candidacy().tally().missing(config.control())) {
+  private void ask(Candidate candidate, long nowMs, Outbox out) {
+    VoteTally tally = candidate.candidacy().tally();
+    // During a wait for slow disks, the request also renews the hold-off of those that have voted.
+    boolean isProlonged = candidate.candidacy().hasTimedOut(nowMs);
+    holdOff(candidate.shards(), candidate.epoch(), nowMs);
+    for (Endpoint peer :
+        isProlonged ? tally.others(config.control()) : tally.missing(config.control())) {
       out.toSentinel(peer, candidate.candidacy().request());
     }
   }
@@ -313,6 +361,7 @@ public final class Election {
   public void onRequestVote(
       RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Optional<VoteRejection> rejection = unfit.or(() -> rejection(request, nowMs));
+    requestedEpoch = Math.max(requestedEpoch, request.epoch());
     if (state instanceof Candidate candidate && candidate.epoch() == request.epoch()) {
       candidate.candidacy().onCompetingCandidate(request.from(), nowMs);
     }
@@ -399,6 +448,9 @@ public final class Election {
         winWithMajority(nowMs, out);
       } else {
         candidate.candidacy().onRefusal(vote.from());
+        if (supporters(candidate, nowMs).contains(vote.from())) {
+          candidate.candidacy().tally().markStalled(vote.from());
+        }
       }
     }
   }

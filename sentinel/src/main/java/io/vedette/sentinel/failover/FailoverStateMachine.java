@@ -67,6 +67,9 @@ public final class FailoverStateMachine {
   private static final int REFENCE_MS = 20;
   private static final int GIVE_UP_MS = 1_500;
 
+  /** A master finishes its transactions before it hands over, which takes several fsyncs. */
+  private static final int SLOW_DISK_HANDOVER_MS = 10_000;
+
   private final SentinelConfig config;
   private final HealthMonitor monitor;
   private final Shard shard;
@@ -76,6 +79,9 @@ public final class FailoverStateMachine {
   private Optional<OperatorRequest.Promote> promotion = Optional.empty();
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
+
+  /** The end of the writes that the old master had confirmed alone, as known at the selection. */
+  private long soloOffsetAtSelection;
 
   /**
    * @param shard the shard as committed before the change
@@ -111,6 +117,10 @@ public final class FailoverStateMachine {
 
   public boolean isPlanned() {
     return reason == Reason.HANDOVER;
+  }
+
+  boolean isFencing() {
+    return state instanceof Fencing;
   }
 
   /** Returns whether the change is still in progress: neither committed nor aborted. */
@@ -174,17 +184,43 @@ public final class FailoverStateMachine {
   }
 
   public void tick(long nowMs, Outbox out) {
+    if (isSelectionOutdated()) {
+      giveUp(out);
+    }
     decide(nowMs, out);
     if (!(state instanceof Fencing fencing)) {
       return;
     }
-    if (nowMs - fencing.sinceMs() >= GIVE_UP_MS) {
+    if (nowMs - fencing.sinceMs() >= timeoutMs()) {
       giveUp(out);
     } else if (nowMs - fencing.sentMs() >= REFENCE_MS) {
       sendFences(out);
       transitionTo(
           new Fencing(fencing.sinceMs(), nowMs, fencing.firstAnswerMs(), fencing.answers()), out);
     }
+  }
+
+  private int timeoutMs() {
+    return isPlanned()
+            && monitor.hasSlowDisk(shard, shard.master())
+            && monitor.replicas().hasHandoverCandidate(shard)
+        ? SLOW_DISK_HANDOVER_MS
+        : GIVE_UP_MS;
+  }
+
+  /**
+   * Returns whether the old master has confirmed writes alone since the selection. It can regain
+   * its lease while the selection waits for the slow commit of another change.
+   */
+  private boolean isSelectionOutdated() {
+    return reason == Reason.FAILOVER
+        && state instanceof Selected selected
+        && !selected.node().equals(shard.master())
+        && soloOffset() > soloOffsetAtSelection;
+  }
+
+  private long soloOffset() {
+    return new FenceQuorum(config, monitor, shard).soloOffset();
   }
 
   private void decide(long nowMs, Outbox out) {
@@ -277,6 +313,7 @@ public final class FailoverStateMachine {
   }
 
   private void select(Selected next, Outbox out) {
+    soloOffsetAtSelection = soloOffset();
     CopyLocation copy = shard.copy(next.node()).orElseThrow();
     out.emit("+selected-slave", MemberNames.replica(shard, copy));
     out.emit("+failover-state-send-slaveof-noone", MemberNames.replica(shard, copy));

@@ -219,10 +219,14 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
    * off from its replicas. The master's disk then holds writes that a failover must not lose.
    */
   private boolean lacksSoloWrites(List<Answer> answers) {
-    long soloOffset = lastMasterCondition().map(CopyCondition::soloOffset).orElse(0L);
+    long soloOffset = soloOffset();
     return soloOffset > 0
         && retention() == Retention.DISK
         && answers.stream().allMatch(answer -> answer.progress.appliedOffset() < soloOffset);
+  }
+
+  long soloOffset() {
+    return lastMasterCondition().map(CopyCondition::soloOffset).orElse(0L);
   }
 
   Optional<CopyCondition> lastMasterCondition() {

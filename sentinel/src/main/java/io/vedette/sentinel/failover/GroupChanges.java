@@ -87,7 +87,7 @@ public final class GroupChanges {
               : Refusal.error(reason));
     }
     leaving = Optional.of(found.getFirst());
-    requestedMs = nowMs;
+    requestedMs = monitor.journalLatency().requestClockMs(nowMs);
     return Optional.empty();
   }
 
@@ -121,14 +121,14 @@ public final class GroupChanges {
     electorate.force(
         new SentinelGroup(
             running, lost.changes() + 1, new TopologyVersion(ledger.epoch(), 0), lost.settings()));
-    requestedMs = nowMs;
+    requestedMs = monitor.journalLatency().requestClockMs(nowMs);
     return Optional.empty();
   }
 
   /** Drops the requests that are done or have expired. */
   void expire(long nowMs) {
     SentinelGroup group = ledger.committed().sentinels();
-    boolean isExpired = nowMs - requestedMs >= REQUEST_MS;
+    boolean isExpired = monitor.journalLatency().requestClockMs(nowMs) - requestedMs >= REQUEST_MS;
     leaving = leaving.filter(it -> !isExpired && (group.isNone() || group.contains(it.control())));
     if (isExpired || monitor.electorate().forced().filter(group::equals).isPresent()) {
       monitor.electorate().force(SentinelGroup.NONE);

@@ -5,6 +5,7 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.RequestVote;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
@@ -39,7 +40,12 @@ import java.util.Optional;
  * epoch; its next change needs a new epoch.
  */
 public final class Leader {
+  /** How often a waiting leader repeats a request to all voters, so that they start no election. */
+  static final int KEEPALIVE_MS = 200;
+
+  /** The time in which a majority must agree to a proposal. Their disk writes may take longer. */
   private static final int GIVE_UP_MS = 1_000;
+
   private static final int MAX_BATCH_WAIT_MS = 40;
 
   private final SentinelConfig config;
@@ -55,6 +61,7 @@ public final class Leader {
   private Optional<TopologyProposal> proposal = Optional.empty();
   private boolean failed;
   private boolean adopted;
+  private long keepaliveMs;
 
   /** When this leader was last waiting for a reply; initially, when it was elected. */
   private long workedMs;
@@ -68,6 +75,7 @@ public final class Leader {
       long epoch,
       long nowMs) {
     this.workedMs = nowMs;
+    this.keepaliveMs = nowMs;
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -98,7 +106,7 @@ public final class Leader {
 
   private boolean hasNoPendingRequests() {
     boolean areStateMachinesIdle =
-        machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Fencing);
+        machines.values().stream().noneMatch(FailoverStateMachine::isFencing);
     boolean areSlotHandoversIdle = slotHandovers.stream().noneMatch(SlotHandover::isActive);
 
     return proposal.isEmpty() && areStateMachinesIdle && areSlotHandoversIdle;
@@ -161,6 +169,11 @@ public final class Leader {
       failed = true;
     }
     if (proposal.isPresent()) {
+      // The copies' timeouts keep running during a slow commit, so their requests must be repeated.
+      machines.values().stream()
+          .filter(FailoverStateMachine::isFencing)
+          .forEach(machine -> tick(machine, nowMs, out));
+      tickSlotHandovers(plan, nowMs, out);
       return awaitAcceptance(proposal.get(), nowMs, out);
     }
     if (reconciler.topologyRecovery().isBehind() && !ledger.accepted().isNone()) {
@@ -195,13 +208,31 @@ public final class Leader {
     }
     for (FailoverStateMachine machine : machines.values()) {
       if (machine.isActive()) {
-        machine.setPromotion(reconciler.operatorRequests().promotion(machine.shard().name()));
-        machine.tick(nowMs, out);
-        forgetFailedHandover(machine);
+        tick(machine, nowMs, out);
       }
     }
     handOverSlots(plan, nowMs, out);
+    keepLeadership(plan, nowMs, out);
     return proposeReadyChanges(plan, nowMs, out);
+  }
+
+  private void tick(FailoverStateMachine machine, long nowMs, Outbox out) {
+    machine.setPromotion(reconciler.operatorRequests().promotion(machine.shard().name()));
+    machine.tick(nowMs, out);
+    forgetFailedHandover(machine);
+  }
+
+  /** Repeats the vote request while a handover waits for copies, unless a master has failed. */
+  private void keepLeadership(LeaderPlan plan, long nowMs, Outbox out) {
+    boolean isHandingOver =
+        slotHandovers.stream().anyMatch(SlotHandover::isActive)
+            || machines.values().stream().anyMatch(it -> it.isPlanned() && it.isFencing());
+    if (isHandingOver && plan.failovers().isEmpty() && nowMs - keepaliveMs >= KEEPALIVE_MS) {
+      keepaliveMs = nowMs;
+      RequestVote request =
+          new RequestVote(config.control(), epoch, ledger.accepted().version(), List.of());
+      monitor.peers().forEach(peer -> out.toSentinel(peer.control(), request));
+    }
   }
 
   private void handOverSlots(LeaderPlan plan, long nowMs, Outbox out) {
@@ -213,9 +244,19 @@ public final class Leader {
         slotHandovers.add(new SlotHandover(config, move, from, to, epoch, nowMs, out));
       }
     }
+    tickSlotHandovers(plan, nowMs, out);
+  }
+
+  private void tickSlotHandovers(LeaderPlan plan, long nowMs, Outbox out) {
     for (SlotHandover handover : slotHandovers) {
       boolean released = handover.isReleasing();
-      handover.tick(nowMs, out);
+      int failures = reconciler.reshardRequests().failures(handover.move());
+      handover.tick(
+          plan.failovers().isEmpty()
+              ? handover.timeoutMs(monitor, failures)
+              : SlotHandover.MIN_TIMEOUT_MS,
+          nowMs,
+          out);
       if (handover.isReleasing() && !released) {
         reconciler.reshardRequests().onMoveFailed(handover.move(), nowMs);
       }
@@ -429,12 +470,20 @@ public final class Leader {
     return awaitAcceptance(next, nowMs, out);
   }
 
-  public void onAccepted(Accepted answer) {
-    if (answer.granted()
-        && proposal.isPresent()
-        && proposal.get().topology().version().equals(answer.version())) {
-      proposal.get().grant(answer.from());
+  public void onAccepted(Accepted answer, long nowMs) {
+    if (proposal.isEmpty() || !proposal.get().topology().version().equals(answer.version())) {
+      return;
     }
+    if (answer.granted()) {
+      proposal.get().grant(answer.from());
+    } else {
+      proposal.get().onRefusal(answer.from(), monitor.sentinels(), nowMs);
+    }
+  }
+
+  /** Returns whether a majority has agreed to the pending proposal, and is still writing it. */
+  public boolean awaitsDisks(long nowMs) {
+    return proposal.isPresent() && proposal.get().awaitsDisks(monitor.sentinels(), nowMs);
   }
 
   private Optional<Topology> awaitAcceptance(TopologyProposal pending, long nowMs, Outbox out) {
@@ -458,7 +507,7 @@ public final class Leader {
       reconciler.reshardRequests().committed(committed);
       return Optional.of(committed);
     }
-    if (pending.ageMs(nowMs) >= GIVE_UP_MS) {
+    if (pending.ageMs(nowMs) >= GIVE_UP_MS && !awaitsDisks(nowMs)) {
       failed = true;
     } else {
       pending.tick(nowMs, out);

@@ -104,7 +104,7 @@ public final class OperatorRequests {
                   + new TreeSet<>(request.lostNodes())
                   + ": run 'vedette recover' again"));
     }
-    promotions.put(name, new Promotion(request, shard.epoch(), nowMs + REQUEST_MS));
+    promotions.put(name, new Promotion(request, shard.epoch(), deadlineMs(nowMs)));
     return Optional.empty();
   }
 
@@ -117,8 +117,12 @@ public final class OperatorRequests {
         return Optional.of(Refusal.error(node + " is running: use SENTINEL LEAVE to remove it"));
       }
     }
-    nodes.forEach(node -> forgottenUntilMs.put(node, nowMs + REQUEST_MS));
+    nodes.forEach(node -> forgottenUntilMs.put(node, deadlineMs(nowMs)));
     return Optional.empty();
+  }
+
+  private long deadlineMs(long nowMs) {
+    return monitor.journalLatency().requestClockMs(nowMs) + REQUEST_MS;
   }
 
   private boolean isDown(String node) {
@@ -142,16 +146,17 @@ public final class OperatorRequests {
 
   /** Drops the requests that are done, have expired, or concern a state that has changed. */
   void expire(Topology committed, long nowMs) {
+    long clockMs = monitor.journalLatency().requestClockMs(nowMs);
     promotions
         .entrySet()
         .removeIf(
             entry ->
-                nowMs >= entry.getValue().untilMs
+                clockMs >= entry.getValue().untilMs
                     || committed
                         .shard(entry.getKey())
                         .filter(shard -> shard.epoch() == entry.getValue().shardEpoch)
                         .isEmpty());
-    forgottenUntilMs.entrySet().removeIf(it -> nowMs >= it.getValue() || !isDown(it.getKey()));
+    forgottenUntilMs.entrySet().removeIf(it -> clockMs >= it.getValue() || !isDown(it.getKey()));
     acknowledgedLosses
         .keySet()
         .removeIf(name -> committed.shard(name).filter(this::isAcknowledged).isEmpty());

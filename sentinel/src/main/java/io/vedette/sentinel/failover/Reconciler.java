@@ -76,8 +76,8 @@ public final class Reconciler {
     this.ledger = ledger;
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
-    this.reshardRequests = new ReshardRequests(resharding);
-    this.siteChanges = new SiteChanges(resharding);
+    this.reshardRequests = new ReshardRequests(resharding, monitor.journalLatency());
+    this.siteChanges = new SiteChanges(resharding, monitor.journalLatency());
     this.copyPlacement = new CopyPlacement(monitor);
     this.grayFailures = new GrayFailures(config, monitor);
     this.topologyRecovery = new TopologyRecovery(config, ledger, monitor);
@@ -132,7 +132,11 @@ public final class Reconciler {
    * @param successor the node that is to take over; empty for any
    */
   public void requestHandover(String shard, Optional<CopyLocation> successor, long nowMs) {
-    handovers.put(shard, new Request(nowMs + config.failoverTimeoutMs(), successor));
+    handovers.put(
+        shard,
+        new Request(
+            monitor.journalLatency().requestClockMs(nowMs) + config.failoverTimeoutMs(),
+            successor));
   }
 
   /** Returns the node that is to take over in a handover; empty if any may. */
@@ -161,7 +165,9 @@ public final class Reconciler {
   public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs) || topologyRecovery.isUnfinished();
-    handovers.values().removeIf(request -> nowMs >= request.untilMs());
+    handovers
+        .values()
+        .removeIf(request -> monitor.journalLatency().requestClockMs(nowMs) >= request.untilMs());
     operatorRequests.expire(committed, nowMs);
     groupChanges.expire(nowMs);
     upgradeChanges.expire(nowMs);

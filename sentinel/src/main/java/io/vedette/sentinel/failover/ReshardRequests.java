@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.placement.Resharding;
 import java.util.HashMap;
 import java.util.List;
@@ -29,20 +30,24 @@ public final class ReshardRequests {
   /** Marks a cancellation. Higher values are a shard count or {@link Resharding#SAME}. */
   private static final int CANCEL = -1;
 
-  private record Pause(long lengthMs, long untilMs) {}
+  private record Pause(int failures, long lengthMs, long untilMs) {
+    static final Pause NONE = new Pause(0, 0, 0);
+  }
 
   /** A cached resharding plan, which is expensive to compute for many shards. */
   private record Begun(Topology base, long epoch, Topology next) {}
 
   private final Resharding resharding;
+  private final JournalLatency journalLatency;
   private final Map<TopologyVersion, Pause> pauses = new HashMap<>();
   private int wanted = NOTHING;
   private long wantedUntilMs;
   private boolean isDrill;
   private Begun begun;
 
-  ReshardRequests(Resharding resharding) {
+  ReshardRequests(Resharding resharding, JournalLatency journalLatency) {
     this.resharding = resharding;
+    this.journalLatency = journalLatency;
   }
 
   /**
@@ -63,7 +68,7 @@ public final class ReshardRequests {
   private void request(int shards, long nowMs) {
     wanted = shards;
     begun = null;
-    wantedUntilMs = nowMs + REQUEST_MS;
+    wantedUntilMs = journalLatency.requestClockMs(nowMs) + REQUEST_MS;
   }
 
   /** Requests that all slot migrations be canceled. */
@@ -79,7 +84,7 @@ public final class ReshardRequests {
   boolean isDue(Topology committed, long nowMs) {
     Topology next = next(committed, 0, nowMs);
     boolean isDue = next != committed && !next.equals(committed);
-    if (!isDue || nowMs >= wantedUntilMs) {
+    if (!isDue || journalLatency.requestClockMs(nowMs) >= wantedUntilMs) {
       wanted = NOTHING;
     }
     return isDue;
@@ -91,18 +96,23 @@ public final class ReshardRequests {
       return List.of();
     }
     return resharding.ready(committed).stream()
-        .filter(move -> pauses.getOrDefault(move.since(), new Pause(0, 0)).untilMs <= nowMs)
+        .filter(move -> pauses.getOrDefault(move.since(), Pause.NONE).untilMs <= nowMs)
         .toList();
+  }
+
+  /** Returns how many ownership transfers of this migration have timed out under this sentinel. */
+  int failures(SlotMove move) {
+    return pauses.getOrDefault(move.since(), Pause.NONE).failures;
   }
 
   /** Backs off after an ownership transfer has timed out. */
   void onMoveFailed(SlotMove move, long nowMs) {
     pauses.merge(
         move.since(),
-        new Pause(FIRST_PAUSE_MS, nowMs + FIRST_PAUSE_MS),
+        new Pause(1, FIRST_PAUSE_MS, nowMs + FIRST_PAUSE_MS),
         (before, first) -> {
           long lengthMs = Math.min(MAX_PAUSE_MS, before.lengthMs * 2);
-          return new Pause(lengthMs, nowMs + lengthMs);
+          return new Pause(before.failures + 1, lengthMs, nowMs + lengthMs);
         });
   }
 

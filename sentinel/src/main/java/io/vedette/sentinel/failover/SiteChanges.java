@@ -4,6 +4,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.placement.Resharding;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,16 +16,18 @@ public final class SiteChanges {
   private static final int REQUEST_MS = 3_000;
 
   private final Resharding resharding;
+  private final JournalLatency journalLatency;
   private Optional<SiteChange> requested = Optional.empty();
   private long requestedUntilMs;
 
-  SiteChanges(Resharding resharding) {
+  SiteChanges(Resharding resharding, JournalLatency journalLatency) {
     this.resharding = resharding;
+    this.journalLatency = journalLatency;
   }
 
   public void request(SiteChange change, long nowMs) {
     requested = Optional.of(change);
-    requestedUntilMs = nowMs + REQUEST_MS;
+    requestedUntilMs = journalLatency.requestClockMs(nowMs) + REQUEST_MS;
   }
 
   boolean isRequested() {
@@ -33,7 +36,11 @@ public final class SiteChanges {
 
   /** Drops a request that is done, outdated or too old. */
   void expire(Topology committed, long nowMs) {
-    requested = requested.filter(change -> change.appliesTo(committed) && nowMs < requestedUntilMs);
+    requested =
+        requested.filter(
+            change ->
+                change.appliesTo(committed)
+                    && journalLatency.requestClockMs(nowMs) < requestedUntilMs);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.HealthMonitor;
 
 /**
  * Transfers the ownership of copied slots to the target shard, the last step of a slot migration.
@@ -49,7 +50,9 @@ final class SlotHandover {
   }
 
   private static final int RESEND_INTERVAL_MS = 20;
-  private static final int GIVE_UP_MS = 500;
+  static final int MIN_TIMEOUT_MS = 500;
+  private static final int SLOW_DISK_TIMEOUT_MS = 4_000;
+  private static final int MAX_DOUBLINGS = 2;
 
   private final SentinelConfig config;
   private final SlotMove move;
@@ -139,11 +142,22 @@ final class SlotHandover {
     }
   }
 
-  void tick(long nowMs, Outbox out) {
+  /** Returns the time allowed for this attempt, in which both shards may have to fsync. */
+  int timeoutMs(HealthMonitor monitor, int failedAttempts) {
+    boolean isSlow = hasSlowVoter(from, monitor) || hasSlowVoter(to, monitor);
+    return (isSlow ? SLOW_DISK_TIMEOUT_MS : MIN_TIMEOUT_MS)
+        << Math.min(failedAttempts, MAX_DOUBLINGS);
+  }
+
+  private static boolean hasSlowVoter(Shard shard, HealthMonitor monitor) {
+    return shard.voters().nodes().stream().anyMatch(node -> monitor.hasSlowDisk(shard, node));
+  }
+
+  void tick(int timeoutMs, long nowMs, Outbox out) {
     if (state != State.FENCING && state != State.CATCHING_UP) {
       return;
     }
-    if (nowMs - sinceMs >= GIVE_UP_MS) {
+    if (nowMs - sinceMs >= timeoutMs) {
       transitionTo(State.RELEASING);
       out.emit("-slots-handover-timeout", text());
     } else if (nowMs - lastRequestMs >= RESEND_INTERVAL_MS) {

@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.election.VoteTally;
+import io.vedette.sentinel.monitor.SentinelPeers;
 import java.util.List;
 
 /** A proposed topology, which is resent until a majority of its own voters accepts it. */
@@ -18,6 +19,7 @@ final class TopologyProposal {
   private final long sinceMs;
   private final VoteTally accepted;
   private long sentMs;
+  private long sentToAllMs;
 
   TopologyProposal(
       SentinelConfig config,
@@ -29,6 +31,7 @@ final class TopologyProposal {
     this.topology = topology;
     this.released = List.copyOf(released);
     this.sinceMs = nowMs;
+    this.sentToAllMs = nowMs;
     this.accepted = new VoteTally(voters);
   }
 
@@ -38,7 +41,12 @@ final class TopologyProposal {
 
   void send(long nowMs, Outbox out) {
     sentMs = nowMs;
-    for (Endpoint peer : accepted.missing(config.control())) {
+    List<Endpoint> recipients = accepted.missing(config.control());
+    if (nowMs - sentToAllMs >= Leader.KEEPALIVE_MS) {
+      sentToAllMs = nowMs;
+      recipients = accepted.others(config.control());
+    }
+    for (Endpoint peer : recipients) {
       out.toSentinel(peer, new Propose(config.control(), topology, released));
     }
   }
@@ -51,6 +59,18 @@ final class TopologyProposal {
 
   void grant(Endpoint sentinel) {
     accepted.grant(sentinel);
+  }
+
+  void onRefusal(Endpoint sentinel, SentinelPeers peers, long nowMs) {
+    if (peers.accepting(topology.version(), nowMs).contains(sentinel)) {
+      accepted.markStalled(sentinel);
+    }
+  }
+
+  /** See {@link VoteTally#awaitsDisks}. */
+  boolean awaitsDisks(SentinelPeers peers, long nowMs) {
+    return accepted.awaitsDisks(
+        config.control(), peers.accepting(topology.version(), nowMs), ageMs(nowMs));
   }
 
   boolean isAccepted() {

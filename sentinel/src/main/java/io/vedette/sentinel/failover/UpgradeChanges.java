@@ -39,7 +39,7 @@ final class UpgradeChanges {
             : Optional.empty();
     if (refusal.isEmpty()) {
       requested = Optional.of(step);
-      requestedMs = nowMs;
+      requestedMs = monitor.journalLatency().requestClockMs(nowMs);
       holdsAtRequest = group.upgradeHolds();
     }
     return refusal;
@@ -54,7 +54,9 @@ final class UpgradeChanges {
     SentinelGroup group = ledger.committed().sentinels();
     requested =
         requested.filter(
-            step -> nowMs - requestedMs < REQUEST_MS && !step.applyTo(group).equals(group));
+            step ->
+                monitor.journalLatency().requestClockMs(nowMs) - requestedMs < REQUEST_MS
+                    && !step.applyTo(group).equals(group));
     // A newer hold completes a HOLD, and overrides a FINISH.
     if (group.upgradeHolds() != holdsAtRequest) {
       requested = requested.filter(step -> step == UpgradeStep.DEFAULTS);

@@ -6,6 +6,7 @@ import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class DownVoteSender {
   private final MemberReleases releases;
   private List<DownVote> sent = List.of();
   private boolean isEmpty;
+  private LedgerState reported = LedgerState.EMPTY;
   private long dueMs = Long.MIN_VALUE;
 
   DownVoteSender(SentinelConfig config, VoteLedger ledger, MemberReleases releases) {
@@ -38,6 +40,13 @@ final class DownVoteSender {
   /** Sends the votes with the next input instead of waiting for the interval. */
   void sendSoon() {
     dueMs = Long.MIN_VALUE;
+  }
+
+  void sendSoonIfLedgerChanged() {
+    if (reported.votedEpoch() != ledger.state().votedEpoch()
+        || !reported.accepted().version().equals(ledger.accepted().version())) {
+      sendSoon();
+    }
   }
 
   /** Returns the most recently sent votes. */
@@ -60,6 +69,7 @@ final class DownVoteSender {
     }
     isEmpty = ledger.accepted().isNone();
     sent = down;
+    reported = ledger.state();
     // Send an empty list at the next periodic review, so that it shares a wake-up with the
     // heartbeats.
     dueMs = down.isEmpty() ? TickScheduler.nextReviewMs(nowMs) : nowMs + INTERVAL_MS;

@@ -149,7 +149,11 @@ final class HealthCheckSender {
     if (!isVoter && !group.isKnownAt(report.known())) {
       return false;
     }
+    // The commit of a reappointment can take longer than a lease lasts.
+    boolean keepsSite = ledger.accepted().site().equals(ledger.committed().site());
     Optional<Shard> accepted = ledger.accepted().shard(shard.name());
-    return accepted.isPresent() && accepted.get().epoch() == shard.epoch();
+    return accepted.isPresent()
+        && (accepted.get().epoch() == shard.epoch()
+            || keepsSite && accepted.get().isMaster(shard.master(), shard.masterIncarnation()));
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.sentinel.monitor;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
@@ -48,6 +49,7 @@ public final class HealthMonitor {
   private final VoteLedger ledger;
   private final LeaseGrants leaseGrants;
   private final AwakeClock awake;
+  private final JournalLatency journalLatency;
   private final Members members = new Members();
   private final Electorate electorate;
   private final SentinelPeers peers;
@@ -75,6 +77,7 @@ public final class HealthMonitor {
     this.ledger = ledger;
     this.leaseGrants = leaseGrants;
     this.awake = new AwakeClock(nowMs);
+    this.journalLatency = new JournalLatency(nowMs);
     this.advertisedProxy = new AdvertisedProxy(config.database());
     this.electorate = new Electorate(config, ledger);
     this.peers = new SentinelPeers(config, ledger, electorate);
@@ -98,6 +101,23 @@ public final class HealthMonitor {
         || desiredState
             .leaving()
             .has(node, lastSent.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+  }
+
+  public JournalLatency journalLatency() {
+    return journalLatency;
+  }
+
+  /** Reports a vote or acceptance that is still being written, so that the peers wait for it. */
+  public void reportPendingWrite() {
+    downVoteSender.sendSoonIfLedgerChanged();
+  }
+
+  /** Returns whether a running copy reports that its disk is slow, but has not failed. */
+  public boolean hasSlowDisk(Shard shard, String node) {
+    return liveReport(shard, node)
+        .map(report -> report.condition().disk())
+        .filter(disk -> disk == DiskHealth.SLOW || disk == DiskHealth.STALLED)
+        .isPresent();
   }
 
   public DesiredState desiredState() {

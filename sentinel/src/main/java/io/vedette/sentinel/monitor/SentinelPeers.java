@@ -55,6 +55,23 @@ public final class SentinelPeers {
         .toList();
   }
 
+  /** Returns the running peers that report this vote. It may not be on their disks yet. */
+  public List<Endpoint> votingFor(Endpoint candidate, long epoch, long nowMs) {
+    return running(nowMs).stream()
+        .filter(
+            peer -> peer.votedEpoch() == epoch && peer.votedFor().equals(Optional.of(candidate)))
+        .map(DownVotes::from)
+        .toList();
+  }
+
+  /** Returns the running peers that report this acceptance. It may not be on their disks yet. */
+  public List<Endpoint> accepting(TopologyVersion version, long nowMs) {
+    return running(nowMs).stream()
+        .filter(peer -> peer.accepted().equals(version))
+        .map(DownVotes::from)
+        .toList();
+  }
+
   /** Returns whether this is the local sentinel, or one that has been heard recently. */
   public boolean isRunning(Endpoint sentinel, long nowMs) {
     return sentinel.equals(config.control())

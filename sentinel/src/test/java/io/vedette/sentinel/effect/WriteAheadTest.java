@@ -78,6 +78,16 @@ class WriteAheadTest {
   }
 
   @Test
+  void aFailingDiskSuspendsVotingSoonerThanASlowOne() {
+    writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
+    writeAhead.tick(WriteAhead.ERROR_TIMEOUT_MS);
+    assertThat(writeAhead.isStalled()).isFalse();
+    writeAhead.setDiskError("No space left on device");
+    writeAhead.tick(WriteAhead.ERROR_TIMEOUT_MS);
+    assertThat(writeAhead.isStalled()).isTrue();
+  }
+
+  @Test
   void aVoteRepeatedBeforeItIsPersistedIsSentOnlyOnce() {
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     for (int i = 0; i < 100; i++) {

@@ -2,6 +2,7 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.Accepted;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Propose;
@@ -34,6 +35,7 @@ final class SafetyInvariants {
   private final Map<Long, Endpoint> leaders = new HashMap<>();
   private final Map<Ballot, Endpoint> votes = new HashMap<>();
   private final Map<Endpoint, Long> epochs = new HashMap<>();
+  private final Map<Endpoint, TopologyVersion> stored = new HashMap<>();
   private final Map<TopologyVersion, Topology> proposals = new HashMap<>();
   private final NavigableMap<TopologyVersion, Topology> committed = new TreeMap<>();
   private final Map<Endpoint, Map<String, Long>> downSaid = new HashMap<>();
@@ -55,11 +57,18 @@ final class SafetyInvariants {
             .as("leader of epoch %d", epoch)
             .isIn(null, leader);
         same(proposals, topology);
-        assertThat(from.durable().accepted().version().compareTo(topology.version()))
-            .as("own acceptance is on disk before the proposal leaves")
-            .isGreaterThanOrEqualTo(0);
+        assertThat(from.durable().votedEpoch())
+            .as("own vote is on disk before the proposal leaves")
+            .isGreaterThanOrEqualTo(epoch);
       }
+      case Accepted accepted when accepted.granted() ->
+          assertThat(from.durable().accepted().version())
+              .as("an acceptance is on disk before it leaves")
+              .isGreaterThanOrEqualTo(accepted.version());
       case RequestVote request -> {
+        assertThat(from.durable().votedEpoch())
+            .as("own vote is on disk before the request leaves")
+            .isGreaterThanOrEqualTo(request.epoch());
         ballot(from, request.epoch(), request.from());
         for (String shard : request.shards()) {
           assertThat(agreeing(shard))
@@ -71,7 +80,13 @@ final class SafetyInvariants {
         Map<String, Long> said = downSaid.computeIfAbsent(from.control, c -> new HashMap<>());
         opinions.down().forEach(o -> said.put(o.shard() + " " + o.node(), now()));
       }
-      case TopologyUpdate(var _, Topology topology) -> same(committed, topology);
+      case TopologyUpdate(var _, Topology topology) -> {
+        if (proposals.containsKey(topology.version())
+            && !committed.containsKey(topology.version())) {
+          checkDurable(topology);
+        }
+        same(committed, topology);
+      }
       case Vote vote when vote.granted() -> {
         assertThat(from.durable().votedEpoch())
             .as("a vote is on disk before it leaves")
@@ -83,6 +98,16 @@ final class SafetyInvariants {
       }
       default -> {}
     }
+  }
+
+  private void checkDurable(Topology topology) {
+    List<Endpoint> voters =
+        topology.sentinels().isNone() ? cluster.contacts : topology.sentinels().voters();
+    assertThat(voters)
+        .filteredOn(
+            it -> !topology.version().isNewerThan(stored.getOrDefault(it, TopologyVersion.NONE)))
+        .as("voters that have stored %s at its commit", topology.version())
+        .hasSizeGreaterThan(voters.size() / 2);
   }
 
   private long now() {
@@ -158,6 +183,10 @@ final class SafetyInvariants {
 
   /** Runs whenever a sentinel starts or its disk changes. */
   void checkEpoch(SimSentinel sentinel) {
+    stored.merge(
+        sentinel.control,
+        sentinel.durable().accepted().version(),
+        (a, b) -> a.isNewerThan(b) ? a : b);
     long epoch = sentinel.durable().epoch();
     Long before = epochs.put(sentinel.control, epoch);
     if (before != null && epoch < before) {

@@ -75,6 +75,7 @@ public final class SimCopy {
   private long link;
 
   private int confirmed;
+  private boolean isSyncing;
 
   /** At a master: how long the log was when its epoch began. */
   private int since;
@@ -117,7 +118,18 @@ public final class SimCopy {
 
   /** Persists the whole log. */
   void sync() {
-    node.disk.put(shardName, new Files(dataEpoch, log));
+    Files files = new Files(dataEpoch, log);
+    if (node.syncMs == 0 && !isSyncing) {
+      onSynced(files);
+    } else if (!isSyncing) {
+      isSyncing = true;
+      node.later(node.syncMs, () -> onSynced(files));
+    }
+  }
+
+  private void onSynced(Files files) {
+    isSyncing = false;
+    node.disk.put(shardName, files);
     if (role == CopyRole.MASTER) {
       confirm();
     }
@@ -229,7 +241,7 @@ public final class SimCopy {
             linkUp,
             0,
             Optional.of(shard.masterCopy().endpoint()),
-            100,
+            node.priority,
             mayWrite(),
             replicas(),
             new HealthReport.More(
@@ -325,7 +337,7 @@ public final class SimCopy {
             fence.epoch(),
             role,
             progress(),
-            100));
+            node.priority));
   }
 
   /**

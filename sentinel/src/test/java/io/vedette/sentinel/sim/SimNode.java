@@ -43,6 +43,10 @@ final class SimNode extends Process {
   Topology known = Topology.none();
   long incarnation;
   DiskHealth diskHealth = DiskHealth.OK;
+  int priority = 100;
+
+  /** The duration of a sync; 0 if it completes at once. */
+  int syncMs;
 
   /** The newest topology received, which survives a crash. */
   Topology stored = Topology.none();

@@ -41,6 +41,7 @@ final class SimSentinel extends Process {
 
   final List<SentinelEvent> events = new ArrayList<>();
   private int syncMs = SYNC_MS;
+  private int syncJitterMs;
   private List<LedgerEvent> writing = List.of();
   SentinelCore core;
 
@@ -96,7 +97,13 @@ final class SimSentinel extends Process {
 
   /** Sets the duration of each disk write, including one in progress. */
   void slowDisk(int ms) {
+    slowDisk(ms, 0);
+  }
+
+  /** Like {@link #slowDisk(int)}, but adds a random time to each sync. */
+  void slowDisk(int ms, int jitterMs) {
     syncMs = ms;
+    syncJitterMs = jitterMs;
     if (isUp()) {
       perform(core.onDiskHealthChanged(ms == NEVER ? "No space left on device" : "", clockMs()));
       sync();
@@ -114,11 +121,17 @@ final class SimSentinel extends Process {
     cluster.invariants.checkEpoch(this);
   }
 
+  /** The journal syncs each event separately, which matters on a slow disk. */
+  private int writeMs(int events) {
+    int jitterMs = syncJitterMs == 0 ? 0 : world.random.nextInt(syncJitterMs);
+    return syncMs == SYNC_MS ? SYNC_MS : events * (syncMs + jitterMs);
+  }
+
   private void sync() {
     List<LedgerEvent> write = writing;
     if (syncMs != NEVER && !write.isEmpty()) {
       later(
-          syncMs,
+          writeMs(write.size()),
           () -> {
             if (writing == write) {
               write();

@@ -202,8 +202,8 @@ final class SimSlots {
         && wanted.replicationId().equals(SimCopy.historyId(readEpoch))
         && read.size() >= wanted.offset()) {
       promisedEpoch = wanted.epoch();
+      askedAt = wanted.equals(asked) ? askedAt : copy.log.size();
       asked = wanted;
-      askedAt = copy.log.size();
       copy.confirm();
       node.cluster.onPromise.run();
     }
