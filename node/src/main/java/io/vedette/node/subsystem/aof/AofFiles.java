@@ -34,11 +34,11 @@ final class AofFiles {
   private boolean seen;
 
   AofFiles(Path directory, String fileName) {
-    this(directory, fileName, () -> directory.toFile().getUsableSpace());
+    this(directory, fileName, () -> directory.toFile().getUsableSpace(), SpaceShortages.OF_PROCESS);
   }
 
-  AofFiles(Path directory, String fileName, LongSupplier freeBytes) {
-    this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes);
+  AofFiles(Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
+    this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes, shortages);
     this.directory = directory;
     this.fileName = fileName;
   }

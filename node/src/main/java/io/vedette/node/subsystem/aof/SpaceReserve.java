@@ -40,6 +40,7 @@ final class SpaceReserve {
 
   private final Path path;
   private final LongSupplier freeBytes;
+  private final SpaceShortages shortages;
   private FileChannel channel;
 
   /** The size of the reserve; during a shortage, the size to restore. */
@@ -49,7 +50,8 @@ final class SpaceReserve {
   private long retries;
   private volatile String shortage;
 
-  SpaceReserve(Path path, LongSupplier freeBytes) {
+  SpaceReserve(Path path, LongSupplier freeBytes, SpaceShortages shortages) {
+    this.shortages = shortages;
     this.path = path;
     this.freeBytes = freeBytes;
   }
@@ -60,9 +62,12 @@ final class SpaceReserve {
     return ByteBuffer.wrap(fill).asReadOnlyBuffer();
   }
 
-  /** Returns the error that keeps the space from being reserved, or null. */
+  /**
+   * Returns the error that keeps this or another copy from reserving space on this disk, or null.
+   */
   String shortage() {
-    return shortage;
+    String own = shortage;
+    return own == null ? shortages.affecting(freeBytes) : own;
   }
 
   /** Reserves the space when a file is opened. */
@@ -77,8 +82,7 @@ final class SpaceReserve {
     if (channel == null) {
       return false;
     }
-    shortage = AofFiles.reason(cause);
-    free();
+    beginShortage(cause);
     return true;
   }
 
@@ -109,7 +113,18 @@ final class SpaceReserve {
 
   void close() {
     free();
+    endShortage();
+  }
+
+  private void beginShortage(IOException cause) {
+    shortage = AofFiles.reason(cause);
+    shortages.add(path, shortage, bytes + MARGIN_BYTES);
+    free();
+  }
+
+  private void endShortage() {
     shortage = null;
+    shortages.remove(path);
   }
 
   private boolean hasRoomFor(long moreBytes) {
@@ -126,15 +141,14 @@ final class SpaceReserve {
               StandardOpenOption.DELETE_ON_CLOSE);
       fill(0, shortage == null ? bytes : bytes + MARGIN_BYTES);
       channel.truncate(bytes);
-      shortage = null;
+      endShortage();
     } catch (IOException e) {
-      shortage = AofFiles.reason(e);
-      free();
+      beginShortage(e);
     }
   }
 
   private void grow(long moreBytes) {
-    if (!hasRoomFor(moreBytes)) {
+    if (!hasRoomFor(moreBytes) || shortage() != null) {
       wantedBytes = bytes;
       return;
     }

@@ -10,8 +10,9 @@ import java.util.function.LongSupplier;
 public final class AofFilesAccess {
   private final AofFiles files;
 
-  public AofFilesAccess(Path directory, String fileName, LongSupplier freeBytes) {
-    this.files = new AofFiles(directory, fileName, freeBytes);
+  public AofFilesAccess(
+      Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
+    this.files = new AofFiles(directory, fileName, freeBytes, shortages);
   }
 
   /** Runs a task and deletes the files that the manifest no longer lists. */

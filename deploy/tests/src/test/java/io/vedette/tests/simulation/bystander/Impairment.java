@@ -16,7 +16,12 @@ enum Impairment {
   REPLICA(Reads.CHECKED),
   /** So many replicas are impaired that the master cannot confirm writes promptly. */
   NO_QUORUM(Reads.KNOWN_GAP),
-  /** The master's disk is slow, hung or full. */
+  /**
+   * The disk of a copy is filling up or full, and has only the space that the copies have reserved.
+   */
+  FULL_DISK(Reads.CHECKED),
+
+  /** The master's disk is slow or hung, or fails every write. */
   MASTER_DISK(Reads.KNOWN_GAP),
   PAUSED_WRITES(Reads.KNOWN_GAP),
   REFUSED_WRITES(Reads.CHECKED),

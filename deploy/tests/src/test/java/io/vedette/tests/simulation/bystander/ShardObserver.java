@@ -83,6 +83,9 @@ final class ShardObserver {
     List<Long> votersImpairedMs = new ArrayList<>();
     for (CopyLocation copy : shard.copies()) {
       SimNode node = cluster.node(copy.node());
+      if (node.disk().isLimited()) {
+        record(Impairment.FULL_DISK);
+      }
       if (node != master) {
         long impairedMs = lastImpairedMs(master, node);
         record(Impairment.REPLICA, impairedMs);

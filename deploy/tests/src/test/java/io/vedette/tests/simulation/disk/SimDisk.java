@@ -68,7 +68,11 @@ public final class SimDisk extends FileSystemProvider {
 
   /** Whether a write can fail for lack of space. */
   public boolean isFull() {
-    return isFull || capacityBytes != Long.MAX_VALUE;
+    return isFull || isLimited();
+  }
+
+  public boolean isLimited() {
+    return capacityBytes != Long.MAX_VALUE;
   }
 
   /**

@@ -11,6 +11,8 @@ import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ public final class NumberedWrites {
   private final int maxPauseUs;
   private final List<String> keys = new ArrayList<>();
   private final List<Appender> appenders = new ArrayList<>();
+  private final Set<String> errors = new TreeSet<>();
   private IntConsumer onAcknowledged;
   private int nextNumber;
   private boolean isStopped;
@@ -75,7 +78,7 @@ public final class NumberedWrites {
   }
 
   /** Runs until every client has had a new write acknowledged. Returns false after the timeout. */
-  boolean awaitProgress(long timeoutMs) {
+  public boolean awaitProgress(long timeoutMs) {
     int first = nextNumber;
     burst();
     return scheduler.runUntil(
@@ -97,6 +100,13 @@ public final class NumberedWrites {
 
   private Stream<Appender> clientsOf(String shard) {
     return appenders.stream().filter(appender -> appender.shard.equals(shard));
+  }
+
+  /** Returns the distinct errors since the last call. */
+  public List<String> takeErrors() {
+    List<String> taken = List.copyOf(errors);
+    errors.clear();
+    return taken;
   }
 
   /** The last error of each client. */
@@ -136,6 +146,7 @@ public final class NumberedWrites {
           replies -> {
             if (replies.getFirst() instanceof Reply.Failure error) {
               lastError = error.message();
+              errors.add(lastError);
             } else {
               acknowledged.set(number);
               lastSuccessMs = sentMs;

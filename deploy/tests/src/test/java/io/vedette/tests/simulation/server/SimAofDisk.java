@@ -19,7 +19,10 @@ final class SimAofDisk implements AofDisk {
     this.copy = copy;
     this.files =
         new AofFilesAccess(
-            directory.resolve("appendonlydir"), "appendonly.aof", copy.node().disk()::freeBytes);
+            directory.resolve("appendonlydir"),
+            "appendonly.aof",
+            copy.node().disk()::freeBytes,
+            copy.node().spaceShortages());
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SettingsReplicationAccess;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
+import io.vedette.node.subsystem.aof.SpaceShortages;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.CrashRecord;
@@ -73,6 +74,7 @@ public final class SimNode extends SimStatefulProcess {
   private ConfigSet config;
   private long heapBytes = Runtime.getRuntime().maxMemory();
   private MemoryShare memory;
+  private SpaceShortages spaceShortages;
   private HeartbeatResponders outbox;
   private Topology topology;
   private StoredTopology stored;
@@ -80,6 +82,7 @@ public final class SimNode extends SimStatefulProcess {
   private final Map<String, ByteBuffer> sharedMemory = new HashMap<>();
   private long fsyncsStalledUntilUs;
   private long slowFsyncUs;
+  private long slowFsyncsEndMs;
   private boolean isDiskHung;
   private long diskChangedMs;
   private boolean isTicking = true;
@@ -98,6 +101,10 @@ public final class SimNode extends SimStatefulProcess {
 
   ConfigSet config() {
     return config;
+  }
+
+  SpaceShortages spaceShortages() {
+    return spaceShortages;
   }
 
   MemoryShare memory() {
@@ -233,11 +240,11 @@ public final class SimNode extends SimStatefulProcess {
     diskChangedMs = scheduler.nowMs();
   }
 
-  /** The latest time at which the disk was hung, full or slow. */
+  /** The latest time at which the disk was hung, slow, or too full to use reserved space. */
   public long lastDiskFaultMs() {
-    return isDiskHung || disk.isFull() || slowFsyncUs > 0
+    return isDiskHung || disk.isFull() && !disk.isLimited() || slowFsyncUs > 0
         ? scheduler.nowMs()
-        : Math.max(diskChangedMs, fsyncsStalledUntilUs / 1000);
+        : Math.max(Math.max(diskChangedMs, slowFsyncsEndMs), fsyncsStalledUntilUs / 1000);
   }
 
   /** Delays the fsyncs of append-only files that start within this time until its end. */
@@ -247,8 +254,9 @@ public final class SimNode extends SimStatefulProcess {
 
   /** Adds this time to each fsync of an append-only file or a snapshot; 0 ends the fault. */
   public void slowDownFsyncs(long delayMs) {
+    // A running snapshot keeps the former delay for both its fsyncs.
+    slowFsyncsEndMs = scheduler.nowMs() + 2 * slowFsyncUs / 1000;
     slowFsyncUs = delayMs * 1000;
-    diskChangedMs = scheduler.nowMs();
   }
 
   long slowFsyncUs() {
@@ -309,6 +317,7 @@ public final class SimNode extends SimStatefulProcess {
   protected void onStart() {
     copies.clear();
     reports.clear();
+    spaceShortages = new SpaceShortages();
     topology = Topology.none();
     stored =
         new StoredTopology(

@@ -39,6 +39,7 @@ public final class SimSentinel extends SimStatefulProcess {
   private Topology newestEver = Topology.none();
   private SentinelCore core;
   private long tickAtMs;
+  private long slowFsyncUs;
 
   SimSentinel(SimNetwork network, int index, SimClusterLayout layout) {
     super(network, layout.sentinels().get(index).host());
@@ -75,6 +76,11 @@ public final class SimSentinel extends SimStatefulProcess {
     core.submit(request, monotonicMs())
         .ifPresent(refusal -> scheduler.trace(() -> host() + " " + refusal));
     tick();
+  }
+
+  /** Adds this time to each write of the ledger; 0 ends the fault. */
+  public void slowDownFsyncs(long delayMs) {
+    slowFsyncUs = delayMs * 1000;
   }
 
   public RecoveryReport recoveryReport() {
@@ -187,7 +193,8 @@ public final class SimSentinel extends SimStatefulProcess {
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Send send -> network.send(this, send.to(), send.message());
-      case Effect.Persist persist -> schedule(FSYNC_US, () -> store(persist.events()));
+      case Effect.Persist persist ->
+          schedule(FSYNC_US + slowFsyncUs, () -> store(persist.events()));
       case Effect.OpenLivenessConnection open ->
           connections.computeIfAbsent(open.endpoint(), LivenessConnection::new);
       case Effect.CloseLivenessConnection close ->

@@ -1,0 +1,81 @@
+package io.vedette.tests.simulation.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.client.Reply;
+import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.SimSeeds;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Makes the disks of all hosts slow or full together, as happens to equal hosts under equal load.
+ */
+@ExtendWith(QuietServerLogs.class)
+@Timeout(value = 2, unit = TimeUnit.HOURS)
+class EqualDisksSimTest {
+  private static final int SEEDS = 10;
+
+  @Test
+  void slowDisksOnlyDelayWritesAndFailovers() {
+    run(
+        cluster -> {
+          cluster.slowDownDisks();
+          cluster.rewriteFiles();
+          cluster.commitAcrossShards();
+          cluster.runFor(20_000);
+          assertThat(cluster.takeErrors()).isEmpty();
+          cluster.replaceMaster();
+          cluster.awaitWrites();
+          // The failover can outlast the time for which a proxy holds commands.
+          assertThat(cluster.takeErrors()).noneMatch(error -> error.startsWith("MISCONF"));
+        });
+  }
+
+  @Test
+  void fullDisksStopOnlyWrites() {
+    run(
+        cluster -> {
+          cluster.fillDisks();
+          cluster.runFor(5_000);
+          assertThat(cluster.takeErrors())
+              .isNotEmpty()
+              .allMatch(error -> error.startsWith("MISCONF"));
+          assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
+          cluster.replaceMaster();
+          cluster.runFor(5_000);
+          assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
+        });
+  }
+
+  @Test
+  void withoutReservedSpaceOnlyReadsOfUnstoredWritesFail() {
+    run(
+        cluster -> {
+          cluster.failAllDiskWrites();
+          cluster.runFor(3_000);
+          List<Reply> replies = cluster.readAllKeys();
+          assertThat(replies.getFirst()).as("a key without writes").isEqualTo(new Reply.Number(0));
+          assertThat(replies)
+              .filteredOn(Reply.Failure.class::isInstance)
+              .isNotEmpty()
+              .allMatch(error -> error.text().endsWith("No space left on device"));
+        });
+  }
+
+  private static void run(Consumer<EqualDisksSimulation> scenario) {
+    SimSeeds.run(
+        "EqualDisksSimTest",
+        SEEDS,
+        (scheduler, log) -> {
+          EqualDisksSimulation cluster = new EqualDisksSimulation(scheduler, log);
+          cluster.start();
+          scenario.accept(cluster);
+          cluster.repairAndCheck();
+        });
+  }
+}
