@@ -25,6 +25,9 @@ public interface Quorum {
   /** Returns whether enough replicas for the policy follow and have acknowledged recently. */
   boolean hasEnoughReplicas(ConfirmPolicy policy, long nowMs);
 
+  /** Returns whether enough replicas for the policy are connected and report no disk error. */
+  boolean hasEnoughDisks(ConfirmPolicy policy);
+
   /** Returns whether the master and the replicas that follow its stream are a majority. */
   boolean isMajorityOnline();
 

@@ -313,6 +313,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       boolean isUntried =
           each.policy == ConfirmPolicy.IN_SYNC && hasEnoughCopies() && !held.isAwaited(each.policy);
       each.trackMissingReplicas(isUntried ? 0 : passedMs);
+      each.trackFailingDisks(disk.writeRefusal() != null, passedMs);
       fallBackIfDue(each);
     }
     awaitHeldReplies();
@@ -404,14 +405,15 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    * connection.
    */
   private void refuseUnstorable() {
-    Refusal failure = disk.failure();
+    Refusal failure = disk.writeRefusal();
     if (failure == null || held.unconfirmed() == 0) {
       return;
     }
     for (ConfirmedOffset each : thresholds) {
       if (held.isAwaited(each.policy) && !fallbacks.canActivate(each.policy)) {
-        long reachableOffset = disk.reachableOffset(replication.quorum().needsOwnDisk(each.policy));
-        held.refuseBeyond(each.policy, reachableOffset, ConfirmErrors.notStorable(failure));
+
+        held.refuseBeyond(
+            each.policy, each.reachableOffset(disk), ConfirmErrors.notStorable(failure));
       }
     }
   }

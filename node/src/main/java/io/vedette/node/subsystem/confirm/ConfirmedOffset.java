@@ -14,6 +14,9 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
  * thread.
  */
 final class ConfirmedOffset {
+  /** The time that replicas with full disks get to store a write in their reserved space. */
+  private static final long MAX_BLOCKED_MS = 1_000;
+
   final ConfirmPolicy policy;
 
   private final ShardClock clock;
@@ -26,6 +29,9 @@ final class ConfirmedOffset {
 
   /** How long there have been too few replicas. */
   private long underReplicatedForMs;
+
+  /** How long the offset has not advanced while too many disks have errors. */
+  private long blockedForMs;
 
   ConfirmedOffset(ConfirmPolicy policy, ShardClock clock, ReplicatedStream stream) {
     this.policy = policy;
@@ -40,6 +46,7 @@ final class ConfirmedOffset {
     cancelWait();
     confirmedOffset = Durability.NOTHING;
     underReplicatedForMs = 0;
+    blockedForMs = 0;
   }
 
   void cancelWait() {
@@ -74,7 +81,23 @@ final class ConfirmedOffset {
     long reached = stream.quorum().confirmedOffset(policy);
     boolean hasAdvanced = reached > confirmedOffset;
     confirmedOffset = Math.max(confirmedOffset, reached);
+    blockedForMs = hasAdvanced ? 0 : blockedForMs;
     return hasAdvanced;
+  }
+
+  /**
+   * @param hasDiskError whether the master has one, so that it cannot continue without the replicas
+   */
+  void trackFailingDisks(boolean hasDiskError, long passedMs) {
+    boolean isBlocked = hasDiskError && isWaiting && !stream.quorum().hasEnoughDisks(policy);
+    blockedForMs = isBlocked ? blockedForMs + passedMs : 0;
+  }
+
+  /** Returns the offset beyond which nothing is confirmed until a disk is repaired. */
+  long reachableOffset(Durability disk) {
+    return blockedForMs >= MAX_BLOCKED_MS
+        ? confirmedOffset
+        : disk.reachableOffset(stream.quorum().needsOwnDisk(policy));
   }
 
   void trackMissingReplicas(long passedMs) {

@@ -203,6 +203,18 @@ class InSyncSimTest {
   }
 
   @Test
+  void aReadFailsAtOnceIfOnlyTheMasterHadSpaceForTheLastWrite() {
+    start(3);
+    master().disk().limitFreeSpace(0);
+    replicas().forEach(replica -> replica.setDiskFull(true));
+    assertThat(call("SET last 1").text()).startsWith("UNKNOWN");
+    List<Reply> replies =
+        client.call(List.of(List.of("GET", "last"), List.of("GET", "counter")), 50).orElseThrow();
+    assertThat(replies.getFirst().text()).endsWith("No space left on device");
+    assertThat(replies.getLast().text()).isEqualTo("1");
+  }
+
+  @Test
   void anExcludedCopyCanBeReplaced() {
     SimNode replica = startAndExcludeReplica();
     cluster.removeNode(replica);

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication.master;
 
 import io.vedette.node.engine.wait.Quorum;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Voters;
@@ -199,6 +200,12 @@ public final class ReplicaQuorum implements Quorum {
     long maxLagMs =
         policy == ConfirmPolicy.IN_SYNC ? MAX_SILENCE_MS : state.settings().minReplicasMaxLagMs;
     return isMet(policy, replica -> replica.isGood(maxLagMs, nowMs));
+  }
+
+  @Override
+  public boolean hasEnoughDisks(ConfirmPolicy policy) {
+    return isMet(
+        policy, replica -> replica.persistence().filter(PersistenceReport::isFailing).isEmpty());
   }
 
   @Override
