@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replaces the master of one shard in one epoch. Run by the leader of that epoch.
@@ -246,7 +247,8 @@ public final class FailoverStateMachine {
       select(next.get(), out);
     } else if (verdict != FenceQuorum.Verdict.WAIT) {
       catchUp = selection.catchUp();
-      if (catchUp.isEmpty()) {
+      // A copy without a vote may be the only one that can be promoted.
+      if (catchUp.isEmpty() && expectedCopies(fencing).findAny().isEmpty()) {
         transitionTo(new Aborted("no good replica"), out);
       }
     }
@@ -276,11 +278,17 @@ public final class FailoverStateMachine {
   /** Returns whether a running voter, which may have more unconfirmed writes, is about to reply. */
   private boolean awaitsLateFenceAcks(Fencing fencing, long nowMs) {
     return nowMs - fencing.firstAnswerMs() < LATE_ACK_WAIT_MS
-        && shard.copies().stream()
-            .filter(copy -> shouldFence(copy) && shard.voters().contains(copy.node()))
-            .filter(copy -> !fencing.answers().containsKey(copy.node()))
-            .flatMap(copy -> monitor.copy(shard.name(), copy.node()).stream())
-            .anyMatch(copy -> !copy.isDown());
+        && expectedCopies(fencing)
+            .filter(copy -> !copy.isDown())
+            .anyMatch(copy -> shard.voters().contains(copy.copy().node()));
+  }
+
+  /** Returns the running copies that have yet to answer the fence. */
+  private Stream<CopyFailureDetector> expectedCopies(Fencing fencing) {
+    return monitor
+        .copies(shard)
+        .filter(copy -> shouldFence(copy.copy()) && !copy.isAbsent())
+        .filter(copy -> !fencing.answers().containsKey(copy.copy().node()));
   }
 
   private Optional<FenceAck> fencedMaster(Fencing fencing) {

@@ -27,7 +27,7 @@ class TopologyAcceptorTest {
   private static final int DOWN_AFTER_MS = 1_000;
   private static final Endpoint OWN = new Endpoint("h", 1);
   private static final Endpoint LEADER = new Endpoint("h", 2);
-  private static final SentinelConfig CONFIG =
+  static final SentinelConfig CONFIG =
       new SentinelConfig(
           "s",
           "db",
