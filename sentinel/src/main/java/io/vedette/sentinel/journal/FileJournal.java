@@ -8,6 +8,7 @@ import akka.persistence.journal.japi.AsyncWriteJournal;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
+import io.vedette.sentinel.consensus.LedgerEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ public final class FileJournal extends AsyncWriteJournal {
   private record Pending(
       String persistenceId,
       List<JournalRecord> events,
+      boolean hasVote,
       Promise<Iterable<Optional<Exception>>> promise) {}
 
   private final DurableDirectory directory;
@@ -71,10 +73,12 @@ public final class FileJournal extends AsyncWriteJournal {
     Promise<Iterable<Optional<Exception>>> promise = Futures.promise();
     for (AtomicWrite write : writes) {
       List<JournalRecord> events = new ArrayList<>();
+      boolean hasVote = false;
       for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
         events.add(JournalRecord.event(event.sequenceNr(), encode(event)));
+        hasVote |= event.payload() instanceof LedgerEvent.VoteCast;
       }
-      pending.add(new Pending(write.persistenceId(), events, promise));
+      pending.add(new Pending(write.persistenceId(), events, hasVote, promise));
     }
     if (!failing) {
       writePending();
@@ -119,6 +123,9 @@ public final class FileJournal extends AsyncWriteJournal {
     JournalFile file = file(write.persistenceId());
     if (file.hasFailed()) {
       file.repair();
+    }
+    if (write.hasVote()) {
+      file.requireRoomForEpoch();
     }
     for (JournalRecord event : write.events()) {
       if (event.sequenceNr() > file.highestSequenceNr()) {

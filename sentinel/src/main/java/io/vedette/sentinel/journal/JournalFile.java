@@ -1,5 +1,6 @@
 package io.vedette.sentinel.journal;
 
+import io.vedette.runtime.file.Preallocation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,11 +16,21 @@ import java.util.function.Consumer;
 /**
  * An append-only file with the events of one persistence id, encoded in {@link RecordFormat}.
  *
+ * <p>Space is preallocated beyond the end of the file, so that failovers continue on a full disk.
+ *
  * <p>An event is durable once {@link #force} returns or the next event is appended, so at most one
  * event can be torn. After a failed write or force, the content on disk is unknown, and the file
  * rejects writes until {@link #repair} has rewritten it. Confined to one thread.
  */
 public final class JournalFile implements Closeable {
+  /** How many events of the largest size so far the preallocated space holds. */
+  private static final int RESERVED_EVENTS = 128;
+
+  /** The events for which a vote must leave room: the acceptances and commits of its epoch. */
+  private static final int EPOCH_EVENTS = 8;
+
+  private static final int MIN_EVENT_BYTES = 8 * 1024;
+
   private final DurableDirectory directory;
   private final Path path;
   private final List<JournalRecord> events = new ArrayList<>();
@@ -27,6 +38,8 @@ public final class JournalFile implements Closeable {
   private long sizeBytes;
   private long highestSequenceNr;
   private long tornBytes;
+  private long allocatedBytes;
+  private long largestEventBytes = MIN_EVENT_BYTES;
 
   /** The last event may not be on the disk yet. */
   private boolean unforced;
@@ -50,6 +63,7 @@ public final class JournalFile implements Closeable {
       directory.replace(journal.path, RecordFormat.fileHeader());
     }
     journal.recover();
+    journal.refillReserve();
     return journal;
   }
 
@@ -95,6 +109,7 @@ public final class JournalFile implements Closeable {
                   highestSequenceNr));
         }
         events.add(record);
+        largestEventBytes = Math.max(largestEventBytes, record.payload().length);
         highestSequenceNr = record.sequenceNr();
       }
       case DELETED_TO -> highestSequenceNr = Math.max(highestSequenceNr, record.sequenceNr());
@@ -115,6 +130,8 @@ public final class JournalFile implements Closeable {
     }
     JournalRecord record = JournalRecord.event(sequenceNr, payload);
     ByteBuffer bytes = RecordFormat.encode(record);
+    largestEventBytes = Math.max(largestEventBytes, payload.length);
+    refillReserve();
     try {
       while (bytes.hasRemaining()) {
         sizeBytes += channel.write(bytes, sizeBytes);
@@ -125,6 +142,54 @@ public final class JournalFile implements Closeable {
     unforced = true;
     events.add(record);
     highestSequenceNr = sequenceNr;
+  }
+
+  /**
+   * Checks that the decisions of another epoch can be stored. A leader fences masters once it has
+   * the votes, and only a commit lifts those fences.
+   *
+   * @throws IOException if the disk is full and the reserve is nearly used up
+   */
+  public void requireRoomForEpoch() throws IOException {
+    if (!tryReserve(EPOCH_EVENTS)) {
+      throw noSpace();
+    }
+  }
+
+  private void refillReserve() {
+    if (allocatedBytes - sizeBytes < RESERVED_EVENTS / 2 * largestEventBytes) {
+      tryReserve(RESERVED_EVENTS);
+    }
+  }
+
+  /** Returns false only if the disk is known to lack the space for this many more events. */
+  private boolean tryReserve(int eventCount) {
+    long wantedBytes = sizeBytes + eventCount * largestEventBytes;
+    if (wantedBytes > allocatedBytes
+        && Preallocation.allocate(path, wantedBytes) != Preallocation.Result.NO_SPACE) {
+      allocatedBytes = wantedBytes;
+    }
+    return wantedBytes <= allocatedBytes;
+  }
+
+  /**
+   * Checks for the space of a rewrite, which gives up the reserve and blocks appends if it fails.
+   */
+  private void requireRoomForRewrite() throws IOException {
+    Path probe = path.resolveSibling(path.getFileName() + ".tmp");
+    try {
+      Files.write(probe, new byte[0]);
+      if (Preallocation.allocate(probe, sizeBytes + RESERVED_EVENTS * largestEventBytes)
+          == Preallocation.Result.NO_SPACE) {
+        throw noSpace();
+      }
+    } finally {
+      Files.deleteIfExists(probe);
+    }
+  }
+
+  private IOException noSpace() {
+    return new IOException(path + ": No space left on device");
   }
 
   /** Returns when everything appended so far is on the disk. */
@@ -177,6 +242,7 @@ public final class JournalFile implements Closeable {
     if (events.isEmpty() || events.getFirst().sequenceNr() > gone) {
       return;
     }
+    requireRoomForRewrite();
     List<JournalRecord> kept = events.stream().filter(e -> e.sequenceNr() > gone).toList();
     try {
       rewrite(gone, kept);
@@ -198,6 +264,8 @@ public final class JournalFile implements Closeable {
     channel.close();
     channel = FileChannel.open(path, StandardOpenOption.WRITE);
     sizeBytes = channel.size();
+    allocatedBytes = 0;
+    refillReserve();
   }
 
   private void checkUsable() throws IOException {

@@ -60,7 +60,7 @@ final class DirectorySync {
     }
   }
 
-  private static MethodHandle call(String name, FunctionDescriptor type, Linker.Option... options) {
+  static MethodHandle call(String name, FunctionDescriptor type, Linker.Option... options) {
     Linker linker = Linker.nativeLinker();
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
   }
