@@ -6,8 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,13 +41,20 @@ public interface LwwStore {
     return new InFile(file);
   }
 
-  /** Stores one line for each entry. */
+  /** Stores one line for each entry. Retries a failed write until it succeeds or is superseded. */
   final class InFile implements LwwStore {
     private static final Logger LOG = LoggerFactory.getLogger("Control");
+    private static final int RETRY_MS = 500;
 
     private final ExecutorService disk =
         Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lww-store").factory());
     private final Path file;
+
+    /** The newest lines that have yet to be written; null if there are none. */
+    private final AtomicReference<List<String>> unsaved = new AtomicReference<>();
+
+    /** Confined to the disk thread. */
+    private boolean isFailing;
 
     private InFile(Path file) {
       this.file = file;
@@ -62,15 +72,29 @@ public interface LwwStore {
 
     @Override
     public void save(List<String> lines) {
-      disk.execute(() -> write(lines));
+      if (unsaved.getAndSet(lines) == null) {
+        disk.execute(this::write);
+      }
     }
 
-    private void write(List<String> lines) {
+    private void write() {
+      List<String> lines = unsaved.getAndSet(null);
       try {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         SharedFile.writeSecret(file, text);
+        if (isFailing) {
+          LOG.info("Writes to {} resumed", file);
+        }
+        isFailing = false;
       } catch (IOException e) {
-        LOG.error("Cannot write {}: {}", file, e.getMessage());
+        if (!isFailing) {
+          LOG.error("Cannot write {}: {}; retrying", file, e.getMessage());
+        }
+        isFailing = true;
+        if (unsaved.compareAndSet(null, lines)) {
+          CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, disk)
+              .execute(this::write);
+        }
       }
     }
   }

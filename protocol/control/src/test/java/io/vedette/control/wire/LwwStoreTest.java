@@ -1,0 +1,26 @@
+package io.vedette.control.wire;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LwwStoreTest {
+  @Test
+  void savesTheNewestLinesOnceTheFileCanBeWritten(@TempDir Path parent) throws IOException {
+    Path directory = parent.resolve("missing");
+    LwwStore store = LwwStore.in(directory.resolve("users"));
+    store.save(List.of("old"));
+    store.save(List.of("new"));
+    await().during(Duration.ofMillis(300)).until(() -> store.load().isEmpty());
+
+    Files.createDirectory(directory);
+
+    await().until(() -> store.load().equals(List.of("new")));
+  }
+}
