@@ -3,10 +3,12 @@ package io.vedette.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.socket.ReconnectingConnection;
+import io.vedette.transport.CpuList;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,10 +109,46 @@ class LivenessConnectionTest {
   @Test
   void recognizesARefusalInEveryLocale() {
     ConnectException refused = new ConnectException("Verbindungsaufbau abgelehnt");
-    assertThat(ReconnectingConnection.isRefusal(refused, 1)).isTrue();
-    assertThat(ReconnectingConnection.isRefusal(refused, TimeUnit.SECONDS.toNanos(1))).isFalse();
-    assertThat(ReconnectingConnection.isRefusal(new ConnectTimeoutException(), 1)).isFalse();
-    assertThat(ReconnectingConnection.isRefusal(new NoRouteToHostException(), 1)).isFalse();
+    assertThat(ReconnectingConnection.isRefusal(Transport.NIO, refused, 1)).isTrue();
+    assertThat(
+            ReconnectingConnection.isRefusal(Transport.NIO, refused, TimeUnit.SECONDS.toNanos(1)))
+        .isFalse();
+    assertThat(ReconnectingConnection.isRefusal(Transport.NIO, new ConnectTimeoutException(), 1))
+        .isFalse();
+    assertThat(ReconnectingConnection.isRefusal(Transport.NIO, new NoRouteToHostException(), 1))
+        .isFalse();
+  }
+
+  @Test
+  void aLocalErrorOfANativeTransportIsNoRefusal() {
+    for (String error :
+        List.of("(-1): Operation not permitted", "(-99): Cannot assign requested address")) {
+      ConnectException cause = new ConnectException("connect(..) failed with error" + error);
+      assertThat(ReconnectingConnection.isRefusal(Transport.EPOLL, cause, 1)).as(error).isFalse();
+    }
+  }
+
+  @Test
+  void recognizesARefusalOnEveryAvailableTransport() throws Exception {
+    server.close();
+    for (Transport wanted : Stream.of(Transport.values()).filter(Transport::isAvailable).toList()) {
+      Transport.Loops started = wanted.startEventLoops(1, "test-refusal", CpuList.ANY);
+      try {
+        Throwable cause =
+            started
+                .transport()
+                .connector(started.group())
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(server.getLocalSocketAddress())
+                .await()
+                .cause();
+        assertThat(ReconnectingConnection.isRefusal(started.transport(), cause, 1))
+            .as("%s: %s", wanted, cause)
+            .isTrue();
+      } finally {
+        started.group().shutdownGracefully();
+      }
+    }
   }
 
   @Test

@@ -53,6 +53,9 @@ public final class ReconnectingConnection {
   /** An eager retry waits for this fraction of the time since the connection was lost. */
   private static final int EAGER_RETRY_DIVISOR = 16;
 
+  /** How Netty's native transports, which run only on Linux, report {@code ECONNREFUSED}. */
+  private static final String NATIVE_ECONNREFUSED = "error(-111)";
+
   private final EventLoop loop;
   private final Transport transport;
   private final Endpoint endpoint;
@@ -161,7 +164,7 @@ public final class ReconnectingConnection {
       attempt.channel().close();
     } else if (!attempt.isSuccess()) {
       retryLater();
-      if (isRefusal(attempt.cause(), System.nanoTime() - startedNanos)) {
+      if (isRefusal(transport, attempt.cause(), System.nanoTime() - startedNanos)) {
         listener.refused();
       }
     } else if (isConnectedToItself(attempt.channel())) {
@@ -221,10 +224,18 @@ public final class ReconnectingConnection {
   }
 
   /**
-   * Returns whether the connection was refused. The kernel's connect timeout has the same exception
-   * type and a localized message, but it takes at least a second.
+   * Returns whether a connection attempt failed with {@code ECONNREFUSED}. Error texts are
+   * localized, so they are not compared.
+   *
+   * <p>The native transports throw a {@link ConnectException} for almost every error, and put its
+   * number in the message. NIO throws one for a refusal and for the kernel's timeout, which takes
+   * at least a second.
    */
-  public static boolean isRefusal(Throwable cause, long tookNanos) {
+  public static boolean isRefusal(Transport transport, Throwable cause, long tookNanos) {
+    if (transport != Transport.NIO) {
+      return cause instanceof ConnectException
+          && String.valueOf(cause.getMessage()).contains(NATIVE_ECONNREFUSED);
+    }
     return cause instanceof ConnectException
         && !(cause instanceof ConnectTimeoutException)
         && tookNanos < TimeUnit.MILLISECONDS.toNanos(CONNECT_TIMEOUT_MS);
