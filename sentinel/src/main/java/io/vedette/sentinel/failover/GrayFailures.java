@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,10 +33,20 @@ final class GrayFailures {
    */
   private static final int NEVER_FOLLOWED_MS = 8_000;
 
+  /**
+   * A successor's disk must outlast the master's by this time, because equal disks fail together.
+   */
+  private static final int OUTLAST_MS = 200;
+
+  /** How long a master's disk must stay stalled before a slow disk counts as better. */
+  private static final int LONG_STALL_MS = 1_500;
+
+  private static final int FSYNC_INTERVAL_MS = 1_000;
+
   /** An isolated master stays if its replicas lack more than this. */
   private static final long MAX_LOST_BYTES = 16L << 20;
 
-  private record Suspicion(String master, long epoch, long dueMs) {}
+  private record Suspicion(String master, long epoch, long sinceMs, long dueMs) {}
 
   private final SentinelConfig config;
   private final HealthMonitor monitor;
@@ -60,7 +71,7 @@ final class GrayFailures {
     if (known == null || known.epoch != shard.epoch()) {
       boolean isRetry = known != null && known.master.equals(shard.master());
       long delayMs = isRetry ? RETRY_MS : isIsolated ? ISOLATED_MS : 0;
-      known = new Suspicion(shard.master(), shard.epoch(), nowMs + delayMs);
+      known = new Suspicion(shard.master(), shard.epoch(), nowMs, nowMs + delayMs);
       suspicions.put(shard.name(), known);
     }
     if (nowMs < known.dueMs) {
@@ -81,13 +92,25 @@ final class GrayFailures {
         .replicas()
         .runningVoters(shard)
         .filter(report -> report.progress().isSyncedWith(shard))
-        .filter(
-            report ->
-                report.linkUp() && report.priority() != 0 && report.condition().disk().isWorking())
+        .filter(report -> report.linkUp() && report.priority() != 0 && hasBetterDisk(shard, report))
         .min(
             Comparator.comparing((HealthReport it) -> it.condition().disk())
                 .thenComparing(it -> it.progress().appliedOffset(), Comparator.reverseOrder()))
         .flatMap(report -> shard.copy(report.node()));
+  }
+
+  private boolean hasBetterDisk(Shard shard, HealthReport replica) {
+    CopyFailureDetector copy = monitor.copy(shard.name(), replica.node()).orElseThrow();
+    long sinceMs = suspicions.get(shard.name()).sinceMs;
+    long outlastedMs = copy.reportedMs() - sinceMs;
+    boolean mayBeEquallySlow =
+        monitor.hasSlowDisk(shard, shard.master())
+            && !copy.hasFsyncedPromptlySince(sinceMs - FSYNC_INTERVAL_MS);
+    return switch (replica.condition().disk()) {
+      case OK -> outlastedMs >= OUTLAST_MS;
+      case SLOW -> outlastedMs >= (mayBeEquallySlow ? LONG_STALL_MS : OUTLAST_MS);
+      case STALLED, FAILED -> false;
+    };
   }
 
   /**

@@ -143,6 +143,11 @@ public final class Leader {
         && slotHandovers.stream().noneMatch(other -> other.move().equals(move));
   }
 
+  private boolean isHandingOverSlots(Shard shard) {
+    return slotHandovers.stream()
+        .anyMatch(it -> it.isActive() && it.move().from().equals(shard.name()));
+  }
+
   private boolean isUncommitted() {
     return ledger.accepted().version().isNewerThan(ledger.committed().version());
   }
@@ -306,7 +311,7 @@ public final class Leader {
       }
     }
     for (Shard shard : plan.reappointments()) {
-      if (isStartable(shard)) {
+      if (isStartable(shard) && !isHandingOverSlots(shard)) {
         appointed.add(shard.withMaster(shard.master(), shard.masterIncarnation(), epoch));
       }
     }

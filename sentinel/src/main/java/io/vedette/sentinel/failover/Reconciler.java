@@ -45,7 +45,12 @@ public final class Reconciler {
    *
    * @param successor the node that is to take over; empty for any
    */
-  private record Request(long untilMs, Optional<CopyLocation> successor) {}
+  private record Request(long untilMs, Optional<CopyLocation> successor) {
+    /** Operators and stopping nodes name no successor. */
+    boolean isRebalancing() {
+      return successor.isPresent();
+    }
+  }
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
@@ -168,6 +173,9 @@ public final class Reconciler {
     handovers
         .values()
         .removeIf(request -> monitor.journalLatency().requestClockMs(nowMs) >= request.untilMs());
+    if (monitor.journalLatency().isSlow(nowMs)) {
+      handovers.values().removeIf(Request::isRebalancing);
+    }
     operatorRequests.expire(committed, nowMs);
     groupChanges.expire(nowMs);
     upgradeChanges.expire(nowMs);

@@ -28,6 +28,9 @@ public final class CopyFailureDetector {
   /** The time that a node with a cold JVM on a busy machine needs to start one copy. */
   private static final int COPY_START_MS = 200;
 
+  /** An fsync that is reported this soon after a stall may be the one that stalled. */
+  private static final int AFTER_STALL_MS = 1_000;
+
   private final String shard;
   private CopyLocation copy;
   private long seq;
@@ -46,6 +49,8 @@ public final class CopyFailureDetector {
   private Optional<CopyCondition> conditionAsMaster = Optional.empty();
   private Optional<FsyncedPosition> fsynced = Optional.empty();
   private long readySinceMs;
+  private long diskStalledMs = Long.MIN_VALUE / 2;
+  private long promptFsyncMs = Long.MIN_VALUE / 2;
   private boolean refused;
   private long refusedAtSeq;
   private long downSinceMs = -1;
@@ -201,6 +206,7 @@ public final class CopyFailureDetector {
     if (newReport.role() == CopyRole.MASTER) {
       conditionAsMaster = Optional.of(newReport.condition());
     }
+    recordDiskProgress(newReport, nowMs);
     report = Optional.of(newReport);
     readySinceMs = wasReady ? readySinceMs : nowMs;
     ReplicationProgress progress = newReport.progress();
@@ -212,6 +218,23 @@ public final class CopyFailureDetector {
     reportedMs = nowMs;
     lastSeenAwakeMs = awakeMs;
     return true;
+  }
+
+  private void recordDiskProgress(HealthReport newReport, long nowMs) {
+    long offset = newReport.progress().fsyncedOffset();
+    boolean hasFsynced =
+        offset >= newReport.progress().appliedOffset()
+            || report.isPresent() && offset > report.get().progress().fsyncedOffset();
+    if (!newReport.condition().disk().isWorking()) {
+      diskStalledMs = nowMs;
+    } else if (hasFsynced && nowMs - diskStalledMs >= AFTER_STALL_MS) {
+      promptFsyncMs = nowMs;
+    }
+  }
+
+  /** Returns whether the copy's fsyncs have kept up, without a stall, at some time since then. */
+  public boolean hasFsyncedPromptlySince(long sinceMs) {
+    return promptFsyncMs >= sinceMs && promptFsyncMs > diskStalledMs;
   }
 
   /**

@@ -7,6 +7,8 @@ public final class JournalLatency {
 
   private static final int MEMORY_MS = 30_000;
 
+  private static final int SLOW_MS = 1_000;
+
   private long peakMs;
   private long peakAtMs;
   private long tickedMs;
@@ -28,6 +30,11 @@ public final class JournalLatency {
   /** Returns the duration of the slowest recent write; 0 if the last write was fast. */
   public long recentPeakMs(long nowMs) {
     return nowMs - peakAtMs < MEMORY_MS ? peakMs : 0;
+  }
+
+  /** Returns whether a commit would keep a master fenced for too long to justify rebalancing. */
+  public boolean isSlow(long nowMs) {
+    return recentPeakMs(nowMs) >= SLOW_MS;
   }
 
   /**

@@ -49,7 +49,7 @@ final class StabilityCheck {
   boolean check(Topology topology, long nowMs) {
     boolean haveReported =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
-    return areCopiesInSync(topology) && haveReported;
+    return areCopiesInSync(topology) && haveReported && !monitor.journalLatency().isSlow(nowMs);
   }
 
   private boolean areCopiesInSync(Topology topology) {

@@ -5,6 +5,7 @@ import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -37,6 +38,7 @@ import java.util.function.Function;
 public final class SimCopy {
   static final int PULL_MS = 25;
   private static final int PIECE = 5;
+  private static final int STALLED_MS = 2_000;
 
   /** A master considers a replica disconnected after this much silence. */
   private static final int LINK_MS = 2_000;
@@ -76,6 +78,7 @@ public final class SimCopy {
 
   private int confirmed;
   private boolean isSyncing;
+  private long syncStartedMs;
 
   /** At a master: how long the log was when its epoch began. */
   private int since;
@@ -123,6 +126,7 @@ public final class SimCopy {
       onSynced(files);
     } else if (!isSyncing) {
       isSyncing = true;
+      syncStartedMs = node.clockMs();
       node.later(node.syncMs, () -> onSynced(files));
     }
   }
@@ -241,7 +245,7 @@ public final class SimCopy {
             linkUp,
             0,
             Optional.of(shard.masterCopy().endpoint()),
-            node.priority,
+            100,
             mayWrite(),
             replicas(),
             new HealthReport.More(
@@ -257,7 +261,9 @@ public final class SimCopy {
     Voters voters = shard.voters();
     return new CopyCondition(
         node.cluster.hasDisks ? Retention.DISK : inMemory,
-        node.diskHealth,
+        isSyncing && node.clockMs() - syncStartedMs >= STALLED_MS
+            ? DiskHealth.STALLED
+            : node.diskHealth,
         false,
         false,
         role == CopyRole.MASTER && voters.isChanging() && isOnMajority(voters.next(), changeBegan),
@@ -337,7 +343,7 @@ public final class SimCopy {
             fence.epoch(),
             role,
             progress(),
-            node.priority));
+            100));
   }
 
   /**

@@ -43,7 +43,6 @@ final class SimNode extends Process {
   Topology known = Topology.none();
   long incarnation;
   DiskHealth diskHealth = DiskHealth.OK;
-  int priority = 100;
 
   /** The duration of a sync; 0 if it completes at once. */
   int syncMs;

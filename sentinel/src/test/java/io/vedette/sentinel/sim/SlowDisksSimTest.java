@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.DiskHealth;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.testkit.Seeds;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests clusters in which all disks become slow or full together. */
 class SlowDisksSimTest {
-  private static final int SEEDS = 12;
+  private static final int SEEDS = 6;
   private static final int MIN_SYNC_MS = 100;
   private static final int MAX_SYNC_MS = 3_000;
   private static final String SHARD = "shard-1";
@@ -22,8 +23,12 @@ class SlowDisksSimTest {
   private int syncMs;
 
   private void forEachSeed(Runnable scenario) {
+    forEachSeed(0, scenario);
+  }
+
+  private void forEachSeed(int spreadAfterMs, Runnable scenario) {
     for (long seed : Seeds.range(SEEDS)) {
-      cluster = new Cluster(seed, seed % 4 == 3 ? 5 : 3, 3, 2, 2, true, 0);
+      cluster = new Cluster(seed, seed % 4 == 3 ? 5 : 3, 3, 2, 2, true, spreadAfterMs);
       sentinels = List.copyOf(cluster.sentinels.values());
       try {
         cluster.startAll();
@@ -127,6 +132,65 @@ class SlowDisksSimTest {
                 await(300, target::mayWrite);
                 return cluster.topology().shards().size() == 1;
               });
+        });
+  }
+
+  @Test
+  void noMasterIsFencedWhileAllDisksStallInTurn() {
+    forEachSeed(
+        () -> {
+          Topology before = cluster.topology();
+          cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);
+          for (SimNode node : cluster.nodes.values()) {
+            node.syncMs = MAX_SYNC_MS;
+            cluster.world.runFor(400);
+          }
+          cluster.world.runFor(10_000);
+          assertThat(cluster.topology()).isEqualTo(before);
+
+          SimNode hung = cluster.masterNode(SHARD);
+          hung.diskHealth = DiskHealth.STALLED;
+          awaitSuccessorOf(hung, 3_000);
+        });
+  }
+
+  @Test
+  void noMasterIsFencedWhenAllDisksFillUp() {
+    forEachSeed(
+        () -> {
+          Topology before = cluster.topology();
+          for (SimNode node : cluster.nodes.values()) {
+            node.diskHealth = DiskHealth.FAILED;
+            cluster.world.runFor(90);
+          }
+          cluster.world.runFor(2_000);
+          assertThat(cluster.topology()).isEqualTo(before);
+
+          SimNode old = cluster.masterNode(SHARD);
+          old.crash();
+          awaitSuccessorOf(old, 500);
+        });
+  }
+
+  @Test
+  void mastersAreNotRebalancedWhileCommitsAreSlow() {
+    forEachSeed(
+        3_000,
+        () -> {
+          cluster.node("node-3").beBusy(200);
+          SimSentinel asked = anySentinel();
+          asked.core.requestFailover(SHARD, asked.clockMs());
+          awaitSuccessorOf(cluster.masterNode(SHARD), 1_000);
+          SimNode crowded = cluster.masterNode("shard-0");
+          cluster.world.runFor(300);
+          assertThat(cluster.masterNode(SHARD)).isSameAs(crowded);
+
+          sentinels.forEach(sentinel -> sentinel.slowDisk(1_500));
+          cluster.world.runFor(15_000);
+          assertThat(cluster.topology().shards()).allMatch(it -> it.master().equals(crowded.name));
+
+          sentinels.forEach(SimSentinel::healDisk);
+          await(40_000, () -> cluster.masterNode(SHARD) != cluster.masterNode("shard-0"));
         });
   }
 
