@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replaces the master of one shard in one epoch. Run by the leader of that epoch.
@@ -67,6 +68,9 @@ public final class FailoverStateMachine {
   private static final int REFENCE_MS = 20;
   private static final int GIVE_UP_MS = 1_500;
 
+  /** A master finishes its transactions before it hands over, which takes several fsyncs. */
+  private static final int SLOW_DISK_HANDOVER_MS = 10_000;
+
   private final SentinelConfig config;
   private final HealthMonitor monitor;
   private final Shard shard;
@@ -76,6 +80,9 @@ public final class FailoverStateMachine {
   private Optional<OperatorRequest.Promote> promotion = Optional.empty();
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
+
+  /** The end of the writes that the old master had confirmed alone, as known at the selection. */
+  private long soloOffsetAtSelection;
 
   /**
    * @param shard the shard as committed before the change
@@ -111,6 +118,10 @@ public final class FailoverStateMachine {
 
   public boolean isPlanned() {
     return reason == Reason.HANDOVER;
+  }
+
+  boolean isFencing() {
+    return state instanceof Fencing;
   }
 
   /** Returns whether the change is still in progress: neither committed nor aborted. */
@@ -174,17 +185,43 @@ public final class FailoverStateMachine {
   }
 
   public void tick(long nowMs, Outbox out) {
+    if (isSelectionOutdated()) {
+      giveUp(out);
+    }
     decide(nowMs, out);
     if (!(state instanceof Fencing fencing)) {
       return;
     }
-    if (nowMs - fencing.sinceMs() >= GIVE_UP_MS) {
+    if (nowMs - fencing.sinceMs() >= timeoutMs()) {
       giveUp(out);
     } else if (nowMs - fencing.sentMs() >= REFENCE_MS) {
       sendFences(out);
       transitionTo(
           new Fencing(fencing.sinceMs(), nowMs, fencing.firstAnswerMs(), fencing.answers()), out);
     }
+  }
+
+  private int timeoutMs() {
+    return isPlanned()
+            && monitor.hasSlowDisk(shard, shard.master())
+            && monitor.replicas().hasHandoverCandidate(shard)
+        ? SLOW_DISK_HANDOVER_MS
+        : GIVE_UP_MS;
+  }
+
+  /**
+   * Returns whether the old master has confirmed writes alone since the selection. It can regain
+   * its lease while the selection waits for the slow commit of another change.
+   */
+  private boolean isSelectionOutdated() {
+    return reason == Reason.FAILOVER
+        && state instanceof Selected selected
+        && !selected.node().equals(shard.master())
+        && soloOffset() > soloOffsetAtSelection;
+  }
+
+  private long soloOffset() {
+    return new FenceQuorum(config, monitor, shard).soloOffset();
   }
 
   private void decide(long nowMs, Outbox out) {
@@ -210,7 +247,8 @@ public final class FailoverStateMachine {
       select(next.get(), out);
     } else if (verdict != FenceQuorum.Verdict.WAIT) {
       catchUp = selection.catchUp();
-      if (catchUp.isEmpty()) {
+      // A copy without a vote may be the only one that can be promoted.
+      if (catchUp.isEmpty() && expectedCopies(fencing).findAny().isEmpty()) {
         transitionTo(new Aborted("no good replica"), out);
       }
     }
@@ -240,11 +278,17 @@ public final class FailoverStateMachine {
   /** Returns whether a running voter, which may have more unconfirmed writes, is about to reply. */
   private boolean awaitsLateFenceAcks(Fencing fencing, long nowMs) {
     return nowMs - fencing.firstAnswerMs() < LATE_ACK_WAIT_MS
-        && shard.copies().stream()
-            .filter(copy -> shouldFence(copy) && shard.voters().contains(copy.node()))
-            .filter(copy -> !fencing.answers().containsKey(copy.node()))
-            .flatMap(copy -> monitor.copy(shard.name(), copy.node()).stream())
-            .anyMatch(copy -> !copy.isDown());
+        && expectedCopies(fencing)
+            .filter(copy -> !copy.isDown())
+            .anyMatch(copy -> shard.voters().contains(copy.copy().node()));
+  }
+
+  /** Returns the running copies that have yet to answer the fence. */
+  private Stream<CopyFailureDetector> expectedCopies(Fencing fencing) {
+    return monitor
+        .copies(shard)
+        .filter(copy -> shouldFence(copy.copy()) && !copy.isAbsent())
+        .filter(copy -> !fencing.answers().containsKey(copy.copy().node()));
   }
 
   private Optional<FenceAck> fencedMaster(Fencing fencing) {
@@ -277,6 +321,7 @@ public final class FailoverStateMachine {
   }
 
   private void select(Selected next, Outbox out) {
+    soloOffsetAtSelection = soloOffset();
     CopyLocation copy = shard.copy(next.node()).orElseThrow();
     out.emit("+selected-slave", MemberNames.replica(shard, copy));
     out.emit("+failover-state-send-slaveof-noone", MemberNames.replica(shard, copy));

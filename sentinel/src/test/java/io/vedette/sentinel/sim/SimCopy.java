@@ -5,6 +5,7 @@ import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -37,6 +38,7 @@ import java.util.function.Function;
 public final class SimCopy {
   static final int PULL_MS = 25;
   private static final int PIECE = 5;
+  private static final int STALLED_MS = 2_000;
 
   /** A master considers a replica disconnected after this much silence. */
   private static final int LINK_MS = 2_000;
@@ -75,6 +77,8 @@ public final class SimCopy {
   private long link;
 
   private int confirmed;
+  private boolean isSyncing;
+  private long syncStartedMs;
 
   /** At a master: how long the log was when its epoch began. */
   private int since;
@@ -117,7 +121,19 @@ public final class SimCopy {
 
   /** Persists the whole log. */
   void sync() {
-    node.disk.put(shardName, new Files(dataEpoch, log));
+    Files files = new Files(dataEpoch, log);
+    if (node.syncMs == 0 && !isSyncing) {
+      onSynced(files);
+    } else if (!isSyncing) {
+      isSyncing = true;
+      syncStartedMs = node.clockMs();
+      node.later(node.syncMs, () -> onSynced(files));
+    }
+  }
+
+  private void onSynced(Files files) {
+    isSyncing = false;
+    node.disk.put(shardName, files);
     if (role == CopyRole.MASTER) {
       confirm();
     }
@@ -245,7 +261,9 @@ public final class SimCopy {
     Voters voters = shard.voters();
     return new CopyCondition(
         node.cluster.hasDisks ? Retention.DISK : inMemory,
-        node.diskHealth,
+        isSyncing && node.clockMs() - syncStartedMs >= STALLED_MS
+            ? DiskHealth.STALLED
+            : node.diskHealth,
         false,
         false,
         role == CopyRole.MASTER && voters.isChanging() && isOnMajority(voters.next(), changeBegan),

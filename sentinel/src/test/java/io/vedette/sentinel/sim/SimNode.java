@@ -44,6 +44,9 @@ final class SimNode extends Process {
   long incarnation;
   DiskHealth diskHealth = DiskHealth.OK;
 
+  /** The duration of a sync; 0 if it completes at once. */
+  int syncMs;
+
   /** The newest topology received, which survives a crash. */
   Topology stored = Topology.none();
 

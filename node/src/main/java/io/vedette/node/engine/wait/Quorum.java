@@ -19,8 +19,14 @@ public interface Quorum {
   /** Returns the offset up to which the policy is met; -1 if too few copies are available. */
   long confirmedOffset(ConfirmPolicy policy);
 
+  /** Returns whether the policy waits for the master's own fsync. */
+  boolean needsOwnDisk(ConfirmPolicy policy);
+
   /** Returns whether enough replicas for the policy follow and have acknowledged recently. */
   boolean hasEnoughReplicas(ConfirmPolicy policy, long nowMs);
+
+  /** Returns whether enough replicas for the policy are connected and report no disk error. */
+  boolean hasEnoughDisks(ConfirmPolicy policy);
 
   /** Returns whether the master and the replicas that follow its stream are a majority. */
   boolean isMajorityOnline();

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,12 +26,19 @@ final class AofFiles {
 
   private final Path directory;
   private final String fileName;
+  private final SpaceReserve reserve;
   private final List<Path> unlisted = new ArrayList<>();
+  private final AtomicLong fsyncs = new AtomicLong();
   private AofManifest activeManifest = AofManifest.empty();
   private IncrAofFile open;
   private boolean seen;
 
   AofFiles(Path directory, String fileName) {
+    this(directory, fileName, () -> directory.toFile().getUsableSpace(), SpaceShortages.OF_PROCESS);
+  }
+
+  AofFiles(Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
+    this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes, shortages);
     this.directory = directory;
     this.fileName = fileName;
   }
@@ -47,6 +56,7 @@ final class AofFiles {
         case AofTask.Install install -> install(install);
         case AofTask.Close _ -> close();
         case AofTask.Prepare _ -> prepare();
+        case AofTask.Reserve _ -> reserve.retry();
       }
     } catch (SyncFailedException e) {
       failure = e.getMessage();
@@ -61,16 +71,22 @@ final class AofFiles {
     AofManifest found = task instanceof AofTask.Prepare ? activeManifest : null;
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null || !task.syncs() ? 0 : open.takeSyncNs();
-    return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
+    return new AofTaskResult(
+        chain, task, failure, syncFailed, syncNs, fileBytes, found, reserve.shortage());
   }
 
-  private static String reason(IOException e) {
+  /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
+  long completedFsyncs() {
+    return fsyncs.get();
+  }
+
+  static String reason(IOException e) {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
   /** Preallocates space for the next block. Call it after sending the result of an fsync. */
   void prepareNext(AofTask done) {
-    if (open != null && done instanceof AofTask.Write) {
+    if (open != null && done instanceof AofTask.Write && reserve.shortage() == null) {
       open.reserve();
     }
   }
@@ -83,7 +99,17 @@ final class AofFiles {
   }
 
   private void write(AofTask.Write write) throws IOException {
-    open.append(write);
+    long bytesBefore = open.bytes();
+    try {
+      open.append(write);
+    } catch (IOException e) {
+      // Java does not expose the error number, so any error may mean a full disk.
+      if (!reserve.release(e)) {
+        throw e;
+      }
+      open.append(write);
+    }
+    reserve.onWritten(open.bytes() - bytesBefore);
     if (write.fsync() == AofTask.Fsync.INLINE) {
       open.sync();
     }
@@ -94,9 +120,9 @@ final class AofFiles {
       open.complete();
     }
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    IncrAofFile next = IncrAofFile.create(path, task.head());
+    IncrAofFile next = IncrAofFile.create(path, task.head(), fsyncs::incrementAndGet);
     try {
-      DurableFile.syncDirectory(directory);
+      syncDirectory();
       if (task.listed()) {
         commitManifest(task.manifest());
       }
@@ -109,14 +135,16 @@ final class AofFiles {
     }
     closeOpen();
     open = next;
+    reserve.open();
   }
 
   private void reopen(AofTask.Reopen task) throws IOException {
     activeManifest = task.manifest();
     sweep();
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    open = IncrAofFile.reopen(path, task.validBytes(), task.offset());
+    open = IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet);
     open.sync();
+    reserve.open();
   }
 
   private void install(AofTask.Install task) throws IOException {
@@ -133,11 +161,13 @@ final class AofFiles {
       }
     } finally {
       closeOpen();
+      reserve.close();
     }
   }
 
   private void prepare() throws IOException {
     closeOpen();
+    reserve.close();
     Files.createDirectories(directory);
     activeManifest = read(directory.resolve(AofManifest.fileName(fileName)));
     sweep();
@@ -165,11 +195,17 @@ final class AofFiles {
     String name = AofManifest.fileName(fileName);
     Path temporary = directory.resolve(TEMPORARY + name);
     DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
+    fsyncs.incrementAndGet();
     DurableFile.rename(temporary, directory.resolve(name));
     // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
     // both must be kept.
     activeManifest = manifest;
+    syncDirectory();
+  }
+
+  private void syncDirectory() throws IOException {
     DurableFile.syncDirectory(directory);
+    fsyncs.incrementAndGet();
   }
 
   /** Finds the AOF files that the active manifest does not list. */

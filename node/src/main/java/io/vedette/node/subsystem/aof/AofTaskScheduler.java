@@ -40,14 +40,19 @@ final class AofTaskScheduler {
     return syncTask != 0;
   }
 
-  /** Returns the number of the oldest task in flight; 0 if there is none. */
-  long runningTask() {
-    return syncTask != 0 ? syncTask : writeTask;
+  /** Identifies the current disk operation of the oldest task in flight; 0 if there is none. */
+  long runningOperation() {
+    return operationOf(syncTask != 0 ? syncTask : writeTask);
   }
 
-  /** Returns the number of the task that prevents a write; 0 if there is none. */
+  /** Identifies the disk operation that prevents a write; 0 if there is none. */
   long runningWrite() {
-    return writeTask;
+    return operationOf(writeTask);
+  }
+
+  /** Both terms only grow, so the sum changes with each task and with each fsync inside a task. */
+  private long operationOf(long task) {
+    return task == 0 ? 0 : task + disk.completedFsyncs();
   }
 
   void submit(AofTask task) {
@@ -113,6 +118,10 @@ final class AofTaskScheduler {
     if (done.chain() != lifecycle.chainNumber()) {
       return;
     }
+    // The result of a task that runs beside writes may be outdated.
+    if (!allowsWrites(done.task())) {
+      onSpaceReported(done.spaceShortage());
+    }
     if (endsSync && !done.succeeded()) {
       writer.fsyncScheduler().syncFailed();
     }
@@ -120,6 +129,16 @@ final class AofTaskScheduler {
       failed(done.failure());
     } else {
       done(done, done.task());
+    }
+  }
+
+  private void onSpaceReported(String shortage) {
+    boolean lackedSpace = lifecycle.errorState().lacksSpace();
+    lifecycle.errorState().setSpaceShortage(shortage);
+    if (shortage != null && !lackedSpace) {
+      listener.warn("Writes are refused until space can be reserved for the AOF: " + shortage);
+    } else if (shortage == null && lackedSpace) {
+      listener.logInfo("Writes are no longer refused for lack of disk space.");
     }
   }
 
@@ -170,6 +189,7 @@ final class AofTaskScheduler {
         lifecycle.onSynced(reopen.offset());
       }
       case AofTask.Prepare _ -> lifecycle.prepared(done.activeManifest());
+      case AofTask.Reserve _ -> {}
     }
   }
 

@@ -7,6 +7,7 @@ import io.vedette.protocol.aof.AofManifest;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
@@ -22,6 +23,12 @@ public final class AppendOnlyFile implements Durability {
   private static final Refusal HUNG =
       Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
+  /**
+   * A write can wait for a running fsync, five that start a rewrite, three that end it, and its
+   * own.
+   */
+  private static final int MAX_FSYNCS_PER_WAIT = 10;
+
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
@@ -31,6 +38,10 @@ public final class AppendOnlyFile implements Durability {
   private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
   private final AofWriter writer;
+
+  /** Evaluated only for a stalled disk, because it reads a counter of the disk thread. */
+  private final LongSupplier runningOperation;
+
   private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
   private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
   private final RetryThrottle writeWaits = new RetryThrottle();
@@ -56,6 +67,7 @@ public final class AppendOnlyFile implements Durability {
     this.lifecycle = new AofLifecycle(settings, log, context, bases, listener, this::pump);
     this.tasks = new AofTaskScheduler(lifecycle, disk, listener);
     this.writer = lifecycle.writer();
+    this.runningOperation = tasks::runningOperation;
   }
 
   // ---- startup
@@ -130,6 +142,9 @@ public final class AppendOnlyFile implements Durability {
     long nowNs = context.nowNs();
     reconcile(nowNs);
     pump();
+    if (errorState().lacksSpace() && canSync() && !tasks.isBusy()) {
+      tasks.submit(new AofTask.Reserve());
+    }
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
       listener.logInfo(
@@ -141,15 +156,18 @@ public final class AppendOnlyFile implements Durability {
   boolean isIdle() {
     return !tasks.isBusy()
         && (settings.enabled
-            ? lifecycle.isOn() && monitor.health() == DiskHealth.OK && !writer.holdsWrites()
+            ? lifecycle.isOn()
+                && monitor.health() == DiskHealth.OK
+                && !errorState().lacksSpace()
+                && !writer.holdsWrites()
             : !writer.isOpen());
   }
 
   private void monitorDisk(long nowNs) {
     boolean wasHung = isHung();
     monitor.tick(
-        tasks.runningTask(),
-        !lifecycle.errorState().isHealthy(),
+        tasks.runningOperation(),
+        errorState().writeRefusal() != null,
         TimeUnit.NANOSECONDS.toMillis(nowNs));
     writeMonitor.tick(tasks.runningWrite(), false, TimeUnit.NANOSECONDS.toMillis(nowNs));
     if (isHung() && !wasHung) {
@@ -159,12 +177,17 @@ public final class AppendOnlyFile implements Durability {
   }
 
   private boolean isHung() {
-    return settings.refusesWhileHung && monitor.isHung(tasks.runningTask());
+    return settings.refusesWhileHung && monitor.isHung(runningOperation);
   }
 
   /** Whether nothing could be written for seconds, as opposed to an fsync that is slow. */
   public boolean areWritesBlocked() {
     return !writeMonitor.health().isWorking();
+  }
+
+  @Override
+  public long extendTimeoutMs(long timeoutMs) {
+    return Math.max(timeoutMs, MAX_FSYNCS_PER_WAIT * monitor.slowestOperationMs());
   }
 
   public DiskHealth diskHealth() {
@@ -323,7 +346,7 @@ public final class AppendOnlyFile implements Durability {
   /** Whether a reply to a write must wait for {@link #replyOffset}. */
   public boolean holdsReplies() {
     // A disk error refuses writes. Other commands that extend the log must not wait for the repair.
-    return lifecycle.isOn() && writeRefusal() == null || awaitsFsync();
+    return lifecycle.isOn() && failure() == null || awaitsFsync();
   }
 
   /** Returns the offset up to which this disk allows replies to writes. */
@@ -359,6 +382,26 @@ public final class AppendOnlyFile implements Durability {
       return null;
     }
     return isHung() ? HUNG : lifecycle.errorState().writeRefusal();
+  }
+
+  @Override
+  public Refusal failure() {
+    if (!settings.enabled) {
+      return null;
+    }
+    return isHung() ? HUNG : errorState().failure();
+  }
+
+  @Override
+  public long reachableOffset(boolean needsFsync) {
+    if (failure() == null) {
+      return Long.MAX_VALUE;
+    }
+    if (needsFsync) {
+      return durableOffset();
+    }
+    // Writes continue beside an fsync that hangs.
+    return writer.mustRepeat() || areWritesBlocked() ? storedOffset() : Long.MAX_VALUE;
   }
 
   @Override

@@ -176,13 +176,18 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    aofResults.add(new AofTaskResult(chain, task, null, false, 0, 0, AofManifest.empty()));
+    aofResults.add(new AofTaskResult(chain, task, null, false, 0, 0, AofManifest.empty(), null));
   }
 
   @Override
   public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
     submit(chain, task);
     return false;
+  }
+
+  @Override
+  public long completedFsyncs() {
+    return 0;
   }
 
   @Override

@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /** Gives the cluster simulation access to the package-private {@link AofFiles}. */
 public final class AofFilesAccess {
   private final AofFiles files;
 
-  public AofFilesAccess(Path directory, String fileName) {
-    this.files = new AofFiles(directory, fileName);
+  public AofFilesAccess(
+      Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
+    this.files = new AofFiles(directory, fileName, freeBytes, shortages);
   }
 
   /** Runs a task and deletes the files that the manifest no longer lists. */
@@ -24,5 +26,9 @@ public final class AofFilesAccess {
       throw new UncheckedIOException(e);
     }
     return done;
+  }
+
+  public long completedFsyncs() {
+    return files.completedFsyncs();
   }
 }

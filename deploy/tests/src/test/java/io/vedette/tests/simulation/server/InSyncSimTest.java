@@ -80,6 +80,19 @@ class InSyncSimTest {
   }
 
   @Test
+  void readsKeepAMajorityOfVotersWhileMastersAreShutDownInTurn() {
+    start(3);
+    for (int turn = 0; turn < 2; turn++) {
+      SimNode master = master();
+      master.terminate();
+      assertThat(scheduler.runUntil(() -> !master.isAlive(), TIMEOUT_MS)).isTrue();
+      assertThat(call("GET counter").text()).isEqualTo("1");
+      scheduler.runFor(OUTAGE_MS);
+      assertThat(shard().voters().nodes()).hasSize(2);
+    }
+  }
+
+  @Test
   void aDisconnectedReplicaOfAnIdleMasterStaysExcluded() {
     start(3);
     SimNode replica = replicas().getFirst();
@@ -170,6 +183,35 @@ class InSyncSimTest {
     scheduler.runFor(1_000);
     assertThat(call("INCR counter").toString()).contains("NOREPLICAS");
     assertThat(problems()).singleElement().asString().contains("min-in-sync-copies is 3");
+  }
+
+  @Test
+  void aNewCopyVotesOnlyWhenItsAofIsComplete() {
+    start(3);
+    SimNode leaving = replicas().getFirst();
+    SimNode added = cluster.addNode();
+    added.slowDownFsyncs(400);
+    added.start();
+    assertThat(
+            scheduler.runUntil(
+                () -> cluster.requestLeave(cluster.sentinels().getFirst(), leaving), TIMEOUT_MS))
+        .isTrue();
+    assertThat(scheduler.runUntil(() -> shard().voters().contains(added.host()), TIMEOUT_MS))
+        .isTrue();
+    assertThat(added.storedLists(shard().name(), List.of("list"))).as("files to load").isNotEmpty();
+    assertThat(added.replication(shard().name()).durableOffset()).isPositive();
+  }
+
+  @Test
+  void aReadFailsAtOnceIfOnlyTheMasterHadSpaceForTheLastWrite() {
+    start(3);
+    master().disk().limitFreeSpace(0);
+    replicas().forEach(replica -> replica.setDiskFull(true));
+    assertThat(call("SET last 1").text()).startsWith("UNKNOWN");
+    List<Reply> replies =
+        client.call(List.of(List.of("GET", "last"), List.of("GET", "counter")), 50).orElseThrow();
+    assertThat(replies.getFirst().text()).endsWith("No space left on device");
+    assertThat(replies.getLast().text()).isEqualTo("1");
   }
 
   @Test

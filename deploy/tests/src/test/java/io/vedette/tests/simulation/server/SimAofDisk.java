@@ -13,16 +13,22 @@ final class SimAofDisk implements AofDisk {
   private final SimCopy copy;
   private final AofFilesAccess files;
   private long timers;
+  private long completedFsyncs;
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
-    this.files = new AofFilesAccess(directory.resolve("appendonlydir"), "appendonly.aof");
+    this.files =
+        new AofFilesAccess(
+            directory.resolve("appendonlydir"),
+            "appendonly.aof",
+            copy.node().disk()::freeBytes,
+            copy.node().spaceShortages());
   }
 
   @Override
   public void submit(long chain, AofTask task) {
     boolean isSynced =
-        !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
+        task instanceof AofTask.Write write ? write.fsync() == AofTask.Fsync.INLINE : task.syncs();
     long syncUs = isSynced ? copy.node().fsyncUs() + copy.node().fsyncStallUs() : 0;
     long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
@@ -33,12 +39,32 @@ final class SimAofDisk implements AofDisk {
           long lateUs = copy.node().scheduler().nowUs() - dueUs;
           long waitedForLoopUs = copy.node().totalBusyUs() - loopBusyUs;
           long stalledUs = isSynced ? Math.max(0, lateUs - waitedForLoopUs) : 0;
+          long fsyncsBefore = files.completedFsyncs();
           AofTaskResult done = files.run(chain, task);
           if (done.separateSync() != null) {
             submit(chain, done.separateSync());
           }
-          complete(done, syncUs + stalledUs);
+          afterFsyncs(
+              files.completedFsyncs() - fsyncsBefore, () -> complete(done, syncUs + stalledUs));
         });
+  }
+
+  /**
+   * Counts the first fsync of a task, whose time has passed, and waits for the others on a slow
+   * disk.
+   */
+  private void afterFsyncs(long fsyncs, Runnable then) {
+    completedFsyncs += Math.min(1, fsyncs);
+    if (fsyncs > 1 && copy.node().slowFsyncUs() > 0) {
+      copy.afterDiskAccess(copy.node().slowFsyncUs(), () -> afterFsyncs(fsyncs - 1, then));
+    } else {
+      then.run();
+    }
+  }
+
+  @Override
+  public long completedFsyncs() {
+    return completedFsyncs;
   }
 
   /** Reports the result with the virtual duration of the fsync in place of the measured one. */
@@ -56,7 +82,8 @@ final class SimAofDisk implements AofDisk {
                 done.syncFailed(),
                 syncUs * 1000,
                 done.fileBytes(),
-                done.activeManifest()));
+                done.activeManifest(),
+                done.spaceShortage()));
   }
 
   /** Submits the task and reports a timeout, because the simulation's only thread cannot block. */

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication.master;
 
 import io.vedette.node.engine.wait.Quorum;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Voters;
@@ -67,7 +68,8 @@ public final class ReplicaQuorum implements Quorum {
    * applies as soon as a pending change of voters would leave the master as the only voter, because
    * the sentinels can finish that change at any time.
    */
-  boolean needsOwnDisk(ConfirmPolicy policy) {
+  @Override
+  public boolean needsOwnDisk(ConfirmPolicy policy) {
     return policy.wantsDisk()
         || policy == ConfirmPolicy.IN_SYNC
             && (current.size == 1 || next.size == 1)
@@ -198,6 +200,12 @@ public final class ReplicaQuorum implements Quorum {
     long maxLagMs =
         policy == ConfirmPolicy.IN_SYNC ? MAX_SILENCE_MS : state.settings().minReplicasMaxLagMs;
     return isMet(policy, replica -> replica.isGood(maxLagMs, nowMs));
+  }
+
+  @Override
+  public boolean hasEnoughDisks(ConfirmPolicy policy) {
+    return isMet(
+        policy, replica -> replica.persistence().filter(PersistenceReport::isFailing).isEmpty());
   }
 
   @Override
