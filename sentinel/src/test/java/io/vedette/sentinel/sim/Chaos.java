@@ -43,6 +43,8 @@ final class Chaos {
     SLOW_DISK,
     /** A sentinel's disk writes never complete. */
     FULL_DISK,
+    ALL_DISKS_SLOW,
+    ALL_DISKS_FULL,
     HEAL_DISKS,
     /** A node's copies are busy with slow commands. */
     BUSY_NODE,
@@ -164,6 +166,12 @@ final class Chaos {
       }
       case SLOW_DISK -> any(cluster.sentinels.values()).slowDisk(world.random.nextInt(3_000));
       case FULL_DISK -> any(cluster.sentinels.values()).slowDisk(SimSentinel.NEVER);
+      case ALL_DISKS_SLOW -> {
+        int jitterMs = world.random.nextInt(2_900);
+        cluster.sentinels.values().forEach(it -> it.slowDisk(100, jitterMs));
+      }
+      case ALL_DISKS_FULL ->
+          cluster.sentinels.values().forEach(it -> it.slowDisk(SimSentinel.NEVER));
       case HEAL_DISKS -> cluster.sentinels.values().forEach(SimSentinel::healDisk);
       case BUSY_NODE -> {
         SimNode node = any(cluster.nodes.values());

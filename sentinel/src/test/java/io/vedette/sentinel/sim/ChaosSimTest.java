@@ -1,5 +1,7 @@
 package io.vedette.sentinel.sim;
 
+import static io.vedette.sentinel.sim.Chaos.Fault.ALL_DISKS_FULL;
+import static io.vedette.sentinel.sim.Chaos.Fault.ALL_DISKS_SLOW;
 import static io.vedette.sentinel.sim.Chaos.Fault.BLINK_SENTINEL;
 import static io.vedette.sentinel.sim.Chaos.Fault.BUSY_NODE;
 import static io.vedette.sentinel.sim.Chaos.Fault.CRASH_ALL_NODES;
@@ -84,6 +86,18 @@ class ChaosSimTest {
             HEAL_DISKS,
             CRASH_SENTINEL,
             CRASH_NODE,
+            HANDOVER,
+            RESTART)),
+    EQUAL_DISKS(
+        List.of(
+            ALL_DISKS_SLOW,
+            ALL_DISKS_SLOW,
+            ALL_DISKS_SLOW,
+            ALL_DISKS_FULL,
+            BLINK_SENTINEL,
+            CRASH_NODE,
+            STUTTER,
+            CUT_ONE_WAY,
             HANDOVER,
             RESTART)),
     BUSY_MACHINES(
