@@ -115,7 +115,8 @@ public final class RoleTransitions {
     if (!replicaRole.isCatchingUp() || !replicaRole.alreadyFollows(source)) {
       MasterView view = new MasterView(source, nowMs);
       view.markFenced();
-      startFollowing(view, history.epoch());
+      // An empty copy has epoch 0, with which the handshake would not ask for the source's epoch.
+      startFollowing(view, Math.max(1, history.epoch()));
     }
   }
 

@@ -431,8 +431,9 @@ class ScriptedHealingSimTest extends HealingScripts {
         });
   }
 
-  @Test
-  void anExcludedCopyCatchesUpIfTheLastVoterHasPriorityZero() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExcludedCopyCatchesUpIfTheLastVoterHasPriorityZero(boolean isEmpty) {
     run(
         HealingScenario.inSync(3),
         () -> {
@@ -440,6 +441,9 @@ class ScriptedHealingSimTest extends HealingScripts {
           simulation.replicasOf(shard()).getLast().configure("replica-priority", "0");
           failures.stop(StopMode.CRASH, eligible);
           scheduler.runFor(OUTAGE_MS);
+          if (isEmpty) {
+            eligible.wipeDirectory();
+          }
           failures.stop(StopMode.CRASH, master());
           failures.start(eligible);
           requireWritesWithoutLoss();
