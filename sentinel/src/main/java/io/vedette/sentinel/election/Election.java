@@ -1,5 +1,6 @@
 package io.vedette.sentinel.election;
 
+import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.RequestVote;
@@ -251,7 +252,7 @@ public final class Election {
    */
   private boolean awaitsRivalsDisk(long standMs, long nowMs) {
     long knownEpoch = Math.max(requestedEpoch, ledger.state().epoch());
-    return nowMs - standMs < RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs)
+    return nowMs - standMs < Math.min(WriteAhead.WAIT_TIMEOUT_MS, RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs))
         && monitor.sentinels().running(nowMs).stream()
             .anyMatch(
                 peer ->

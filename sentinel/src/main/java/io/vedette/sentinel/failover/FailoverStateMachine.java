@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  *   <tr><td>Selected</td><td>master is back and holds a lease</td><td>Selected: the same
  *     master</td></tr>
  *   <tr><td>Selected</td><td>topology committed</td><td>Promoted</td></tr>
- *   <tr><td>Selected</td><td>leadership lost</td><td>Aborted</td></tr>
+ *   <tr><td>Selected</td><td>leadership lost, or another commit was slow</td><td>Aborted</td></tr>
  * </table>
  */
 public final class FailoverStateMachine {
@@ -81,8 +81,7 @@ public final class FailoverStateMachine {
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
 
-  /** The end of the writes that the old master had confirmed alone, as known at the selection. */
-  private long soloOffsetAtSelection;
+  
 
   /**
    * @param shard the shard as committed before the change
@@ -185,9 +184,7 @@ public final class FailoverStateMachine {
   }
 
   public void tick(long nowMs, Outbox out) {
-    if (isSelectionOutdated()) {
-      giveUp(out);
-    }
+    
     decide(nowMs, out);
     if (!(state instanceof Fencing fencing)) {
       return;
@@ -204,25 +201,18 @@ public final class FailoverStateMachine {
   private int timeoutMs() {
     return isPlanned()
             && monitor.hasSlowDisk(shard, shard.master())
-            && monitor.replicas().hasHandoverCandidate(shard)
+            && monitor.replicas().hasHandoverCandidate(shard) && successor.flatMap(it -> monitor.copy(shard.name(), it.node())).filter(CopyFailureDetector::isDown).isEmpty()
         ? SLOW_DISK_HANDOVER_MS
         : GIVE_UP_MS;
   }
 
   /**
-   * Returns whether the old master has confirmed writes alone since the selection. It can regain
-   * its lease while the selection waits for the slow commit of another change.
-   */
-  private boolean isSelectionOutdated() {
-    return reason == Reason.FAILOVER
-        && state instanceof Selected selected
-        && !selected.node().equals(shard.master())
-        && soloOffset() > soloOffsetAtSelection;
-  }
-
-  private long soloOffset() {
-    return new FenceQuorum(config, monitor, shard).soloOffset();
-  }
+ * Ends a failover that has waited for the slow commit of another change. The voters may have resumed
+ * their lease grants, so the old master may have acknowledged writes behind the fences.
+ */
+void onOtherCommitDelayed(Outbox out) {
+if (reason == Reason.FAILOVER) { abort("the fences are outdated", out); }
+}
 
   private void decide(long nowMs, Outbox out) {
     if (state instanceof Fencing fencing) {
@@ -321,7 +311,7 @@ public final class FailoverStateMachine {
   }
 
   private void select(Selected next, Outbox out) {
-    soloOffsetAtSelection = soloOffset();
+    
     CopyLocation copy = shard.copy(next.node()).orElseThrow();
     out.emit("+selected-slave", MemberNames.replica(shard, copy));
     out.emit("+failover-state-send-slaveof-noone", MemberNames.replica(shard, copy));

@@ -144,14 +144,15 @@ final class SlotHandover {
 
   /** Returns the time allowed for this attempt, in which both shards may have to fsync. */
   int timeoutMs(HealthMonitor monitor, int failedAttempts) {
-    boolean isSlow = hasSlowVoter(from, monitor) || hasSlowVoter(to, monitor);
+    boolean isSlow = isConfirmationSlow(from, monitor) || isConfirmationSlow(to, monitor);
     return (isSlow ? SLOW_DISK_TIMEOUT_MS : MIN_TIMEOUT_MS)
         << Math.min(failedAttempts, MAX_DOUBLINGS);
   }
 
-  private static boolean hasSlowVoter(Shard shard, HealthMonitor monitor) {
-    return shard.voters().nodes().stream().anyMatch(node -> monitor.hasSlowDisk(shard, node));
-  }
+  /** One slow replica among three voters delays nothing. */
+private static boolean isConfirmationSlow(Shard shard, HealthMonitor monitor) {
+return monitor.hasSlowDisk(shard, shard.master()) || shard.voters().nodes().stream().filter(node -> monitor.hasSlowDisk(shard, node)).count() >= shard.voters().half();
+}
 
   void tick(int timeoutMs, long nowMs, Outbox out) {
     if (state != State.FENCING && state != State.CATCHING_UP) {

@@ -95,7 +95,7 @@ final class ConfirmedOffset {
 
   /** Returns the offset beyond which nothing is confirmed until a disk is repaired. */
   long reachableOffset(Durability disk) {
-    return blockedForMs >= MAX_BLOCKED_MS
+    return blockedForMs >= disk.extendTimeoutMs(MAX_BLOCKED_MS)
         ? confirmedOffset
         : disk.reachableOffset(stream.quorum().needsOwnDisk(policy));
   }

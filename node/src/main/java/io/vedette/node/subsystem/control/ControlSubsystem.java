@@ -291,8 +291,18 @@ public final class ControlSubsystem implements Subsystem {
     HealthReport.More more =
         new HealthReport.More(roleReport.announced(), slots.progress(), weight);
     HealthReport report = roleReport.with(more.with(conditions.condition()));
-    return report.withRevision(responder.publish(report));
-  }
+    if (isUnavailable()) { responder.suspend(); return report; }
+return report.withRevision(responder.publish(report)); }
+
+/**
+ * A copy with damaged files and no master sends no reports. Elections and {@code vedette recover} wait for
+ * every copy that runs, and this one cannot answer them.
+ */
+private boolean isUnavailable() {
+return replication.replicaRole().released().hasDamagedFiles() && !replication.replicaRole().isReplicating(clock.monotonicMs());
+}
+
+public boolean followsCurrentMaster() { return control.followsCurrentMaster(); }
 
   private void onMessage(CopyControlMessage message) {
     switch (message) {
@@ -318,7 +328,8 @@ public final class ControlSubsystem implements Subsystem {
       return;
     }
     switch (message) {
-      case HealthCheck check -> {
+      case HealthCheck _ when isUnavailable() -> {}
+case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
         boolean includesWeight =

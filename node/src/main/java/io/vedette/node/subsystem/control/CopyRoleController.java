@@ -421,7 +421,12 @@ public final class CopyRoleController {
     return role instanceof Master && !retired && renewedLease(nowMs).isHeld(nowMs);
   }
 
-  long leaseRemainingMs(long nowMs) {
+  /** Whether this copy follows a master that a majority of the sentinels has not replaced. */
+boolean followsCurrentMaster() {
+return role instanceof Replica && replication.isLinkUp() && responder.sentinelsUpTo(role.epoch()) >= lease.majority();
+}
+
+long leaseRemainingMs(long nowMs) {
     return lease.remainingMs(nowMs);
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.lostwrites;
 
+import java.util.function.BooleanSupplier;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Replaces a shard copy's damaged files with the data of its master.
  *
  * <p>The copy starts without data, and takes no part in elections. Its files stay untouched until
- * the master's snapshot has arrived, which proves that the shard does not need them. Without a
+ * the current master's snapshot has arrived. That of a replaced master may lack writes that only these files have. Without a
  * master, the process exits, so that an operator can repair them. Confined to the shard's thread.
  */
 public final class DamagedFilesSubsystem implements Subsystem {
@@ -35,7 +36,7 @@ public final class DamagedFilesSubsystem implements Subsystem {
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
-  /** The wait for a master. It is limited because some elections wait for every copy that runs. */
+  /** The wait for a master. */
   private static final long MAX_WAIT_MS = 30_000;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -52,6 +53,7 @@ public final class DamagedFilesSubsystem implements Subsystem {
   private final ReplicaRole replica;
   private final AppendOnlyFile aof;
   private final PreservationQueue preservation;
+private final BooleanSupplier followsCurrentMaster;
 
   /** Why the files cannot be loaded; null unless the copy waits for a master's data. */
   private String damage;
@@ -65,7 +67,8 @@ public final class DamagedFilesSubsystem implements Subsystem {
       CopyHost host,
       ReplicaRole replica,
       AppendOnlyFile aof,
-      PreservationQueue preservation) {
+      PreservationQueue preservation, BooleanSupplier followsCurrentMaster) {
+this.followsCurrentMaster = followsCurrentMaster;
     this.copy = copy;
     this.directory = directory;
     this.host = host;
@@ -102,7 +105,7 @@ public final class DamagedFilesSubsystem implements Subsystem {
       return;
     }
     long nowMs = copy.clock().monotonicMs();
-    if (!replica.released().isReleased()) {
+    if (!replica.released().isReleased() && followsCurrentMaster.getAsBoolean()) {
       damage = null;
       moveFiles();
     } else if (replica.isReplicating(nowMs)) {

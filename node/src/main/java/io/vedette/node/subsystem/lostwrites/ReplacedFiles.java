@@ -46,8 +46,7 @@ final class ReplacedFiles {
     aofFiles.sort(Comparator.comparing(file -> !file.toString().endsWith(".manifest")));
     for (Path file : aofFiles) {
       Files.delete(file);
-    }
-    return kept;
+DurableFile.syncDirectory(aofDirectory); } return kept;
   }
 
   private static Optional<Path> linkInto(Path kept, Path snapshot, Path aofDirectory)
