@@ -59,7 +59,7 @@ final class SpaceReserve {
   private static ByteBuffer randomBytes(int length) {
     byte[] fill = new byte[length];
     new SplittableRandom(0).nextBytes(fill);
-    return ByteBuffer.wrap(fill).asReadOnlyBuffer();
+    return ByteBuffer.allocateDirect(length).put(fill).flip().asReadOnlyBuffer();
   }
 
   /**

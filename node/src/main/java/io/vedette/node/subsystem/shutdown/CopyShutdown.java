@@ -130,7 +130,10 @@ public final class CopyShutdown {
 
   /** Whether a new master may still need this copy to confirm the writes that it has inherited. */
   private boolean owesAcknowledgment() {
-    long nowMs = clock.monotonicMs(); return replication.epoch() > 0 && nowMs < rejoinDeadlineMs && replication.master().filter(master -> master.downMs(nowMs) < MAX_REJOIN_MS).isPresent()
+    long nowMs = clock.monotonicMs();
+    return replication.epoch() > 0
+        && nowMs < rejoinDeadlineMs
+        && replication.master().filter(master -> master.downMs(nowMs) < MAX_REJOIN_MS).isPresent()
         && (replication.history().epoch() < replication.epoch() || disk.storedOffset() < offset);
   }
 

@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.snapshot.SaveSettings;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.snapshot.SnapshotSettings;
 import io.vedette.protocol.topology.Endpoint;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -290,7 +291,10 @@ class FullResyncMemoryTest implements ReloadableFiles {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (_, method, _) -> {
+            (proxy, method, arguments) -> {
+              if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+              }
               Class<?> result = method.getReturnType();
               if (result == boolean.class) {
                 return true;

@@ -31,7 +31,7 @@ class EqualDisksSimTest {
           assertThat(cluster.takeErrors()).isEmpty();
           cluster.replaceMaster();
           cluster.awaitWrites();
-          // The failover can outlast the time for which a proxy holds commands.
+          // A write in flight can time out during the failover.
           assertThat(cluster.takeErrors()).noneMatch(error -> error.startsWith("MISCONF"));
         });
   }

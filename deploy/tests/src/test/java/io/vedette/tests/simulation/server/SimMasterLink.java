@@ -6,6 +6,7 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
 import io.vedette.node.subsystem.replication.common.MasterView;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.SnapshotSize;
 import io.vedette.node.subsystem.replication.replica.MasterHandshake;
 import io.vedette.node.subsystem.replication.replica.MasterInput;
@@ -83,6 +84,11 @@ final class SimMasterLink
       case MasterLink.Acknowledge ack -> {
         if (input.isStreaming()) {
           send(Replconf.acknowledgement(ack.appliedOffset(), ack.fsyncedOffset()));
+        }
+      }
+      case MasterLink.Report(long applied, long fsynced, PersistenceReport report) -> {
+        if (input.isStreaming()) {
+          send(report.acknowledgement(applied, fsynced));
         }
       }
       case MasterLink.Read read -> {

@@ -84,6 +84,7 @@ public final class SimNode extends SimStatefulProcess {
   private long slowFsyncUs;
   private long slowFsyncsEndMs;
   private boolean isDiskHung;
+  private boolean sendsPersistenceReports;
   private long diskChangedMs;
   private boolean isTicking = true;
   private long loadDelayMs;
@@ -220,6 +221,18 @@ public final class SimNode extends SimStatefulProcess {
   public Runnable backUpDirectory() {
     SimDisk backup = disk.copy();
     return () -> disk.restore(backup);
+  }
+
+  /**
+   * Lets replicas report their disks to their masters. Most regression seeds were found without
+   * that traffic.
+   */
+  public void enablePersistenceReports() {
+    sendsPersistenceReports = true;
+  }
+
+  boolean sendsPersistenceReports() {
+    return sendsPersistenceReports;
   }
 
   boolean isDiskHung() {

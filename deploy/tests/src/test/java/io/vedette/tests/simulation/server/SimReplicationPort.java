@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
+import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicaLinkMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
@@ -58,6 +59,16 @@ final class SimReplicationPort implements ReplicationPort {
   @Override
   public void acknowledgeToMaster(long appliedOffset, long fsyncedOffset) {
     link.ifPresent(open -> open.tell(new MasterLink.Acknowledge(appliedOffset, fsyncedOffset)));
+  }
+
+  @Override
+  public void reportToMaster(long appliedOffset, long fsyncedOffset, PersistenceReport report) {
+    if (copy.node().sendsPersistenceReports()) {
+      link.ifPresent(
+          open -> open.tell(new MasterLink.Report(appliedOffset, fsyncedOffset, report)));
+    } else {
+      acknowledgeToMaster(appliedOffset, fsyncedOffset);
+    }
   }
 
   @Override
