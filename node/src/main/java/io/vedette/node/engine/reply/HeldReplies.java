@@ -346,7 +346,8 @@ public final class HeldReplies {
   public void refuseAll(Refusal refusal) {
     List<Held> all =
         Stream.of(queues)
-            .filter(queue -> queue.policy != ConfirmPolicy.NO)
+            // Without a lease, a reply that waits for the disk would only delay the proxy.
+            .filter(queue -> queue.policy != ConfirmPolicy.NO || !mayAcknowledge.getAsBoolean())
             .flatMap(queue -> queue.takeAll().stream())
             .toList();
     all.forEach(held -> refuse(held, refusal, true));

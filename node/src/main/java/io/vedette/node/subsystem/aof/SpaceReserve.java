@@ -112,6 +112,8 @@ final class SpaceReserve {
   }
 
   void close() {
+    shortages.onShrunk(bytes - MIN_BYTES);
+    bytes = MIN_BYTES;
     free();
     endShortage();
   }
@@ -148,7 +150,7 @@ final class SpaceReserve {
   }
 
   private void grow(long moreBytes) {
-    if (!hasRoomFor(moreBytes) || shortage() != null) {
+    if (!hasRoomFor(moreBytes) || shortage() != null || !shortages.tryGrow(moreBytes)) {
       wantedBytes = bytes;
       return;
     }
@@ -156,6 +158,7 @@ final class SpaceReserve {
       fill(bytes, bytes + moreBytes);
       bytes += moreBytes;
     } catch (IOException e) {
+      shortages.onShrunk(moreBytes);
       release(e);
     }
   }

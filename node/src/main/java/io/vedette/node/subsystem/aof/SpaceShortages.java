@@ -12,9 +12,27 @@ import java.util.function.LongSupplier;
 public final class SpaceShortages {
   static final SpaceShortages OF_PROCESS = new SpaceShortages();
 
+  /** How far the reserves of a process may grow together, beyond their minimum. */
+  private static final long MAX_GROWTH_BYTES = 64L << 20;
+
   private record Shortage(String reason, long neededBytes) {}
 
   private final Map<Path, Shortage> byReserve = new ConcurrentHashMap<>();
+
+  private long growthBytes;
+
+  /**
+   * Takes a part of the budget for growth, so that many reserves do not fill the disk themselves.
+   */
+  synchronized boolean tryGrow(long bytes) {
+    boolean fits = growthBytes + bytes <= MAX_GROWTH_BYTES;
+    growthBytes += fits ? bytes : 0;
+    return fits;
+  }
+
+  synchronized void onShrunk(long bytes) {
+    growthBytes -= bytes;
+  }
 
   /** Records that a reserve cannot be restored until this much space is free. */
   void add(Path reserve, String reason, long neededBytes) {
