@@ -340,7 +340,10 @@ public final class CopyAssembly {
                 environment.descriptor().directory(),
                 environment.host(),
                 replication.replicaRole(),
-                appendOnly, preservation, control::followsCurrentMaster)); recovery.setGuard(guard);
+                appendOnly,
+                preservation,
+                control::followsCurrentMaster));
+    recovery.setGuard(guard);
     recovery.setDamageHandler(damaged::onDamage);
     control.setTopologyGuard(
         topology ->

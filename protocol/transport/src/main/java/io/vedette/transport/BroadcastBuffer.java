@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
  * Holds a message once for all subscribers of an event loop. They get it one after another, so
  * comparing it with the previous message finds the buffer to share, and costs less than a copy.
  */
-public final class BroadcastBuffer {
+final class BroadcastBuffer {
 
   /** A smaller message is copied, because each write of a shared one needs objects on the heap. */
-  public static final int MIN_BYTES = 4 * 1024;
+  static final int MIN_BYTES = 4 * 1024;
 
   /** The last message that is not completely sent, for RESP2 and for RESP3. */
   private static final FastThreadLocal<BroadcastBuffer[]> LATEST =
@@ -37,13 +37,11 @@ public final class BroadcastBuffer {
     ledger.addBroadcast(content.readableBytes());
   }
 
-  static ChannelFuture write(
-      Channel channel, MemoryLedger ledger, byte[] bytes, int from, int length) {
+  static ChannelFuture write(Channel channel, MemoryLedger ledger, ByteBuffer message) {
     BroadcastBuffer[] latest = LATEST.get();
-    int index = bytes[from] == '>' ? 1 : 0;
-    if (latest[index] == null
-        || !latest[index].content.nioBuffer().equals(ByteBuffer.wrap(bytes, from, length))) {
-      ByteBuf content = channel.alloc().directBuffer(length).writeBytes(bytes, from, length);
+    int index = message.get(message.position()) == '>' ? 1 : 0;
+    if (latest[index] == null || !latest[index].content.nioBuffer().equals(message)) {
+      ByteBuf content = channel.alloc().directBuffer(message.remaining()).writeBytes(message);
       latest[index] = new BroadcastBuffer(ledger, content, index);
     }
     return latest[index].writeTo(channel);

@@ -6,6 +6,7 @@ import io.vedette.runtime.memory.MemoryGrant;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.memory.Reservation;
+import java.nio.ByteBuffer;
 
 /** Counts a client's unsent output, and reserves memory for its large replies. */
 public final class OutputMemory extends ConnectionMemory {
@@ -70,10 +71,10 @@ public final class OutputMemory extends ConnectionMemory {
   }
 
   /** Writes a message to the channel in a {@link BroadcastBuffer}. */
-  public void writeBroadcast(byte[] bytes, int from, int length) {
-    int sharedBytes = length - BROADCAST_WRITE_BYTES;
+  void writeBroadcast(ByteBuffer message) {
+    int sharedBytes = message.remaining() - BROADCAST_WRITE_BYTES;
     broadcastBytes += sharedBytes;
-    BroadcastBuffer.write(connection.channel, ledger, bytes, from, length)
+    BroadcastBuffer.write(connection.channel, ledger, message)
         .addListener(_ -> broadcastBytes -= sharedBytes);
   }
 

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.election;
 
-import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.RequestVote;
@@ -15,6 +14,7 @@ import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.RejectionLog;
+import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.sentinel.election.ElectionState.Candidate;
 import io.vedette.sentinel.election.ElectionState.Following;
 import io.vedette.sentinel.election.ElectionState.Leading;
@@ -252,7 +252,10 @@ public final class Election {
    */
   private boolean awaitsRivalsDisk(long standMs, long nowMs) {
     long knownEpoch = Math.max(requestedEpoch, ledger.state().epoch());
-    return nowMs - standMs < Math.min(WriteAhead.WAIT_TIMEOUT_MS, RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs))
+    return nowMs - standMs
+            < Math.min(
+                WriteAhead.WAIT_TIMEOUT_MS,
+                RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs))
         && monitor.sentinels().running(nowMs).stream()
             .anyMatch(
                 peer ->

@@ -81,8 +81,6 @@ public final class FailoverStateMachine {
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
 
-  
-
   /**
    * @param shard the shard as committed before the change
    * @param successor the node that is to take over in a handover; empty for any
@@ -184,7 +182,7 @@ public final class FailoverStateMachine {
   }
 
   public void tick(long nowMs, Outbox out) {
-    
+
     decide(nowMs, out);
     if (!(state instanceof Fencing fencing)) {
       return;
@@ -201,18 +199,24 @@ public final class FailoverStateMachine {
   private int timeoutMs() {
     return isPlanned()
             && monitor.hasSlowDisk(shard, shard.master())
-            && monitor.replicas().hasHandoverCandidate(shard) && successor.flatMap(it -> monitor.copy(shard.name(), it.node())).filter(CopyFailureDetector::isDown).isEmpty()
+            && monitor.replicas().hasHandoverCandidate(shard)
+            && successor
+                .flatMap(it -> monitor.copy(shard.name(), it.node()))
+                .filter(CopyFailureDetector::isDown)
+                .isEmpty()
         ? SLOW_DISK_HANDOVER_MS
         : GIVE_UP_MS;
   }
 
   /**
- * Ends a failover that has waited for the slow commit of another change. The voters may have resumed
- * their lease grants, so the old master may have acknowledged writes behind the fences.
- */
-void onOtherCommitDelayed(Outbox out) {
-if (reason == Reason.FAILOVER) { abort("the fences are outdated", out); }
-}
+   * Ends a failover that has waited for the slow commit of another change. The voters may have
+   * resumed their lease grants, so the old master may have acknowledged writes behind the fences.
+   */
+  void onOtherCommitDelayed(Outbox out) {
+    if (reason == Reason.FAILOVER) {
+      abort("the fences are outdated", out);
+    }
+  }
 
   private void decide(long nowMs, Outbox out) {
     if (state instanceof Fencing fencing) {
@@ -311,7 +315,7 @@ if (reason == Reason.FAILOVER) { abort("the fences are outdated", out); }
   }
 
   private void select(Selected next, Outbox out) {
-    
+
     CopyLocation copy = shard.copy(next.node()).orElseThrow();
     out.emit("+selected-slave", MemberNames.replica(shard, copy));
     out.emit("+failover-state-send-slaveof-noone", MemberNames.replica(shard, copy));

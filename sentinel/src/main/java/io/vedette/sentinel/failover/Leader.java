@@ -507,8 +507,10 @@ public final class Leader {
           reconciler.clearHandoverRequest(machine.shard().name());
         }
       }
-      if (pending.ageMs(nowMs) >= GIVE_UP_MS) { machines.values().forEach(machine -> machine.onOtherCommitDelayed(out)); }
-slotHandovers.forEach(handover -> handover.onCommitted(committed));
+      if (pending.ageMs(nowMs) >= GIVE_UP_MS) {
+        machines.values().forEach(machine -> machine.onOtherCommitDelayed(out));
+      }
+      slotHandovers.forEach(handover -> handover.onCommitted(committed));
 
       reconciler.reshardRequests().committed(committed);
       return Optional.of(committed);

@@ -150,9 +150,11 @@ final class SlotHandover {
   }
 
   /** One slow replica among three voters delays nothing. */
-private static boolean isConfirmationSlow(Shard shard, HealthMonitor monitor) {
-return monitor.hasSlowDisk(shard, shard.master()) || shard.voters().nodes().stream().filter(node -> monitor.hasSlowDisk(shard, node)).count() >= shard.voters().half();
-}
+  private static boolean isConfirmationSlow(Shard shard, HealthMonitor monitor) {
+    return monitor.hasSlowDisk(shard, shard.master())
+        || shard.voters().nodes().stream().filter(node -> monitor.hasSlowDisk(shard, node)).count()
+            >= shard.voters().half();
+  }
 
   void tick(int timeoutMs, long nowMs, Outbox out) {
     if (state != State.FENCING && state != State.CATCHING_UP) {

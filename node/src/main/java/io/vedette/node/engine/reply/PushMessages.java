@@ -94,7 +94,10 @@ public final class PushMessages {
       session.socket().sendLater(bytes, offset, length);
     }
     if (session.socket().outputBytes() > WATCHED_BYTES) {
-      session.socket().flush();
+      // A subscriber's socket flushes whole batches itself, which it can share with others.
+      if (session.subscriptions().isEmpty() || session.proxy() != null) {
+        session.socket().flush();
+      }
       clients.closeIfTooSlow(session, clock.wallMs());
     }
     if (!session.hasUnflushedPushes()) {

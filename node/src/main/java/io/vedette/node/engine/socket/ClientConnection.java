@@ -18,12 +18,12 @@ import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
-import io.vedette.transport.BroadcastBuffer;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketNames;
+import io.vedette.transport.UnflushedOutput;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Arrays;
@@ -62,6 +62,9 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   private ShardMessage.Input input;
   private CommandBatch receiving;
 
+  /** The messages of a subscriber or monitor that await {@link #flush}. */
+  private UnflushedOutput messages;
+
   /** The protocol error found in {@link #receiving} during a read, or null. */
   private ProtocolException problem;
 
@@ -82,6 +85,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   protected void onConnected() {
+    messages = new UnflushedOutput(channel, outputMemory);
     coalescing = RequestCoalescing.of(channel.eventLoop());
     Session session =
         new Session(
@@ -320,6 +324,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   @Override
   protected void onClosed() {
     endOutput(hasInputEnded());
+    messages.discard();
     if (receiving != null && !awaitsLogin()) {
       port.batches().returnToPool(receiving);
       receiving = null;
@@ -343,7 +348,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   @Override
   public void send(byte[] bytes, int offset, int length) {
     sendLater(bytes, offset, length);
-    channel.flush();
+    flush();
   }
 
   @Override
@@ -372,6 +377,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   private void write(PagedBytes pages, int from, int length) {
+    writeMessages();
     if (acceptsOutput()) {
       port.settings().traffic.sent(client.session().kind(), length);
       PagesBuf.write(channel, pages, from, length);
@@ -380,20 +386,29 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void sendLater(byte[] bytes, int offset, int length) {
-    write(bytes, offset, length);
-    outputMemory.onWritten(length);
+    if (outputKind() != MemoryKind.MESSAGES || client.session().proxy() != null) {
+      write(bytes, offset, length);
+      outputMemory.onWritten(length);
+    } else if (acceptsOutput() && channel.isActive()) {
+      port.settings().traffic.sent(client.session().kind(), length);
+      if (messages.appendMessage(bytes, offset, length)) {
+        flush();
+      } else {
+        outputMemory.update();
+      }
+    }
+  }
+
+  private void writeMessages() {
+    if (!messages.isEmpty()) {
+      outputMemory.onWritten(messages.write());
+    }
   }
 
   private void write(byte[] bytes, int offset, int length) {
-    if (!acceptsOutput()) {
-      return;
-    }
-    port.settings().traffic.sent(client.session().kind(), length);
-    if (length >= BroadcastBuffer.MIN_BYTES
-        && outputKind() == MemoryKind.MESSAGES
-        && client.session().proxy() == null) {
-      outputMemory.writeBroadcast(bytes, offset, length);
-    } else {
+    writeMessages();
+    if (acceptsOutput()) {
+      port.settings().traffic.sent(client.session().kind(), length);
       channel.write(
           channel.alloc().directBuffer(length).writeBytes(bytes, offset, length),
           channel.voidPromise());
@@ -402,7 +417,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   protected long unsentBytes() {
-    return client.session().socket().outputBytes();
+    return client.session().socket().outputBytes() + messages.bufferedBytes();
   }
 
   @Override
@@ -433,6 +448,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void flush() {
+    writeMessages();
     channel.flush();
   }
 
@@ -467,6 +483,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     if (isMux) {
       leaveMux();
     } else {
+      writeMessages();
       flushAndClose();
     }
   }

@@ -291,18 +291,25 @@ public final class ControlSubsystem implements Subsystem {
     HealthReport.More more =
         new HealthReport.More(roleReport.announced(), slots.progress(), weight);
     HealthReport report = roleReport.with(more.with(conditions.condition()));
-    if (isUnavailable()) { responder.suspend(); return report; }
-return report.withRevision(responder.publish(report)); }
+    if (isUnavailable()) {
+      responder.suspend();
+      return report;
+    }
+    return report.withRevision(responder.publish(report));
+  }
 
-/**
- * A copy with damaged files and no master sends no reports. Elections and {@code vedette recover} wait for
- * every copy that runs, and this one cannot answer them.
- */
-private boolean isUnavailable() {
-return replication.replicaRole().released().hasDamagedFiles() && !replication.replicaRole().isReplicating(clock.monotonicMs());
-}
+  /**
+   * A copy with damaged files and no master sends no reports. Elections and {@code vedette recover}
+   * wait for every copy that runs, and this one cannot answer them.
+   */
+  private boolean isUnavailable() {
+    return replication.replicaRole().released().hasDamagedFiles()
+        && !replication.replicaRole().isReplicating(clock.monotonicMs());
+  }
 
-public boolean followsCurrentMaster() { return control.followsCurrentMaster(); }
+  public boolean followsCurrentMaster() {
+    return control.followsCurrentMaster();
+  }
 
   private void onMessage(CopyControlMessage message) {
     switch (message) {
@@ -329,7 +336,7 @@ public boolean followsCurrentMaster() { return control.followsCurrentMaster(); }
     }
     switch (message) {
       case HealthCheck _ when isUnavailable() -> {}
-case HealthCheck check -> {
+      case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
         boolean includesWeight =

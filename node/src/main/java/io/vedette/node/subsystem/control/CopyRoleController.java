@@ -422,11 +422,13 @@ public final class CopyRoleController {
   }
 
   /** Whether this copy follows a master that a majority of the sentinels has not replaced. */
-boolean followsCurrentMaster() {
-return role instanceof Replica && replication.isLinkUp() && responder.sentinelsUpTo(role.epoch()) >= lease.majority();
-}
+  boolean followsCurrentMaster() {
+    return role instanceof Replica
+        && replication.isLinkUp()
+        && responder.sentinelsUpTo(role.epoch()) >= lease.majority();
+  }
 
-long leaseRemainingMs(long nowMs) {
+  long leaseRemainingMs(long nowMs) {
     return lease.remainingMs(nowMs);
   }
 

@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.lostwrites;
 
-import java.util.function.BooleanSupplier;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -17,6 +16,7 @@ import io.vedette.protocol.topology.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * Replaces a shard copy's damaged files with the data of its master.
  *
  * <p>The copy starts without data, and takes no part in elections. Its files stay untouched until
- * the current master's snapshot has arrived. That of a replaced master may lack writes that only these files have. Without a
- * master, the process exits, so that an operator can repair them. Confined to the shard's thread.
+ * the current master's snapshot has arrived. That of a replaced master may lack writes that only
+ * these files have. Without a master, the process exits, so that an operator can repair them.
+ * Confined to the shard's thread.
  */
 public final class DamagedFilesSubsystem implements Subsystem {
   private static final String METRICS =
@@ -53,7 +54,7 @@ public final class DamagedFilesSubsystem implements Subsystem {
   private final ReplicaRole replica;
   private final AppendOnlyFile aof;
   private final PreservationQueue preservation;
-private final BooleanSupplier followsCurrentMaster;
+  private final BooleanSupplier followsCurrentMaster;
 
   /** Why the files cannot be loaded; null unless the copy waits for a master's data. */
   private String damage;
@@ -67,8 +68,9 @@ private final BooleanSupplier followsCurrentMaster;
       CopyHost host,
       ReplicaRole replica,
       AppendOnlyFile aof,
-      PreservationQueue preservation, BooleanSupplier followsCurrentMaster) {
-this.followsCurrentMaster = followsCurrentMaster;
+      PreservationQueue preservation,
+      BooleanSupplier followsCurrentMaster) {
+    this.followsCurrentMaster = followsCurrentMaster;
     this.copy = copy;
     this.directory = directory;
     this.host = host;

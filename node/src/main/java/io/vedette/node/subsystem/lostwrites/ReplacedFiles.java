@@ -46,7 +46,9 @@ final class ReplacedFiles {
     aofFiles.sort(Comparator.comparing(file -> !file.toString().endsWith(".manifest")));
     for (Path file : aofFiles) {
       Files.delete(file);
-DurableFile.syncDirectory(aofDirectory); } return kept;
+      DurableFile.syncDirectory(aofDirectory);
+    }
+    return kept;
   }
 
   private static Optional<Path> linkInto(Path kept, Path snapshot, Path aofDirectory)

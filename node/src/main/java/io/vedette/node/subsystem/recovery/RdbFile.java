@@ -69,7 +69,9 @@ public final class RdbFile {
       try {
         fed += reader.feed(bytes, 0, count);
       } catch (RdbException e) {
-        throw e.isConfigurationError() ? new LoadException(file, reader.consumedBytes(), e.getMessage()) : LoadException.damaged(file, reader.consumedBytes(), e.getMessage());
+        throw e.isConfigurationError()
+            ? new LoadException(file, reader.consumedBytes(), e.getMessage())
+            : LoadException.damaged(file, reader.consumedBytes(), e.getMessage());
       }
       observer.onProgress(fed);
     }

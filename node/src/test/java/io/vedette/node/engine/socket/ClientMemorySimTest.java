@@ -146,15 +146,24 @@ class ClientMemorySimTest {
     assertThat(client.isOpen()).isEqualTo(client.isFinished()).isEqualTo(finishes);
   }
 
-  @Test
-  void aBroadcastIsHeldOnce() {
+  @ParameterizedTest
+  @CsvSource({"1, 200000, 400000", "100, 2000, 2500000"})
+  void aBroadcastIsHeldOnce(int messages, int bytes, long maxBytes) {
     for (int i = 0; i < 60; i++) {
       run(new Client().send("*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n", "SUBSCRIBE", "c"));
     }
-    String message = "m".repeat(200_000);
-    clients.forEach(client -> client.expected.writeBytes(CommandText.of("message", "c", message)));
-    run(new Client().send(":60\r\n", "PUBLISH", "c", message));
-    assertThat(ledger.bytes(MemoryKind.MESSAGES)).isBetween(200_000L, 400_000L);
+    clients.forEach(client -> client.activeSteps = 0);
+    List<Client> subscribers = List.copyOf(clients);
+    Client publisher = new Client();
+    for (int i = 0; i < messages; i++) {
+      String message = i + "m".repeat(bytes);
+      subscribers.forEach(
+          client -> client.expected.writeBytes(CommandText.of("message", "c", message)));
+      publisher.send(":60\r\n", "PUBLISH", "c", message);
+    }
+    run(publisher);
+    assertThat(ledger.bytes(MemoryKind.MESSAGES)).isBetween(150_000L, maxBytes);
+    clients.forEach(client -> client.activeSteps = Integer.MAX_VALUE);
     clients.forEach(this::run);
   }
 

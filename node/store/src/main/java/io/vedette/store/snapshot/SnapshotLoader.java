@@ -131,7 +131,8 @@ public final class SnapshotLoader implements RdbVisitor {
   @Override
   public void selectDatabase(int index) throws RdbException {
     if (index >= keyspace.databases()) {
-      throw RdbException.ofConfiguration("The RDB contains database "
+      throw RdbException.ofConfiguration(
+          "The RDB contains database "
               + index
               + ", but 'databases' is only "
               + keyspace.databases());

@@ -34,13 +34,13 @@ public final class HeartbeatResponder {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-/** The newest grant of each sentinel that the copy may not have seen yet. */
+  /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
 
   /** The shard's epoch in the last check of each sentinel. */
-private final Map<Endpoint, Long> epochs = new HashMap<>();
+  private final Map<Endpoint, Long> epochs = new HashMap<>();
 
-/** The last published state; null before the first. */
+  /** The last published state; null before the first. */
   private HealthReport state;
 
   /** The last published state together with its revision. */
@@ -51,11 +51,11 @@ private final Map<Endpoint, Long> epochs = new HashMap<>();
 
   private final Predicate<Thread> isRunning;
   private Thread publisher;
-private boolean isSuspended;
+  private boolean isSuspended;
   private long publishedMs;
 
-/** When the oldest check was left to the copy that it has not answered. */
-private long forwardedMs = NEVER;
+  /** When the oldest check was left to the copy that it has not answered. */
+  private long forwardedMs = NEVER;
 
   private long lastGrantMs = Long.MIN_VALUE;
 
@@ -72,8 +72,8 @@ private long forwardedMs = NEVER;
   public synchronized long publish(HealthReport report) {
     publisher = Thread.currentThread();
     publishedMs = report.clockMs();
-forwardedMs = report.seq() > 0 ? NEVER : forwardedMs;
-isSuspended = false;
+    forwardedMs = report.seq() > 0 ? NEVER : forwardedMs;
+    isSuspended = false;
     HealthReport current = report.state();
     if (!current.equals(state)) {
       // Start from the random incarnation, so that two processes do not use the same revisions.
@@ -99,7 +99,7 @@ isSuspended = false;
    */
   public synchronized Optional<HealthReport> onHeartbeat(HealthCheck check, long nowMs) {
     epochs.put(check.from(), check.epoch());
-if (check.leaseEchoMs() >= 0) {
+    if (check.leaseEchoMs() >= 0) {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
     }
@@ -111,12 +111,16 @@ if (check.leaseEchoMs() >= 0) {
   }
 
   /** Answers nothing until the next {@link #publish}. */
-public synchronized void suspend() { isSuspended = true; }
+  public synchronized void suspend() {
+    isSuspended = true;
+  }
 
-/** Counts the sentinels whose last check named no newer epoch than this one. */
-public synchronized long sentinelsUpTo(long epoch) { return epochs.values().stream().filter(known -> known <= epoch).count(); }
+  /** Counts the sentinels whose last check named no newer epoch than this one. */
+  public synchronized long sentinelsUpTo(long epoch) {
+    return epochs.values().stream().filter(known -> known <= epoch).count();
+  }
 
-private boolean isHung(long nowMs) {
+  private boolean isHung(long nowMs) {
     long silentMs = nowMs - publishedMs;
     return silentMs >= MAX_RUNNING_MS || silentMs >= MAX_BUSY_MS && !isRunning.test(publisher);
   }
@@ -131,12 +135,16 @@ private boolean isHung(long nowMs) {
     return busy;
   }
 
-  /** Handles a single check. Returns an answer only if the copy is too busy to give its own, or if an earlier check is overdue. Checks reach the copy through its node's actor, which can be delayed too. */
+  /**
+   * Handles a single check. Returns an answer only if the copy is too busy to give its own, or if
+   * an earlier check is overdue. Checks reach the copy through its node's actor, which can be
+   * delayed too.
+   */
   public synchronized Optional<HealthReport> onCheck(HealthCheck check, long nowMs) {
     Optional<HealthReport> answer = onHeartbeat(check, nowMs);
     boolean isLate = nowMs - Math.min(publishedMs, forwardedMs) >= BUSY_MS;
-forwardedMs = isLate ? NEVER : Math.min(forwardedMs, nowMs);
-return isLate ? answer : Optional.empty();
+    forwardedMs = isLate ? NEVER : Math.min(forwardedMs, nowMs);
+    return isLate ? answer : Optional.empty();
   }
 
   /** Adds the grants that have arrived since the last call to the copy's lease. */

@@ -130,14 +130,14 @@ class HeartbeatResponderTest {
     assertThat(lease.isHeld(5_950)).as("from the echoed clock, less the drift").isFalse();
   }
 
-@Test
-void answersForAnIdleCopyThatItsChecksDoNotReach() {
-responder.publish(report(1, 0));
-assertThat(responder.onCheck(check(2), 100)).isEmpty();
-responder.republish(300);
-assertThat(responder.onCheck(check(3), 300)).isPresent();
-assertThat(responder.onCheck(check(4), 400)).isEmpty();
-responder.publish(report(4, 500));
-assertThat(responder.onCheck(check(5), 600)).isEmpty();
-}
+  @Test
+  void answersForAnIdleCopyThatItsChecksDoNotReach() {
+    responder.publish(report(1, 0));
+    assertThat(responder.onCheck(check(2), 100)).isEmpty();
+    responder.republish(300);
+    assertThat(responder.onCheck(check(3), 300)).isPresent();
+    assertThat(responder.onCheck(check(4), 400)).isEmpty();
+    responder.publish(report(4, 500));
+    assertThat(responder.onCheck(check(5), 600)).isEmpty();
+  }
 }

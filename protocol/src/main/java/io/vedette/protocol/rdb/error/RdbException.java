@@ -6,12 +6,21 @@ public final class RdbException extends Exception {
 
   private final boolean isConfigurationError;
 
-public RdbException(String message) { this(message, false); }
+  public RdbException(String message) {
+    this(message, false);
+  }
 
-private RdbException(String message, boolean isConfigurationError) { super(message); this.isConfigurationError = isConfigurationError; }
+  private RdbException(String message, boolean isConfigurationError) {
+    super(message);
+    this.isConfigurationError = isConfigurationError;
+  }
 
-/** Returns an exception for data that another setting would load. */
-public static RdbException ofConfiguration(String message) { return new RdbException(message, true); }
+  /** Returns an exception for data that another setting would load. */
+  public static RdbException ofConfiguration(String message) {
+    return new RdbException(message, true);
+  }
 
-public boolean isConfigurationError() { return isConfigurationError; }
+  public boolean isConfigurationError() {
+    return isConfigurationError;
+  }
 }

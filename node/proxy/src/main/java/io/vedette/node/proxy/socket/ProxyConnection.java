@@ -15,10 +15,10 @@ import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
-import io.vedette.transport.BroadcastBuffer;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.UnflushedOutput;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -49,11 +49,6 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
    * How long to wait after reading stops, so that reads already submitted can deliver their data.
    */
   private static final int READ_QUIESCE_MS = 10;
-
-  /**
-   * Messages are sent at this size, because a burst to many subscribers would not fit into memory.
-   */
-  private static final int FLUSH_MESSAGES_BYTES = 16 * 1024;
 
   private final ProxyLoop loop;
   private final InputGroup inputGroup = new InputGroup();
@@ -90,7 +85,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   protected void onConnected() {
-    out = new UnflushedOutput(channel);
+    out = new UnflushedOutput(channel, outputMemory);
     ClientRegistry registry = loop.registry();
     boolean isDenied =
         handoffSnapshot == null
@@ -424,15 +419,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   @Override
   public void appendMessage(byte[] bytes, int from, int to) {
-    if (!tryBeginOutput()) {
-      return;
-    }
-    if (to - from >= BroadcastBuffer.MIN_BYTES) {
-      out.appendBroadcast(outputMemory, bytes, from, to - from);
-    } else {
-      out.append(bytes, from, to - from);
-    }
-    if (out.bufferedBytes() >= FLUSH_MESSAGES_BYTES && !closeAfterOutput) {
+    if (tryBeginOutput() && out.appendMessage(bytes, from, to - from) && !closeAfterOutput) {
       outputMemory.onWritten(out.write());
       channel.flush();
     }
