@@ -467,14 +467,27 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     checkHandshakeTimeout();
-    // Drain for at most half of the parking timeout, so that parked commands have time to reach the
-    // new master.
-    long drainMs = awaitsFinalReply ? core.bufferLimit().timeoutMs() / 2 : DRAIN_TIMEOUT_MS;
-    if (state() == UpstreamState.DRAINING && msInState() >= drainMs) {
+    if (state() == UpstreamState.DRAINING && isDrainOver()) {
       abandonSocket();
     }
     pipeline.failExpired();
     flush();
+  }
+
+  /**
+   * A planned change gets half of the parking timeout, so that parked commands have time to reach
+   * the new master. An old master that has not even reported its handover is probably cut off from
+   * this proxy. It gets that time only if a command would otherwise fail.
+   */
+  private boolean isDrainOver() {
+    if (msInState() < DRAIN_TIMEOUT_MS) {
+      return false;
+    }
+    boolean isCutOff =
+        shardRemovedError == null && !shard.isReplacedMasterFenced() && !liveness.isResponsive();
+    return !awaitsFinalReply
+        || msInState() >= core.bufferLimit().timeoutMs() / 2
+        || isCutOff && waits.areResumable() && pipeline.areSentResumable();
   }
 
   boolean needsTick() {

@@ -89,6 +89,19 @@ final class UpstreamPipeline {
     return !inFlightCommands.isEmpty();
   }
 
+  /** Whether another master can answer all commands in flight. */
+  boolean areSentResumable() {
+    for (int i = 0; i < sentCount; i++) {
+      PendingCommand pending = queue.get(i);
+      boolean isRepeatable =
+          pending.number != 0 || pending.kind == Kind.READ || pending.followsHandover(shard);
+      if (!pending.isOwn() && (!isRepeatable || pending.publishes())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Returns the time since a client last queued a command. */
   long unusedMs() {
     return core.nowMs() - lastUsedMs;

@@ -266,12 +266,7 @@ public final class UpstreamWaits {
   public boolean requeueResumable(PendingQueue queue) {
     List<PendingCommand> resumable =
         begun.values().stream()
-            .filter(
-                wait ->
-                    numbers.containsKey(wait.waitId)
-                        || wait.followsHandover(upstream.shard())
-                        || isMasterFenced && wait.mayWaitForKeys()
-                        || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce())
+            .filter(this::isResumable)
             .sorted(Comparator.comparingLong(wait -> -wait.waitId))
             .toList();
     for (PendingCommand wait : resumable) {
@@ -284,6 +279,18 @@ public final class UpstreamWaits {
     }
     numbers.clear();
     return !resumable.isEmpty();
+  }
+
+  /** Whether all waits can continue after a lost socket. */
+  public boolean areResumable() {
+    return begun.values().stream().allMatch(this::isResumable);
+  }
+
+  private boolean isResumable(PendingCommand wait) {
+    return numbers.containsKey(wait.waitId)
+        || wait.followsHandover(upstream.shard())
+        || isMasterFenced && wait.mayWaitForKeys()
+        || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce();
   }
 
   public void onConnectionLost() {
