@@ -31,7 +31,8 @@ final class ReadAheadBuffer extends ConnectionMemory {
   /** Shorter than the time after which a client counts as stalled. */
   private static final int MAX_RESTART_DELAY_TICKS = 8;
 
-  private enum State {
+  /** Derived from the client's progress and the free memory, so any mode can follow any other. */
+  private enum Mode {
     /** The client reads its replies, so backpressure is safe. */
     OFF,
     READING,
@@ -42,7 +43,7 @@ final class ReadAheadBuffer extends ConnectionMemory {
   }
 
   private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(0);
-  private State state = State.OFF;
+  private Mode mode = Mode.OFF;
   private long bytes;
   private long checkedBytes;
   private long fullMs;
@@ -62,19 +63,19 @@ final class ReadAheadBuffer extends ConnectionMemory {
   }
 
   boolean isReading() {
-    return state == State.READING;
+    return mode == Mode.READING;
   }
 
   /** Returns whether the client has written since the last call, or has been kept from writing. */
   boolean takeActivity() {
     boolean hasWritten = receivedBytes >= MIN_ACTIVITY_BYTES;
     receivedBytes = hasWritten ? 0 : receivedBytes;
-    return hasWritten || state == State.WAITING;
+    return hasWritten || mode == Mode.WAITING;
   }
 
   /** Called at each tick in which the client has read nothing and cannot write. */
   void start() {
-    if (state == State.OFF && restartDelayTicks-- <= 0 && connection.maxReadAheadBytes() > 0) {
+    if (mode == Mode.OFF && restartDelayTicks-- <= 0 && connection.maxReadAheadBytes() > 0) {
       update(true);
     }
   }
@@ -82,7 +83,7 @@ final class ReadAheadBuffer extends ConnectionMemory {
   /** A client that reads with pauses must be slowed, so each further start comes later. */
   void stop() {
     restartDelayTicks = Math.min(2 * stops, MAX_RESTART_DELAY_TICKS);
-    if (state != State.OFF) {
+    if (mode != Mode.OFF) {
       stops++;
       update(false);
     }
@@ -119,19 +120,19 @@ final class ReadAheadBuffer extends ConnectionMemory {
   }
 
   private void update() {
-    update(state != State.OFF);
+    update(mode != Mode.OFF);
   }
 
-  /** Adjusts the reservation; no other method changes the state. */
+  /** Adjusts the reservation; no other method changes the mode. */
   private void update(boolean isOn) {
     if (bytes == 0) {
       release();
       stops = 0;
-      state = isOn ? State.READING : State.OFF;
+      mode = isOn ? Mode.READING : Mode.OFF;
     } else if (isOn) {
-      state = reserve();
+      mode = reserve();
     } else {
-      state = State.OFF;
+      mode = Mode.OFF;
       if (reservation != null) {
         reservation.reserve(Math.min(bytes, reservation.bytes()));
       }
@@ -139,17 +140,17 @@ final class ReadAheadBuffer extends ConnectionMemory {
     connection.updateAutoRead();
   }
 
-  private State reserve() {
+  private Mode reserve() {
     if (reservation == null) {
       open(MemoryKind.READ_AHEAD);
     }
     if (reservation.reserve(bytes) == MemoryGrant.WAIT) {
-      return State.WAITING;
+      return Mode.WAITING;
     }
     if (bytes >= checkedBytes && ledger.checkLimit(CHECK_BYTES)) {
       checkedBytes = bytes + CHECK_BYTES;
     }
-    return bytes < Math.min(checkedBytes, maxBytes()) ? State.READING : State.FULL;
+    return bytes < Math.min(checkedBytes, maxBytes()) ? Mode.READING : Mode.FULL;
   }
 
   private long maxBytes() {
@@ -163,10 +164,10 @@ final class ReadAheadBuffer extends ConnectionMemory {
 
   @Override
   void onTick() {
-    reservation.tick(state != State.FULL && connection.isStoppedByClient());
+    reservation.tick(mode != Mode.FULL && connection.isStoppedByClient());
     connection.closeIfEndedWhileBlocked();
     update();
-    fullMs = state == State.FULL ? fullMs + Reservation.TICK_MS : 0;
+    fullMs = mode == Mode.FULL ? fullMs + Reservation.TICK_MS : 0;
     if (fullMs >= MAX_FULL_MS) {
       disconnect(
           "it reads no replies, and its "

@@ -152,18 +152,17 @@ class ClientMemorySimTest {
     for (int i = 0; i < 60; i++) {
       run(new Client().send("*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n", "SUBSCRIBE", "c"));
     }
-    clients.forEach(client -> client.activeSteps = 0);
-    List<Client> subscribers = List.copyOf(clients);
-    Client publisher = new Client();
+
     for (int i = 0; i < messages; i++) {
-      String message = i + "m".repeat(bytes);
-      subscribers.forEach(
-          client -> client.expected.writeBytes(CommandText.of("message", "c", message)));
-      publisher.send(":60\r\n", "PUBLISH", "c", message);
+      byte[] message = CommandText.of("message", "c", i + "m".repeat(bytes));
+      clients.forEach(client -> client.expected.writeBytes(message));
+      rig.clients
+          .sessions()
+          .forEach(session -> session.socket().sendLater(message, 0, message.length));
     }
-    run(publisher);
+    rig.clients.sessions().forEach(session -> session.socket().flush());
     assertThat(ledger.bytes(MemoryKind.MESSAGES)).isBetween(150_000L, maxBytes);
-    clients.forEach(client -> client.activeSteps = Integer.MAX_VALUE);
+
     clients.forEach(this::run);
   }
 
