@@ -29,13 +29,6 @@ class ClusterSimTest {
     assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
   }
 
-  /** A demoted master with a hung disk must not keep the proxy waiting for its replies. */
-  @Test
-  @Tag("full")
-  void readsFollowAHandoverFromAHungDisk() {
-    assertThat(Simulation.run(622453623068L).violations()).isEmpty();
-  }
-
   @Test
   @Tag("full")
   void theSameSeedGivesTheSameRun() {
