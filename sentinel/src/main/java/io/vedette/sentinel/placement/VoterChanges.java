@@ -121,7 +121,18 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
   }
 
   private boolean isAcknowledging(Shard shard, HealthReport master, String node) {
-    return master.condition().receivesAcksFrom(node) && isUsable(shard, node);
+    return master.condition().receivesAcksFrom(node)
+        && (isUsable(shard, node) || isAsFullAsMaster(shard, master, node));
+  }
+
+  /**
+   * Equal disks fill up one after another. Once the master refuses writes too, an exclusion gains
+   * nothing, and would prevent a failover.
+   */
+  private boolean isAsFullAsMaster(Shard shard, HealthReport master, String node) {
+    return master.condition().disk() == DiskHealth.FAILED
+        && master.condition().inSync().caughtUp().contains(node)
+        && copies.hasData(shard, node);
   }
 
   private boolean isRedundant(Shard shard, String learner, Set<String> target) {
