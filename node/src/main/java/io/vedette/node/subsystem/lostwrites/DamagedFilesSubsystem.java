@@ -82,7 +82,9 @@ public final class DamagedFilesSubsystem implements Subsystem {
 
   /** Called before the subsystems start. */
   public void onDamage(String reason) {
-    LOG.warn("Waiting for a master to replace damaged data files: {}", reason);
+    LOG.warn(
+        "Waiting for a master to replace damaged data files; repair them only if none does: {}",
+        reason);
     damage = reason;
     deadlineMs = copy.clock().monotonicMs() + MAX_WAIT_MS;
     replica.released().onFilesDamaged();

@@ -348,7 +348,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
    */
   @Override
   protected long handshakeTimeoutMs() {
-    return state().isEstablished() && waits.size() > 0
+    // The handshake for a large command can queue behind other large commands.
+    return state().isEstablished() && waits.size() > 0 || pipeline.startsWithLargeCommand()
         ? Math.max(CONNECT_TIMEOUT_MS, core.bufferLimit().timeoutMs() / 2)
         : CONNECT_TIMEOUT_MS;
   }

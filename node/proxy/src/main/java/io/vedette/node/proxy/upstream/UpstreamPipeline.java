@@ -14,6 +14,7 @@ import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;
+import io.vedette.runtime.memory.MemoryBudgets;
 import java.util.List;
 
 /**
@@ -87,6 +88,10 @@ final class UpstreamPipeline {
   /** Whether refused commands or writes with an unknown outcome are waiting outside the queue. */
   boolean hasUnresolved() {
     return !inFlightCommands.isEmpty();
+  }
+
+  boolean startsWithLargeCommand() {
+    return !isEmpty() && queue.get(0).requestBytes() >= MemoryBudgets.DEDICATED_BYTES;
   }
 
   /** Whether another master can answer all commands in flight. */
