@@ -16,12 +16,14 @@ final class BroadcastBuffer {
   /** A smaller message is copied, because each write of a shared one needs objects on the heap. */
   static final int MIN_BYTES = 4 * 1024;
 
-  /** The last message that is not completely sent, for RESP2 and for RESP3. */
+  /**
+   * The last large message and the last batch that are not completely sent, for RESP2 and RESP3.
+   */
   private static final FastThreadLocal<BroadcastBuffer[]> LATEST =
       new FastThreadLocal<>() {
         @Override
         protected BroadcastBuffer[] initialValue() {
-          return new BroadcastBuffer[2];
+          return new BroadcastBuffer[4];
         }
       };
 
@@ -37,9 +39,10 @@ final class BroadcastBuffer {
     ledger.addBroadcast(content.readableBytes());
   }
 
-  static ChannelFuture write(Channel channel, MemoryLedger ledger, ByteBuffer message) {
+  static ChannelFuture write(
+      Channel channel, MemoryLedger ledger, ByteBuffer message, boolean isBatch) {
     BroadcastBuffer[] latest = LATEST.get();
-    int index = message.get(message.position()) == '>' ? 1 : 0;
+    int index = (message.get(message.position()) == '>' ? 1 : 0) + (isBatch ? 2 : 0);
     if (latest[index] == null || !latest[index].content.nioBuffer().equals(message)) {
       ByteBuf content = channel.alloc().directBuffer(message.remaining()).writeBytes(message);
       latest[index] = new BroadcastBuffer(ledger, content, index);

@@ -71,10 +71,10 @@ public final class OutputMemory extends ConnectionMemory {
   }
 
   /** Writes a message to the channel in a {@link BroadcastBuffer}. */
-  void writeBroadcast(ByteBuffer message) {
+  void writeBroadcast(ByteBuffer message, boolean isBatch) {
     int sharedBytes = message.remaining() - BROADCAST_WRITE_BYTES;
     broadcastBytes += sharedBytes;
-    BroadcastBuffer.write(connection.channel, ledger, message)
+    BroadcastBuffer.write(connection.channel, ledger, message, isBatch)
         .addListener(_ -> broadcastBytes -= sharedBytes);
   }
 

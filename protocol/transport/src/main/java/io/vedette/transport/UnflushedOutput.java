@@ -16,7 +16,7 @@ public final class UnflushedOutput {
   /**
    * Messages are sent at this size, because a burst to many subscribers would not fit into memory.
    */
-  private static final int FLUSH_MESSAGES_BYTES = 16 * 1024;
+  private static final int FLUSH_MESSAGES_BYTES = 12 * 1024;
 
   private final Channel channel;
   private final OutputMemory memory;
@@ -67,7 +67,7 @@ public final class UnflushedOutput {
       hasMessages = true;
     } else {
       writeBuffer();
-      memory.writeBroadcast(ByteBuffer.wrap(bytes, from, length));
+      memory.writeBroadcast(ByteBuffer.wrap(bytes, from, length), false);
       totalBytes += length;
     }
     return totalBytes >= FLUSH_MESSAGES_BYTES;
@@ -91,7 +91,7 @@ public final class UnflushedOutput {
     boolean isShared = hasMessages && full.readableBytes() >= BroadcastBuffer.MIN_BYTES;
     hasMessages = false;
     if (isShared) {
-      memory.writeBroadcast(full.nioBuffer());
+      memory.writeBroadcast(full.nioBuffer(), true);
       full.release();
     } else if (unsent != null
         && unsent.size() > 1

@@ -147,14 +147,15 @@ class ClientMemorySimTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 200000, 400000", "100, 2000, 2500000"})
+  @CsvSource({"1, 200000, 400000", "100, 2000, 2500000", "4, 200000, 500000"})
   void aBroadcastIsHeldOnce(int messages, int bytes, long maxBytes) {
     for (int i = 0; i < 60; i++) {
       run(new Client().send("*3\r\n$9\r\nsubscribe\r\n$1\r\nc\r\n:1\r\n", "SUBSCRIBE", "c"));
     }
 
     for (int i = 0; i < messages; i++) {
-      byte[] message = CommandText.of("message", "c", i + "m".repeat(bytes));
+      byte[] message =
+          CommandText.of("message", "c", i + "m".repeat(i < messages - 1 ? 2_000 : bytes));
       clients.forEach(client -> client.expected.writeBytes(message));
       rig.clients
           .sessions()

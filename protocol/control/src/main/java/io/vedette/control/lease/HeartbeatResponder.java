@@ -32,13 +32,14 @@ public final class HeartbeatResponder {
    */
   public static final int MAX_RUNNING_MS = 60_000;
 
-  private static final long NEVER = Long.MAX_VALUE;
-
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
 
   /** The shard's epoch in the last check of each sentinel. */
   private final Map<Endpoint, Long> epochs = new HashMap<>();
+
+  /** When each sentinel's oldest unanswered check was left to the copy. */
+  private final Map<Endpoint, Long> forwardedMs = new HashMap<>();
 
   /** The last published state; null before the first. */
   private HealthReport state;
@@ -53,9 +54,6 @@ public final class HeartbeatResponder {
   private Thread publisher;
   private boolean isSuspended;
   private long publishedMs;
-
-  /** When the oldest check was left to the copy that it has not answered. */
-  private long forwardedMs = NEVER;
 
   private long lastGrantMs = Long.MIN_VALUE;
 
@@ -72,7 +70,9 @@ public final class HeartbeatResponder {
   public synchronized long publish(HealthReport report) {
     publisher = Thread.currentThread();
     publishedMs = report.clockMs();
-    forwardedMs = report.seq() > 0 ? NEVER : forwardedMs;
+    if (report.seq() > 0) {
+      forwardedMs.clear();
+    }
     isSuspended = false;
     HealthReport current = report.state();
     if (!current.equals(state)) {
@@ -142,9 +142,12 @@ public final class HeartbeatResponder {
    */
   public synchronized Optional<HealthReport> onCheck(HealthCheck check, long nowMs) {
     Optional<HealthReport> answer = onHeartbeat(check, nowMs);
-    boolean isLate = nowMs - Math.min(publishedMs, forwardedMs) >= BUSY_MS;
-    forwardedMs = isLate ? NEVER : Math.min(forwardedMs, nowMs);
-    return isLate ? answer : Optional.empty();
+    long oldestMs = forwardedMs.computeIfAbsent(check.from(), _ -> nowMs);
+    if (nowMs - Math.min(publishedMs, oldestMs) < BUSY_MS) {
+      return Optional.empty();
+    }
+    forwardedMs.remove(check.from());
+    return answer;
   }
 
   /** Adds the grants that have arrived since the last call to the copy's lease. */

@@ -56,7 +56,7 @@ final class OutputLimit {
       // Closing clients does not help against output that cannot be revoked.
       bytes -= each.isProtected ? each.bytes : 0;
       unsentBytes += each.isProtected ? 0 : each.totalBytes();
-      revokedBytes += each.isRevoked() ? each.bytes : 0;
+      revokedBytes += each.isRevoked() ? each.totalBytes() : 0;
       exemptBytes = Math.max(exemptBytes, each.isRevocable() ? each.largestGrowthBytes : 0);
     }
     bytes -= exemptBytes;
