@@ -262,6 +262,7 @@ public final class HealthMonitor {
     if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
       return;
     }
+    leaseGrants.onCopyEpoch(shard.get(), report.epoch(), nowMs);
     statusSender.onReport(before, report, nowMs, out);
     CopyLocation place = copy.copy();
     boolean newProcess = before.isPresent() && before.get().incarnation() != report.incarnation();

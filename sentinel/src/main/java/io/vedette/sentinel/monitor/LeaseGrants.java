@@ -32,6 +32,9 @@ public final class LeaseGrants {
   /** Expired grants are not purged until the map has more entries than this. */
   private static final int FEW = 1_000;
 
+  /** How long a report of a fence keeps grants suspended. It spans several health checks. */
+  private static final int FENCE_HOLD_OFF_MS = 2_000;
+
   private int pruneThreshold = FEW;
   private final long startupUntilMs;
   private final Map<Master, Long> untilMs = new HashMap<>();
@@ -72,6 +75,22 @@ public final class LeaseGrants {
    */
   public void suspendAfterVote(String name, Optional<Shard> known, long epoch, long until) {
     heldOff.put(name, new HoldOff(known.map(Master::of), epoch, until));
+  }
+
+  /**
+   * Extends the suspension after a vote while a copy is still fenced. A later leader may complete
+   * that failover. Meanwhile, a replica that has restarted, and so forgotten its fence, could
+   * confirm writes that the selected copy lacks. The reappointment that lifts the fence also ends
+   * the suspension.
+   */
+  void onCopyEpoch(Shard shard, long promisedEpoch, long nowMs) {
+    if (promisedEpoch > shard.epoch()
+        && heldOff.get(shard.name()) instanceof HoldOff held
+        && promisedEpoch <= held.epoch) {
+      heldOff.put(
+          shard.name(),
+          new HoldOff(held.against, held.epoch, Math.max(held.untilMs, nowMs + FENCE_HOLD_OFF_MS)));
+    }
   }
 
   /**
