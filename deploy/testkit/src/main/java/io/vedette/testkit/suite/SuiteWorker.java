@@ -62,7 +62,8 @@ final class SuiteWorker implements AutoCloseable {
     WorkerJvm jvm = test.isSystemTest() ? systemTests : unitTests;
     List<TestResult> results = new ArrayList<>();
     try (Writer output = Files.newBufferedWriter(log)) {
-      Duration timeout = selection.classTimeout();
+      // A simulation gets only the CPU time that the system tests leave.
+      Duration timeout = selection.classTimeout().multipliedBy(test.isSimulation() ? 2 : 1);
       ClassRunner.Step step =
           new ClassRunner.Step(selection.requestFor(test), endsBatch && test.isSystemTest());
       switch (jvm.call(step, ClassRunner.Reply.class, timeout, output)) {
