@@ -83,8 +83,10 @@ final class SuiteMain {
     List<Future<Void>> workers = new ArrayList<>();
     if (selection.tier() != Tier.QUICK) {
       // Simulations use the CPU time that the packaging and waiting system tests leave.
-      // Their results do not depend on their speed, and they need no ports.
-      workers.add(startWorker(cores, queue, List.of(TestClass::isSimulation)));
+      // Their results do not depend on their speed, and they need no ports. Only this JVM runs long
+      // enough for the C2 compiler to pay off.
+      workers.add(
+          startWorker(cores, queue, List.of(TestClass::isSimulation), "-XX:TieredStopAtLevel=4"));
     }
     awaitPackages();
     for (int index = 0; index < cores; index++) {
@@ -104,11 +106,12 @@ final class SuiteMain {
   }
 
   /** Starts a worker that runs the classes of each filter in turn. */
-  private Future<Void> startWorker(int index, TestQueue queue, List<Predicate<TestClass>> filters) {
+  private Future<Void> startWorker(
+      int index, TestQueue queue, List<Predicate<TestClass>> filters, String... options) {
     FutureTask<Void> task =
         new FutureTask<>(
             () -> {
-              try (SuiteWorker worker = new SuiteWorker(index, selection)) {
+              try (SuiteWorker worker = new SuiteWorker(index, selection, options)) {
                 for (Predicate<TestClass> filter : filters) {
                   drain(queue, filter, worker);
                 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs one test class at a time, in one JVM for unit tests and in another for system tests. */
 final class SuiteWorker implements AutoCloseable {
@@ -29,14 +30,19 @@ final class SuiteWorker implements AutoCloseable {
   private final WorkerJvm unitTests;
   private final WorkerJvm systemTests;
 
-  SuiteWorker(int index, Selection selection) {
+  /**
+   * @param unitTestOptions further options of the JVM for unit tests
+   */
+  SuiteWorker(int index, Selection selection, String... unitTestOptions) {
     this.selection = selection;
     // A worker must not take the port of a process that another worker is restarting.
     int firstPort = FIRST_PORT + index * PORTS_PER_WORKER;
     String ports = firstPort + "-" + (firstPort + PORTS_PER_WORKER - 1);
     unitTests =
         new WorkerJvm(
-            ClassRunner.class, List.of(selection.seedOption()), Map.of("VEDETTE_PORTS", ports));
+            ClassRunner.class,
+            Stream.concat(Stream.of(selection.seedOption()), Stream.of(unitTestOptions)).toList(),
+            Map.of("VEDETTE_PORTS", ports));
     systemTests =
         new WorkerJvm(ClassRunner.class, systemTestOptions(), Map.of("VEDETTE_PORTS", ports));
   }
