@@ -78,6 +78,9 @@ package io.vedette.protocol.resp;
  * confirm-writes-users}. Later changes arrive in the push frame {@code >2 $7 confirm <policies>}.
  * After {@code CLIENT CONFIRM <policy>}, that policy applies to all clients of the connection.
  *
+ * <p>After {@code VEDETTE NOWAIT} (reply {@code +OK}), the proxy sends only reads on the
+ * connection. The master replaces each reply that it would have to hold with {@link #BEHIND}.
+ *
  * <p><b>Reads from replicas.</b> {@code VEDETTE READFROM} returns the master's read settings. Later
  * changes arrive in the push frame {@code >2 $8 readfrom <settings>}. {@code VEDETTE POSITION}
  * returns {@code *2 :<epoch> :<offset>}, or null if the master may not acknowledge writes.
@@ -248,7 +251,10 @@ public final class ProxyCommands {
   /** Subcommand that sets the offset that a replica must have reached for the next read. */
   public static final String AFTER = "AFTER";
 
-  /** Error prefix of a read that a replica cannot serve yet. Later commands are not affected. */
+  /** Subcommand after which a master rejects a read instead of holding its reply. */
+  public static final String NO_WAIT = "NOWAIT";
+
+  /** Error prefix of a read that a copy cannot serve yet. Later commands are not affected. */
   public static final String BEHIND = "REPLICABEHIND";
 
   /** Subcommand that has a master coordinate a {@link TransactionRequest}. */

@@ -375,6 +375,11 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return hasInputEnded || !channel.isActive() || TcpState.isClosedByPeer(channel);
   }
 
+  /** Whether the connection is reset or closed, and not only the client's input has ended. */
+  public final boolean isReset() {
+    return !channel.isActive() || TcpState.isReset(channel);
+  }
+
   public final boolean isEncrypted() {
     return channel.pipeline().get(SslHandler.class) != null;
   }

@@ -10,6 +10,7 @@ import io.netty.channel.uring.IoUringSocketChannel;
  */
 final class TcpState {
   private static final int ESTABLISHED = 1;
+  private static final int CLOSE = 7;
 
   private static final String IO_URING_SOCKET = "io.netty.channel.uring.IoUringSocketChannel";
   private static final String EPOLL_SOCKET = "io.netty.channel.epoll.EpollSocketChannel";
@@ -18,10 +19,19 @@ final class TcpState {
 
   /** Whether the peer has closed or reset an open channel. Always false under NIO. */
   static boolean isClosedByPeer(Channel channel) {
+    return stateOf(channel) != ESTABLISHED;
+  }
+
+  /** Whether the peer has reset an open channel. Always false under NIO. */
+  static boolean isReset(Channel channel) {
+    return stateOf(channel) == CLOSE;
+  }
+
+  private static int stateOf(Channel channel) {
     if (channel instanceof IoUringSocketChannel socket) {
-      return socket.tcpInfo().state() != ESTABLISHED;
+      return socket.tcpInfo().state();
     }
-    return channel instanceof EpollSocketChannel socket && socket.tcpInfo().state() != ESTABLISHED;
+    return channel instanceof EpollSocketChannel socket ? socket.tcpInfo().state() : ESTABLISHED;
   }
 
   /**

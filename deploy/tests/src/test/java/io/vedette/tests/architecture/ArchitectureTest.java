@@ -1,5 +1,6 @@
 package io.vedette.tests.architecture;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -161,6 +162,19 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     check(slices().assignedFrom(PACKAGES).should().beFreeOfCycles());
+  }
+
+  @Test
+  void theProxyHasNoPublicMutableFields() {
+    check(
+        fields()
+            .that()
+            .areDeclaredInClassesThat()
+            .resideInAPackage("io.vedette.node.proxy..")
+            .and()
+            .arePublic()
+            .should()
+            .beFinal());
   }
 
   /** The engine receives its subsystems only as a list of interfaces. */

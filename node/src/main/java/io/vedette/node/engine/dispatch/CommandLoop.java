@@ -100,7 +100,7 @@ final class CommandLoop {
         break;
       }
       // A wait may end while a script is paused, and its end must not overtake its start.
-      if (steps.flusher().mustFlushBefore(spec) || isScript && hasStartedWait) {
+      if (steps.flusher().mustFlushBefore(session, spec) || isScript && hasStartedWait) {
         hasStartedWait = false;
         steps.flusher().flush(client);
       } else if (isScript && !steps.reserveUnknownReply(session)) {

@@ -42,7 +42,7 @@ final class PausedScriptLoop {
         session.postponed(true);
         break;
       }
-      if (steps.flusher().mustFlushBefore(spec)) {
+      if (steps.flusher().mustFlushBefore(session, spec)) {
         steps.flusher().flush(client);
       } else {
         client.advance();

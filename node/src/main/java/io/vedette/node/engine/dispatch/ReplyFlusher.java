@@ -11,8 +11,10 @@ import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.PushMessages;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Decides when a client's buffered replies leave, and whether they must first wait for the disk or
@@ -23,6 +25,10 @@ final class ReplyFlusher {
    * Buffered replies are flushed at this size, or at eight times this size including large values.
    */
   private static final int FLUSH_BYTES = 64 * 1024;
+
+  private static final byte[] NOT_CONFIRMED =
+      ("-" + ProxyCommands.BEHIND + " The reply would show an unconfirmed write\r\n")
+          .getBytes(StandardCharsets.US_ASCII);
 
   private final ReplyBuffer reply;
   private final CopyState copy;
@@ -71,10 +77,14 @@ final class ReplyFlusher {
    * After a disk error, each reply is flushed alone, so that one that cannot be confirmed fails no
    * others.
    */
-  boolean mustFlushBefore(CommandSpec spec) {
-    return (hasDiskError || spec != null && spec.changesClient())
-        && held.isConfirming()
+  boolean mustFlushBefore(Session session, CommandSpec spec) {
+    return ((hasDiskError || spec != null && spec.changesClient()) && held.isConfirming()
+            || refusesHeldReplies(session))
         && !reply.isEmpty();
+  }
+
+  private static boolean refusesHeldReplies(Session session) {
+    return session.proxy() != null && session.proxy().refusesHeldReplies();
   }
 
   void flush(ClientInputQueue client) {
@@ -100,7 +110,11 @@ final class ReplyFlusher {
     } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isStored(written)) {
       // A write that was rolled back adds nothing to the log, so no disk task would release it.
       boolean awaitsDisk = wrote && (copy.holdsReplies() || awaited.wantsDisk());
-      held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), awaitsDisk, awaited);
+      if (refusesHeldReplies(session)) {
+        session.socket().send(NOT_CONFIRMED, 0, NOT_CONFIRMED.length);
+      } else {
+        held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), awaitsDisk, awaited);
+      }
     } else if (reply.hasLargeValues()) {
       session.socket().send(reply);
     } else {

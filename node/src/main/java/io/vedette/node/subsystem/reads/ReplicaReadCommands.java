@@ -52,6 +52,7 @@ public final class ReplicaReadCommands {
     copy.commands()
         .register("vedette|readfrom", handlers::reportSettings)
         .register("vedette|position", handlers::reportPosition)
+        .register("vedette|nowait", ReplicaReadCommands::refuseHeldReplies)
         .register("vedette|reader", handlers::acceptReader)
         .register("vedette|after", ReplicaReadCommands::requireOffset);
     copy.settings()
@@ -95,6 +96,11 @@ public final class ReplicaReadCommands {
     x.reply().array(2);
     x.reply().integer(control.epoch());
     x.reply().integer(stream.writtenOffset());
+  }
+
+  private static void refuseHeldReplies(Execution x) {
+    x.requireProxy().refuseHeldReplies();
+    x.reply().ok();
   }
 
   private void acceptReader(Execution x) {

@@ -100,7 +100,7 @@ class ConnectionOrderSimTest {
       sim.runUntil(
           () -> {
             receive(sim, subscriber, received);
-            return !client.session.isPaused() && !client.session.hasUnanswered();
+            return !client.session.input.isPaused() && !client.session.hasUnanswered();
           });
     }
     sim.awaitRest();

@@ -36,6 +36,7 @@ public final class ProxySocket {
   private boolean wantsOutputLimits;
   private boolean wantsHandovers;
   private boolean wantsVersion;
+  private boolean refusesHeldReplies;
   private ReadGate readGate;
   private boolean isExactlyOnce;
   private NumberedCommands numberedCommands;
@@ -191,5 +192,14 @@ public final class ProxySocket {
   /** Returns the error for commands that are refused until the next handshake. */
   public Refusal stale() {
     return Refusal.of(ErrorCode.STALE_PROXY, "An earlier command of this connection was refused.");
+  }
+
+  /** Applies {@link ProxyCommands#NO_WAIT}. */
+  public void refuseHeldReplies() {
+    refusesHeldReplies = true;
+  }
+
+  public boolean refusesHeldReplies() {
+    return refusesHeldReplies;
   }
 }

@@ -164,12 +164,12 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
                 PORT,
                 1,
                 topology.version())
-            .withNotices(Notices.NONE.withUnreachableShards(core.unreachableShards()));
+            .withNotices(Notices.NONE.withUnreachableShards(core.shards().unreachable()));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 
   private void probeAfter(long pauseMs) {
-    startTimer(Math.clamp(pauseMs, 1, MAX_PROBE_PAUSE_MS), () -> probeAfter(core.probe()));
+    startTimer(Math.clamp(pauseMs, 1, MAX_PROBE_PAUSE_MS), () -> probeAfter(core.shards().probe()));
   }
 
   // ---- the event loop as the core uses it

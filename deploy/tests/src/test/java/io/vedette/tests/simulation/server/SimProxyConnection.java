@@ -29,8 +29,8 @@ final class SimProxyConnection implements SimSocket.Handler, ClientOutput {
   }
 
   private void drain() {
-    while (isReading && !session.isPaused() && !unread.isEmpty()) {
-      if (!session.run(unread.remove())) {
+    while (isReading && !session.input.isPaused() && !unread.isEmpty()) {
+      if (!session.input.run(unread.remove())) {
         isReading = false;
       }
     }

@@ -23,11 +23,18 @@ import java.util.TreeMap;
  * </pre>
  *
  * <p>If several shards have elements, the first key in argument order wins. A shard that has not
- * replied delays later keys by at most {@link #WAIT_TIMEOUT_MS}. The class does no I/O.
+ * replied delays later keys by {@link #WAIT_TIMEOUT_MS} if it has no master, and by {@link
+ * #SLOW_MASTER_TIMEOUT_MS} at most. The class does no I/O.
  */
 final class MultiShardPop {
   /** How long a pop with an available element waits for replies from the shards of earlier keys. */
   static final long WAIT_TIMEOUT_MS = 200;
+
+  /**
+   * How long it waits for a master that is connected, so that a busy machine keeps the keys'
+   * priority.
+   */
+  static final long SLOW_MASTER_TIMEOUT_MS = 5 * WAIT_TIMEOUT_MS;
 
   /** The initial delay before retrying an unavailable shard; it doubles each time. */
   static final long FIRST_PAUSE_MS = 10;
@@ -55,6 +62,9 @@ final class MultiShardPop {
 
     /** Whether a shard missed the reply timeout and has not responded since. */
     boolean isSilent(int shard);
+
+    /** Whether a master accepts the requests for this shard, even if it is slow. */
+    boolean hasMaster(int shard);
 
     /** Records that a shard missed the reply timeout. */
     void markSilent(int shard);
@@ -108,6 +118,8 @@ final class MultiShardPop {
 
     /** The index of the key that has an element; negative if none is known. */
     private int offered = -1;
+
+    private long awaitedMs;
 
     private Look(int shard, int[] keys) {
       this.shard = shard;
@@ -276,7 +288,9 @@ final class MultiShardPop {
   private void skipLateShards(List<Look> late) {
     cancelReplyTimeout = null;
     for (Look look : late) {
-      if (look.awaited && shardProbes.contains(look)) {
+      look.awaitedMs += WAIT_TIMEOUT_MS;
+      boolean isLate = look.awaitedMs >= SLOW_MASTER_TIMEOUT_MS || !world.hasMaster(look.shard);
+      if (isLate && look.awaited && shardProbes.contains(look)) {
         look.awaited = false;
         world.markSilent(look.shard);
       }

@@ -4,7 +4,6 @@ import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.ShardState;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
@@ -39,8 +38,8 @@ public final class MultiShardWaits {
     try {
       Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
       PendingCommand place = session.begin(Kind.BLOCKING, 0);
-      place.waitId = core.nextWaitId();
-      place.popSource = PopSource.of(spec, batch, command);
+      place.setWaitId(core.nextWaitId());
+      place.setPopSource(PopSource.of(spec, batch, command));
       waiting.accept(place);
     } catch (CommandError e) {
       session.error(e.getMessage());
@@ -70,36 +69,25 @@ public final class MultiShardWaits {
     return place -> new PollingRequester(core, session, place, command).begin(timeoutMs);
   }
 
-  /**
-   * Takes over a command that was blocked on a shard that no longer owns all of its keys.
-   *
-   * @param misrouted holds the command's position in the reply order; the upstream connection
-   *     releases it
-   * @return false if it is only a subrequest of a client's command
-   */
-  public boolean takeOver(
+  /** Takes over a command that was blocked on a shard that no longer owns all of its keys. */
+  public void takeOver(
+      ProxySession session,
       PendingCommand misrouted,
       CommandBatch batch,
       int command,
-      CommandSpec spec,
-      UpstreamConnection from) {
-    if (!(misrouted.client instanceof ProxySession session)) {
-      return false;
-    }
+      CommandSpec spec) {
     Consumer<PendingCommand> waiting;
     try {
       if (StreamRead.is(spec)
           && !StreamRead.parse(batch, command, spec, core.wallMicros() / 1000).blocks()) {
         byte[] request = core.request(batch, command).toByteArray();
-        return core.across()
-            .takeOver(misrouted, new CrossShardCommands(request, spec.isWrite()), from);
+        core.across().run(session, misrouted, new CrossShardCommands(request, spec.isWrite()));
+        return;
       }
       waiting = waiting(session, batch, command, spec);
     } catch (CommandError e) {
-      waiting = place -> core.fail(place, e.getMessage());
+      waiting = place -> place.fail(e.getMessage());
     }
-    from.release(misrouted);
     waiting.accept(misrouted);
-    return true;
   }
 }

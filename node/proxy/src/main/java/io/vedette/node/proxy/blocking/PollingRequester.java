@@ -40,7 +40,7 @@ final class PollingRequester extends VirtualClient {
   void begin(long timeoutMs) {
     session.mayWaitAt(this);
     if (timeoutMs > 0) {
-      cancelTimeout = after(timeoutMs, () -> stop(core.nullArray(session.protocol())));
+      cancelTimeout = after(timeoutMs, () -> stop(ReplyBytes.nullArray(session.protocol())));
     }
     attempt();
   }
@@ -48,8 +48,7 @@ final class PollingRequester extends VirtualClient {
   private void attempt() {
     cancelPause = null;
     PendingCommand part = part(Kind.WRITE);
-    part.whole = place;
-    part.gather = (_, bytes, from, to) -> onResult(bytes, from, to);
+    part.replyTo((_, bytes, from, to) -> onResult(bytes, from, to));
     core.across().run(session, part, new CrossShardCommands(command, true));
   }
 
@@ -82,7 +81,7 @@ final class PollingRequester extends VirtualClient {
   private void finish(byte[] reply) {
     cancelTimeout.run();
     markUnblocked();
-    core.answer(place, reply);
+    place.answer(reply);
   }
 
   @Override
@@ -95,7 +94,7 @@ final class PollingRequester extends VirtualClient {
     stop(
         byError
             ? ReplyBytes.ascii("-" + ClientUnblocker.UNBLOCKED + "\r\n")
-            : core.nullArray(session.protocol()));
+            : ReplyBytes.nullArray(session.protocol()));
   }
 
   @Override

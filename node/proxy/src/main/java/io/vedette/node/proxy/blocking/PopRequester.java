@@ -75,11 +75,11 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     long id = core.nextWaitId();
     asked.put(id, look);
     PendingCommand part = part(Kind.WAIT);
-    part.waitId = id;
-    part.gather = (_, bytes, from, to) -> onProbeReply(id, upstream.shard(), bytes, from, to);
+    part.setWaitId(id);
+    part.replyTo((_, bytes, from, to) -> onProbeReply(id, upstream.shard(), bytes, from, to));
     ReplyBuffer request = core.request();
     command.writeProbe(request, id, keys);
-    upstream.add(part, null, request.bytes(), 0, request.size());
+    part.submit(upstream, null, request.bytes(), 0, request.size());
     return () ->
         upstream.addInternal(
             Kind.UNBLOCK,
@@ -94,28 +94,32 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   public void take(int shard, int[] keys, Runnable endOffer) {
     PendingCommand part = part(Kind.WRITE);
     if (command.moves()) {
-      part.whole = place;
-      part.gather =
+      part.replyTo(
           (_, bytes, from, to) -> {
             endOffer.run();
             onMove(bytes, from, to);
-          };
+          });
       core.across().run(session, part, new CrossShardCommands(command.whole(), true));
       return;
     }
-    part.blockReplies = QUEUED_REPLIES;
-    part.gather = (_, bytes, from, to) -> onTake(bytes, from, to);
+    part.request().setLeadingReplies(QUEUED_REPLIES);
+    part.replyTo((_, bytes, from, to) -> onTake(bytes, from, to));
     ReplyBuffer request = core.request();
     request.raw(MULTI);
     command.write(request, keys);
     request.raw(EXEC);
-    upstream(shard).add(part, session.preface(), request.bytes(), 0, request.size());
+    part.submit(upstream(shard), session.preface(), request.bytes(), 0, request.size());
     endOffer.run();
   }
 
   @Override
   public boolean isSilent(int shard) {
     return silent.contains(core.shard(shard));
+  }
+
+  @Override
+  public boolean hasMaster(int shard) {
+    return shard < core.routing().shards() && !upstream(shard).isWaitingForMaster();
   }
 
   @Override
@@ -169,7 +173,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
     silent.remove(((UpstreamConnection) at).shard());
-    asked.get(wait.waitId).onWaiting();
+    asked.get(wait.waitId()).onWaiting();
   }
 
   // ---- to the client
@@ -177,16 +181,16 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   /** Sends an element or an error to the client. */
   private void answer(byte[] bytes, int from, int to) {
     pop.onAnswered();
-    core.answer(place, bytes, from, to);
+    place.answer(bytes, from, to);
   }
 
   @Override
   public void end(End how) {
     markUnblocked();
     switch (how) {
-      case TIMEOUT -> core.answer(place, core.nullArray(session.protocol()));
-      case UNBLOCKED -> core.fail(place, ClientUnblocker.UNBLOCKED);
-      case CLIENT_GONE -> core.answer(place, UpstreamWaits.NONE);
+      case TIMEOUT -> place.answer(ReplyBytes.nullArray(session.protocol()));
+      case UNBLOCKED -> place.fail(ClientUnblocker.UNBLOCKED);
+      case CLIENT_GONE -> place.answer(UpstreamWaits.NONE);
       case ANSWERED -> {}
     }
   }

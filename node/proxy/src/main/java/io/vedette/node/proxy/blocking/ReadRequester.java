@@ -64,13 +64,13 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     long id = core.nextWaitId();
     asked.put(id, of);
     PendingCommand part = part(isGroupRead ? Kind.BLOCKING : Kind.BLOCKING_READ);
-    part.waitId = id;
-    part.blockReplies = 1;
-    part.gather = (_, bytes, from, to) -> onReply(id, bytes, from, to);
+    part.setWaitId(id);
+    part.request().setLeadingReplies(1);
+    part.replyTo((_, bytes, from, to) -> onReply(id, bytes, from, to));
     ReplyBuffer request = core.request();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     command.write(request, streams);
-    upstream.add(part, session.preface(), request.bytes(), 0, request.size());
+    part.submit(upstream, session.preface(), request.bytes(), 0, request.size());
     return () -> locations.getOrDefault(id, upstream).interruptWait(id, false);
   }
 
@@ -102,13 +102,13 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void onArgumentsPinned(PendingCommand wait, Map<Integer, String> pinned) {
-    command.pin(asked.get(wait.waitId).streams, pinned);
+    command.pin(asked.get(wait.waitId()).streams, pinned);
   }
 
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
-    locations.put(wait.waitId, at);
-    asked.get(wait.waitId).markBlocked();
+    locations.put(wait.waitId(), at);
+    asked.get(wait.waitId()).markBlocked();
   }
 
   @Override
@@ -117,13 +117,13 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
     if (!full.isEmpty()) {
       ReplyBuffer merged = command.merge(full, session.protocol());
-      core.answer(place, merged.bytes(), 0, merged.size());
+      place.answer(merged.bytes(), 0, merged.size());
     } else if (!parts.isEmpty()) {
-      core.answer(place, parts.getFirst().error);
+      place.answer(parts.getFirst().error);
     } else if (why == End.UNBLOCKED) {
-      core.fail(place, ClientUnblocker.UNBLOCKED);
+      place.fail(ClientUnblocker.UNBLOCKED);
     } else {
-      core.answer(place, core.nullArray(session.protocol()));
+      place.answer(ReplyBytes.nullArray(session.protocol()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.blocking;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.CommandQueue;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.Requester;
@@ -22,12 +23,14 @@ abstract class VirtualClient implements Requester, WaitLocation {
   /** The command's entry in the client's reply order. */
   final PendingCommand place;
 
+  private final CommandQueue queue;
   private boolean isMarkedBlocked;
 
   VirtualClient(ProxyCore core, ProxySession session, PendingCommand place) {
     this.core = core;
     this.session = session;
     this.place = place;
+    this.queue = new CommandQueue(core);
   }
 
   final int shardOf(byte[] key) {
@@ -40,13 +43,14 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   final PendingCommand part(Kind kind) {
     PendingCommand part = core.pool().take(this, kind);
-    part.db = place.db;
+    part.request().setDb(place.request().db());
     return part;
   }
 
   /** Marks the client as blocked. The session closes if the client's input has ended. */
   public final void markBlocked() {
     isMarkedBlocked = true;
+    place.onBlocked();
     session.onBlocked(place, this);
   }
 
@@ -97,8 +101,8 @@ abstract class VirtualClient implements Requester, WaitLocation {
   }
 
   @Override
-  public final void pauseUntilAnswered() {
-    session.pauseUntilAnswered();
+  public final CommandQueue queue() {
+    return queue;
   }
 
   @Override

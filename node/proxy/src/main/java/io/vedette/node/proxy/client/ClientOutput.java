@@ -50,6 +50,13 @@ public interface ClientOutput {
     return false;
   }
 
+  /**
+   * Whether the client has rejected output, as a closed socket does and a half-closed one does not.
+   */
+  default boolean isReset() {
+    return false;
+  }
+
   /** Resumes or pauses reading from the socket. */
   void setReading(boolean on);
 

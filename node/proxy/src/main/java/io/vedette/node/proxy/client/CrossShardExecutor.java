@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 
 /** Executes commands atomically when their keys belong to several shards. */
@@ -14,15 +13,7 @@ public interface CrossShardExecutor {
 
   /**
    * Starts commands as the only subrequest of a client's command that already has its position in
-   * the reply order.
+   * the reply order. The earlier commands must be answered.
    */
   void run(ProxySession session, PendingCommand part, CrossShardCommands commands);
-
-  /**
-   * Takes over commands that were sent to one shard and turned out to need several.
-   *
-   * @param misrouted their entry in the reply order; the upstream connection releases it
-   * @return false if that is not possible
-   */
-  boolean takeOver(PendingCommand misrouted, CrossShardCommands commands, UpstreamConnection from);
 }

@@ -113,9 +113,8 @@ final class DeferredCommands {
   PendingCommand beginBlock(Kind kind, int blockCommands) {
     begin(State.AWAITING_BLOCK);
     PendingCommand part = core.pool().take(session, kind);
-    part.db = place.db;
-    part.whole = place;
-    part.gather = (_, answer, from, to) -> onBlockReply(blockCommands, answer, from, to);
+    part.request().setDb(place.request().db());
+    part.replyTo((_, answer, from, to) -> onBlockReply(blockCommands, answer, from, to));
     return part;
   }
 
@@ -135,13 +134,13 @@ final class DeferredCommands {
   private void onBlockReply(int blockCommands, byte[] answer, int from, int to) {
     if (answer[from] != '*' || ReplyBytes.isNullArray(answer, from)) {
       transitionTo(State.DONE);
-      core.answer(place, answer, from, to);
+      place.answer(answer, from, to);
       return;
     }
     blockReply = Arrays.copyOfRange(answer, from, to);
     if (!findElements(blockCommands)) {
       transitionTo(State.DONE);
-      core.fail(place, MALFORMED);
+      place.fail(MALFORMED);
       return;
     }
     reply.array(blockCommands + commands);
@@ -195,10 +194,9 @@ final class DeferredCommands {
     copyElementsBefore(offsets.length - 1);
     transitionTo(State.DONE);
     if (overflowed) {
-      core.fail(
-          place, "ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
+      place.fail("ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
     } else {
-      core.answer(place, reply.bytes(), 0, reply.size());
+      place.answer(reply.bytes(), 0, reply.size());
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One event loop's view of the shards, updated with each new topology. Does no I/O. */
-final class KnownShards {
+public final class KnownShards {
   private final UpstreamContext host;
   private SlotRouting routing = new SlotRouting(Topology.none());
   private ShardState[] shards = {};
@@ -36,7 +36,8 @@ final class KnownShards {
     return routing;
   }
 
-  int handovers() {
+  /** Returns a counter that changes whenever keys may have moved to another shard. */
+  public int handovers() {
     return handovers;
   }
 
@@ -52,7 +53,7 @@ final class KnownShards {
     return Stream.of(shards);
   }
 
-  Optional<ShardState> named(String name) {
+  public Optional<ShardState> named(String name) {
     return all().filter(shard -> shard.name().equals(name)).findFirst();
   }
 
@@ -93,7 +94,7 @@ final class KnownShards {
       }
     }
     for (ShardState gone : old.values()) {
-      gone.retire(shardRemovedError(gone));
+      gone.retire();
       former.add(gone);
     }
   }
@@ -118,11 +119,6 @@ final class KnownShards {
         shard.name(), shard.masterCopy().endpoint(), shard.epoch(), shard.masterIncarnation());
   }
 
-  /** Returns the error for a command that only the removed shard could have answered. */
-  static String shardRemovedError(ShardState gone) {
-    return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
-  }
-
   /** Returns a shard whose commands are waiting for a master; null if there is none. */
   ShardState awaited() {
     for (ShardState shard : shards) {
@@ -139,8 +135,8 @@ final class KnownShards {
     }
   }
 
-  /** See {@link ProxyCore#connect()}. */
-  boolean connect() {
+  /** Connects to all masters ahead of the first command; returns whether all connections are up. */
+  public boolean connect() {
     boolean all = shards.length > 0;
     for (ShardState shard : shards) {
       all &= shard.connect();
@@ -148,8 +144,8 @@ final class KnownShards {
     return all;
   }
 
-  /** See {@link ProxyCore#probe}. */
-  long probe() {
+  /** Sends heartbeats on idle upstream connections; returns the delay until the next call. */
+  public long probe() {
     long pauseMs = Long.MAX_VALUE;
     for (ShardState shard : shards) {
       pauseMs = Math.min(pauseMs, shard.probe());
@@ -157,7 +153,8 @@ final class KnownShards {
     return pauseMs;
   }
 
-  List<String> unreachable() {
+  /** Returns the names of the shards whose masters do not answer. */
+  public List<String> unreachable() {
     List<String> names = new ArrayList<>();
     for (ShardState shard : shards) {
       if (shard.isMasterUnreachable()) {
@@ -187,7 +184,7 @@ final class KnownShards {
    * Returns the Redis version of the first master that has reported one. Until then it is the
    * oldest, which is safe for every client.
    */
-  RedisVersion redisVersion() {
+  public RedisVersion redisVersion() {
     return all()
         .map(ShardState::redisVersion)
         .filter(Objects::nonNull)

@@ -74,6 +74,6 @@ public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<Pr
 
   @Override
   public void push(ProxyClientInfo client, byte[] frame) {
-    client.session.push(frame, 0, frame.length);
+    client.session.output.push(frame, 0, frame.length);
   }
 }

@@ -120,10 +120,10 @@ public final class LoopSubscribers {
     for (int i = 0; i < replies.size(); i++) {
       PendingCommand place = who.requests.get(i).place();
       // Confirmations reach the client in any reply mode.
-      place.muted = false;
-      session.onReply(place, replies.get(i), 0, replies.get(i).length);
+      place.slot().setMuted(false);
+      place.answer(replies.get(i));
     }
-    who.early().forEach(message -> session.push(message, 0, message.length));
+    who.early().forEach(message -> session.output.push(message, 0, message.length));
   }
 
   /** Starts to deliver messages to the client, and returns its confirmations. */
@@ -266,15 +266,14 @@ public final class LoopSubscribers {
   boolean tick() {
     long timeoutMs = core.bufferLimit().timeoutMs();
     for (PendingSubscription who : List.copyOf(unconfirmed)) {
-      if (core.nowMs() - who.sinceMs >= timeoutMs) {
+      if (core.bufferLimit().remainingMs(who.sinceMs, core.nowMs()) <= 0) {
         giveUp(who);
         byte[] error =
             ("-MASTERDOWN Not all shards could be reached for "
                     + timeoutMs
                     + " ms: the command was not executed.\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
-        who.requests.forEach(
-            request -> who.session.onReply(request.place(), error, 0, error.length));
+        who.requests.forEach(request -> request.place().answer(error));
       }
     }
     return !unconfirmed.isEmpty();
@@ -292,7 +291,7 @@ public final class LoopSubscribers {
         name,
         session -> {
           bytes[from] = (byte) (session.protocol() == 3 ? '>' : '*');
-          session.push(bytes, from, to);
+          session.output.push(bytes, from, to);
         });
     expected.forEach(
         kind,

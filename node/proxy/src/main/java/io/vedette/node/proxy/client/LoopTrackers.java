@@ -67,12 +67,11 @@ public final class LoopTrackers {
       byte[] request = tracking.registration(false);
       for (int i = 0; i < shards; i++) {
         PendingCommand part = core.pool().take(session, Kind.READ);
-        part.gather = registration;
-        part.part = i;
-        part.db = session.db();
+        part.replyTo(registration, i);
+        part.request().setDb(session.db());
         UpstreamConnection upstream = session.sharedUpstream(core.shard(i));
         upstream.markTracking();
-        upstream.add(part, request, 0, request.length);
+        part.submit(upstream, request, 0, request.length);
       }
     }
     setTracking(session.info(), tracking);
@@ -107,7 +106,7 @@ public final class LoopTrackers {
         if (error != null) {
           stopTracking(session);
         }
-        core.answer(place, error == null ? OK : error);
+        place.answer(error == null ? OK : error);
       }
     }
   }

@@ -1,73 +1,73 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.CommandRouting;
+import io.vedette.node.proxy.upstream.queue.CommandRouting.Delegation;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
+import java.util.Optional;
 
-/**
- * Chooses the new destination of a command that is queued for a shard that does not own all of its
- * keys. Does no I/O.
- */
-final class MisroutedCommandRouter {
+/** Gives the command queues of an event loop the current owners of keys. Does no I/O. */
+final class MisroutedCommandRouter implements CommandRouting {
   private final ProxyCore core;
 
   MisroutedCommandRouter(ProxyCore core) {
     this.core = core;
   }
 
-  boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request) {
-    int home = core.shardResolver().shardOf(request);
-    int index = home == SlotRouting.ANY_SHARD ? upstream.shard().index() : home;
-    return index >= 0 && index < core.shards().size() && core.shard(index) == upstream.shard();
+  @Override
+  public int version() {
+    return core.shards().handovers();
   }
 
-  void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
-    ShardResolver shardResolver = core.shardResolver();
-    if (misrouted.behind != null) {
-      Runnable behind = misrouted.behind;
-      String error =
-          misrouted.missingKeys == null
+  @Override
+  public int shardOf(CommandBatch request) {
+    return core.shardResolver().shardOf(request);
+  }
+
+  @Override
+  public boolean leadsToKeys(Carrier carrier, CommandBatch request) {
+    int owner = shardOf(request);
+    int index = owner == NO_KEYS ? carrier.shard().index() : owner;
+    return index >= 0 && index < core.routing().shards() && core.shard(index) == carrier.shard();
+  }
+
+  @Override
+  public Optional<Carrier> sharedCarrier(int shard, Carrier like) {
+    return shard < core.routing().shards()
+        ? Optional.of(core.shard(shard).upstream(like.protocol(), like.policy()))
+        : Optional.empty();
+  }
+
+  @Override
+  public void afterSubscriptionsConfirmed(int shard, Runnable task) {
+    core.publishOrder().afterSubscriptionsConfirmed(shard, task);
+  }
+
+  @Override
+  public Delegation delegationOf(PendingCommand command) {
+    if (!(command.client() instanceof ProxySession)) {
+      return Delegation.IMPOSSIBLE;
+    }
+    if (command.route().missingKeys() == null
+        && core.shardResolver().isDivisible(command.request().commands())) {
+      return Delegation.SPLIT;
+    }
+    return command.isWhole() ? Delegation.EXCLUSIVE : Delegation.IMPOSSIBLE;
+  }
+
+  @Override
+  public void delegate(PendingCommand command) {
+    boolean isPossible = delegationOf(command) != Delegation.IMPOSSIBLE;
+    CommandBatch request = command.request().wholeCommands();
+    command.request().release();
+    if (!isPossible
+        || !core.shardResolver().tryDelegate((ProxySession) command.client(), command, request)) {
+      command.fail(
+          command.route().missingKeys() == null
               ? CommandErrors.CROSS_SLOT
-              : "ERR " + ProxyCommands.FOREIGN_KEY;
-      if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
-        fail(upstream, misrouted, error);
-        behind.run();
-      }
-      return;
+              : "ERR " + ProxyCommands.FOREIGN_KEY);
     }
-    CommandBatch request = misrouted.commands();
-    int home = shardResolver.shardOf(request);
-    if (home >= 0 && shardResolver.isMessage(request)) {
-      core.publishOrder()
-          .afterSubscriptionsConfirmed(home, () -> sendMessage(upstream, misrouted, home));
-    } else if (home >= 0) {
-      pass(upstream, misrouted, home);
-    } else if (home == SlotRouting.ANY_SHARD) {
-      fail(upstream, misrouted, KnownShards.shardRemovedError(upstream.shard()));
-    } else if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
-      fail(upstream, misrouted, CommandErrors.CROSS_SLOT);
-    }
-  }
-
-  /**
-   * Forwards a PUBLISH after checking its shard again, because the slot may have moved while the
-   * command waited for subscriptions.
-   */
-  private void sendMessage(UpstreamConnection upstream, PendingCommand misrouted, int home) {
-    if (core.shardResolver().shardOf(misrouted.commands()) == home) {
-      pass(upstream, misrouted, home);
-    } else {
-      reroute(upstream, misrouted);
-    }
-  }
-
-  private void pass(UpstreamConnection upstream, PendingCommand misrouted, int home) {
-    upstream.transfer(misrouted, core.shard(home).upstream(upstream.protocol(), upstream.policy()));
-  }
-
-  private void fail(UpstreamConnection upstream, PendingCommand misrouted, String error) {
-    upstream.release(misrouted);
-    core.fail(misrouted, error);
   }
 }

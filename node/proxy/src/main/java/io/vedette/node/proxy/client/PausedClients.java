@@ -35,7 +35,7 @@ public final class PausedClients {
     }
     if (!session.hasUnanswered()) {
       PendingCommand placeholder = session.begin(Kind.READ, 0);
-      placeholder.muted = true;
+      placeholder.slot().setMuted(true);
       add(new Paused(session, placeholder, isWrite));
     }
     return true;
@@ -59,7 +59,7 @@ public final class PausedClients {
         if (client.session.socket.hasClientClosed()) {
           client.session.closeAfterReplies();
         }
-        core.answer(client.placeholder, RESUMED);
+        client.placeholder.answer(RESUMED);
       }
     }
   }

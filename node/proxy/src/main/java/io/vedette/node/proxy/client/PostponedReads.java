@@ -16,25 +16,18 @@ import java.util.Map;
  */
 final class PostponedReads {
 
-  private record DroppedReply(long bytes, Runnable repeat) {}
-
   private final ProxySession session;
   private final ReplyOrder replies;
   private final ClientOutput output;
 
-  /** The reads to repeat. The value is null until the first reply has arrived. */
-  private final Map<PendingCommand, DroppedReply> postponed = new IdentityHashMap<>();
+  /** The reads to repeat, with the size of the first reply; null until that has arrived. */
+  private final Map<PendingCommand, Long> postponed = new IdentityHashMap<>();
 
   /** The read that waits for memory or for its second reply, or null. */
   private PendingCommand repeating;
 
   /** An unanswered command that cannot be repeated, or null. Saves searching for it again. */
   private PendingCommand obstacle;
-
-  /**
-   * Whether a read has waited in vain for a master, so that the others must not each wait again.
-   */
-  private boolean hasTimedOut;
 
   PostponedReads(ProxySession session, ReplyOrder replies, ClientOutput output) {
     this.session = session;
@@ -47,7 +40,8 @@ final class PostponedReads {
   }
 
   /** Returns false if the reply must be delivered. */
-  boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
+  boolean tryPostpone(PendingCommand read, long replyBytes) {
+    boolean isWaitingForMemory = false;
     if (read == repeating || obstacle != null && !contains(read)) {
       return false;
     }
@@ -59,16 +53,20 @@ final class PostponedReads {
         if (output.reserveReply(replyBytes)) {
           return false;
         }
-        repeat(read, new DroppedReply(replyBytes, repeat));
+        isWaitingForMemory = true;
       }
-      for (PendingCommand later = read.next; later != null; later = later.next) {
-        if (!later.answered) {
+      for (PendingCommand later = read.slot().next(); later != null; later = later.slot().next()) {
+        if (!later.slot().isFilled()) {
           postponed.putIfAbsent(later, null);
         }
       }
       session.pauseUntilAnswered();
     }
-    postponed.put(read, new DroppedReply(replyBytes, repeat));
+    postponed.put(read, replyBytes);
+    read.queue().onReplyDropped(read);
+    if (isWaitingForMemory) {
+      repeat(read, replyBytes);
+    }
     repeatNext();
     return true;
   }
@@ -82,9 +80,9 @@ final class PostponedReads {
     if (session.reads() != null || !session.transaction.isIdle() || session.info().isTracking()) {
       return false;
     }
-    for (PendingCommand later = read.next; later != null; later = later.next) {
+    for (PendingCommand later = read.slot().next(); later != null; later = later.slot().next()) {
       // An answered command ran on another shard or in the proxy.
-      if (!later.answered && !contains(later) && !isRepeatable(later)) {
+      if (!later.slot().isFilled() && !contains(later) && !isRepeatable(later)) {
         obstacle = later;
         return false;
       }
@@ -97,11 +95,11 @@ final class PostponedReads {
    * dropped.
    */
   private boolean isRepeatable(PendingCommand command) {
-    return command.kind == Kind.READ
-        && command.chunk != null
-        && command.blockReplies == 0
-        && !command.callsScript
-        && hasOneKey(command.commands());
+    return command.kind() == Kind.READ
+        && command.request().isStored()
+        && command.request().leadingReplies() == 0
+        && !command.request().callsScript()
+        && hasOneKey(command.request().commands());
   }
 
   private boolean hasOneKey(CommandBatch request) {
@@ -110,7 +108,7 @@ final class PostponedReads {
     return spec != null
         && spec.has(CommandFlag.READONLY)
         && !spec.hasUndeclaredKeys()
-        && session.core().keysOf(request).size() == 1;
+        && session.core().shardResolver().keysOf(request).size() == 1;
   }
 
   /** Must be called before a command's reply is delivered. */
@@ -118,8 +116,7 @@ final class PostponedReads {
     postponed.remove(command);
     obstacle = command == obstacle ? null : obstacle;
     if (command == repeating) {
-      hasTimedOut |=
-          session.core().nowMs() - command.sinceMs >= session.core().bufferLimit().timeoutMs();
+
       repeating = null;
       output.releaseReply();
     }
@@ -128,18 +125,13 @@ final class PostponedReads {
   /** Repeats the oldest read, if the client has taken enough of the earlier replies. */
   void repeatNext() {
     PendingCommand read = replies.first();
-    if (repeating == null && postponed.get(read) instanceof DroppedReply dropped && hasTurn(read)) {
-      repeat(read, dropped);
+    if (repeating == null && postponed.get(read) instanceof Long replyBytes && hasTurn(read)) {
+      repeat(read, replyBytes);
     }
   }
 
-  private void repeat(PendingCommand read, DroppedReply dropped) {
+  private void repeat(PendingCommand read, long replyBytes) {
     repeating = read;
-    output.awaitReplyMemory(
-        dropped.bytes,
-        () -> {
-          read.sinceMs = hasTimedOut ? read.sinceMs : session.core().nowMs();
-          dropped.repeat.run();
-        });
+    output.awaitReplyMemory(replyBytes, () -> read.queue().onMemoryAvailable(read));
   }
 }

@@ -150,10 +150,10 @@ public final class ProxyClientCommands implements ClientReplies.Port {
 
   private static void reply(LocalCall call) {
     if (call.is(2, "ON")) {
-      call.session().replyMode(ReplyMode.ON);
+      call.session().output.replyMode(ReplyMode.ON);
       call.out().ok();
     } else if (call.is(2, "OFF")) {
-      call.session().replyMode(ReplyMode.OFF);
+      call.session().output.replyMode(ReplyMode.OFF);
     } else if (call.is(2, "SKIP")) {
       call.session().output.skipNextReply();
     } else {

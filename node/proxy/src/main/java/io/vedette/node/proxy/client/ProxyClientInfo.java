@@ -34,12 +34,12 @@ public final class ProxyClientInfo extends ClientState {
   ClientTracking tracking;
 
   /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
-  public ReadFrom readFrom;
+  ReadFrom readFrom;
 
   /** False after CLIENT NO-TOUCH ON. */
-  public boolean touchesKeys = true;
+  boolean touchesKeys = true;
 
-  public String lastCommand = "NULL";
+  String lastCommand = "NULL";
   int db;
   int queuedCommands = -1;
 
@@ -47,14 +47,12 @@ public final class ProxyClientInfo extends ClientState {
   int queuedDatabase = -1;
 
   int watchedKeys;
-  public int channels;
+  int channels;
   int patterns;
   int shardChannels;
 
   /** Null unless the client is in MONITOR mode. */
   volatile ScriptMonitor monitor;
-
-  public long commands;
 
   /**
    * @param connectedAtMs monotonic milliseconds
@@ -71,6 +69,16 @@ public final class ProxyClientInfo extends ClientState {
     this.kill = kill;
     this.loop = loop;
     this.wait = new ClientWait(loop);
+  }
+
+  public void setLastCommand(String name) {
+    lastCommand = name;
+  }
+
+  /** Restores the defaults of CLIENT READ-FROM and CLIENT NO-TOUCH. */
+  public void resetReadOptions() {
+    readFrom = null;
+    touchesKeys = true;
   }
 
   /** Whether the client's connection is closed. */

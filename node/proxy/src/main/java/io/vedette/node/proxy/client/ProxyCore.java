@@ -7,22 +7,20 @@ import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.node.proxy.upstream.link.SocketOwner;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
+import io.vedette.node.proxy.upstream.queue.CommandPool;
+import io.vedette.node.proxy.upstream.queue.CommandRouting;
 import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
-import io.vedette.node.proxy.upstream.queue.PendingCommand;
-import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.subscription.MessageOrder;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.runtime.RedisVersion;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.client.OutputLimits;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The proxy logic of one event loop. It holds the shards with their upstream connections, and the
@@ -67,12 +65,10 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   private static final long NS_PER_MS = 1_000_000;
-  private static final byte[] NULL_ARRAY_2 = "*-1\r\n".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NULL_3 = "_\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Shell shell;
   private final FailoverBufferLimit parking;
-  private final PendingCommand.Pool pool = new PendingCommand.Pool();
+  private final CommandPool pool = new CommandPool();
   private final ReplyBuffer scratch = new ReplyBuffer();
   private final ReplyBuffer request = new ReplyBuffer();
   private final LoopSubscribers subscribers = new LoopSubscribers(this);
@@ -91,6 +87,7 @@ public final class ProxyCore implements UpstreamContext {
 
   private List<UpstreamConnection> dirty = new ArrayList<>();
   private List<UpstreamConnection> flushing = new ArrayList<>();
+  private final ArrayDeque<Runnable> tasksBeforeFlush = new ArrayDeque<>();
   private boolean subscriptionsAreDirty;
   private List<ProxySession> paused = new ArrayList<>();
   private final ReplyLatencies replyLatencies = new ReplyLatencies();
@@ -120,7 +117,7 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public PendingCommand.Pool pool() {
+  public CommandPool pool() {
     return pool;
   }
 
@@ -203,13 +200,8 @@ public final class ProxyCore implements UpstreamContext {
     shardResolver = who;
   }
 
-  ShardResolver shardResolver() {
+  public ShardResolver shardResolver() {
     return shardResolver;
-  }
-
-  /** Returns all keys that the commands name, including duplicates. */
-  public List<byte[]> keysOf(CommandBatch commands) {
-    return shardResolver.keysOf(commands);
   }
 
   /** Sets the executor for commands whose keys belong to several shards. */
@@ -225,15 +217,6 @@ public final class ProxyCore implements UpstreamContext {
     return scripts;
   }
 
-  /** Returns a counter that changes whenever keys may have moved to another shard. */
-  public int handovers() {
-    return shards.handovers();
-  }
-
-  public RedisVersion redisVersion() {
-    return shards.redisVersion();
-  }
-
   public SlotRouting routing() {
     return shards.routing();
   }
@@ -242,13 +225,8 @@ public final class ProxyCore implements UpstreamContext {
     return shards.get(index);
   }
 
-  KnownShards shards() {
+  public KnownShards shards() {
     return shards;
-  }
-
-  /** Returns the shard with that name; empty if the topology has none. */
-  public Optional<ShardState> shardNamed(String name) {
-    return shards.named(name);
   }
 
   @Override
@@ -293,21 +271,8 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request) {
-    return misroutedRouter.isRoutedCorrectly(upstream, request);
-  }
-
-  @Override
-  public boolean needsTransaction(CommandBatch request) {
-    return shardResolver().needsTransaction(request);
-  }
-
-  @Override
-  public void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
-    if (misrouted.client instanceof ProxySession session && session.reads() != null) {
-      session.reads().onUntrackedCommand();
-    }
-    misroutedRouter.reroute(upstream, misrouted);
+  public CommandRouting commandRouting() {
+    return misroutedRouter;
   }
 
   @Override
@@ -315,7 +280,7 @@ public final class ProxyCore implements UpstreamContext {
     return shell.connect(upstream);
   }
 
-  /** Runs a task after a delay; returns an action that cancels it. */
+  @Override
   public Runnable after(long delayMs, Runnable task) {
     return shell.after(delayMs, task);
   }
@@ -342,12 +307,15 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public void markDirty(UpstreamConnection upstream) {
-    if (!upstream.dirty) {
-      upstream.dirty = true;
-      dirty.add(upstream);
-      shell.scheduleFlush();
-    }
+  public void flushLater(UpstreamConnection upstream) {
+    dirty.add(upstream);
+    shell.scheduleFlush();
+  }
+
+  @Override
+  public void beforeFlush(Runnable task) {
+    tasksBeforeFlush.add(task);
+    shell.scheduleFlush();
   }
 
   /** Resumes a paused session at the end of this loop iteration. */
@@ -368,13 +336,14 @@ public final class ProxyCore implements UpstreamContext {
         session.input.resume();
       }
     }
+    while (!tasksBeforeFlush.isEmpty()) {
+      tasksBeforeFlush.remove().run();
+    }
     List<UpstreamConnection> upstreams = dirty;
     dirty = flushing;
     flushing = upstreams;
     for (int i = 0; i < upstreams.size(); i++) {
-      UpstreamConnection upstream = upstreams.get(i);
-      upstream.dirty = false;
-      upstream.flush();
+      upstreams.get(i).onFlushDue();
     }
     upstreams.clear();
     replicas.flush();
@@ -385,24 +354,9 @@ public final class ProxyCore implements UpstreamContext {
     publishOrder.flush();
   }
 
-  /** Connects to all masters ahead of the first command; returns whether all connections are up. */
-  public boolean connect() {
-    return shards.connect();
-  }
-
   /** Returns the database's {@code client-output-buffer-limit}, as the first shard reports it. */
   OutputLimits outputLimits() {
     return routing().shards() == 0 ? OutputLimits.DEFAULT : shard(0).outputLimits();
-  }
-
-  /** Sends heartbeats on idle upstream connections; returns the delay until the next call. */
-  public long probe() {
-    return shards.probe();
-  }
-
-  /** Returns the names of the shards whose masters do not answer. */
-  public List<String> unreachableShards() {
-    return shards.unreachable();
   }
 
   /**
@@ -423,35 +377,6 @@ public final class ProxyCore implements UpstreamContext {
   void cancelClientWaits(ProxySession gone) {
     gone.info().wait.onClientDisconnected();
     shards.cancelClientWaits(gone);
-  }
-
-  @Override
-  public void answer(PendingCommand pending, byte[] bytes, int from, int to) {
-    ReplyCollector gather = pending.gather;
-    if (pending.isOwn()) {
-      pool.give(pending);
-    } else if (gather != null) {
-      int part = pending.part;
-      pool.give(pending);
-      gather.onPart(part, bytes, from, to);
-    } else {
-      pending.client.onReply(pending, bytes, from, to);
-    }
-  }
-
-  @Override
-  public void answer(PendingCommand pending, byte[] reply) {
-    answer(pending, reply, 0, reply.length);
-  }
-
-  @Override
-  public void fail(PendingCommand pending, String error) {
-    answer(pending, ("-" + error + "\r\n").getBytes(StandardCharsets.UTF_8));
-  }
-
-  @Override
-  public byte[] nullArray(int protocol) {
-    return protocol == 3 ? NULL_3 : NULL_ARRAY_2;
   }
 
   @Override

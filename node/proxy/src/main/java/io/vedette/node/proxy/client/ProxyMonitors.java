@@ -29,7 +29,7 @@ public final class ProxyMonitors {
             session,
             () -> {
               watching.add(client);
-              session.core().answer(place, OK);
+              place.answer(OK);
             });
     client.monitor.followMasters();
     session.pauseUntilAnswered();
@@ -68,9 +68,9 @@ public final class ProxyMonitors {
     byte[] line = MonitorLine.of(spec, db, by.remoteAddress(), batch, command, core.wallMicros());
     for (ProxyClientInfo client : watching) {
       if (client.session.runsOn(core)) {
-        client.session.push(line, 0, line.length);
+        client.session.output.push(line, 0, line.length);
       } else {
-        client.loop.execute(() -> client.session.push(line, 0, line.length));
+        client.loop.execute(() -> client.session.output.push(line, 0, line.length));
       }
     }
   }

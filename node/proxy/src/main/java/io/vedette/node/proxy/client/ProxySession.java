@@ -3,16 +3,18 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.replica.SessionReads;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.CommandQueue;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.queue.WaitLocation;
 import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.reads.ReadSettings;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.channel.Subscriptions;
@@ -36,8 +38,8 @@ public final class ProxySession implements SessionReads.Client {
   private final ReplyOrder replies;
   private final UnconfirmedWrites unconfirmedWrites = new UnconfirmedWrites();
 
-  final SessionInput input;
-  final SessionOutput output;
+  public final SessionInput input;
+  public final SessionOutput output;
   private int db;
 
   /** The lifecycle state, which only {@link #transitionTo} changes. */
@@ -66,7 +68,7 @@ public final class ProxySession implements SessionReads.Client {
 
   public final ProxyTransaction transaction;
   public final CrossShardState crossShard = new CrossShardState();
-  public final CommandOrder order;
+  private final CommandQueue queue;
 
   /** The registry that still lists this client after its disconnect; otherwise null. */
   private ClientRegistry listedIn;
@@ -82,7 +84,7 @@ public final class ProxySession implements SessionReads.Client {
     this.socket = socket;
     this.info = info;
     this.replies = new ReplyOrder(core.pool(), socket);
-    this.order = new CommandOrder(replies);
+    this.queue = new CommandQueue(core);
     this.input = new SessionInput(this, router, replies, socket);
     this.output = new SessionOutput(this, replies, socket);
     info.session = this;
@@ -173,10 +175,6 @@ public final class ProxySession implements SessionReads.Client {
     info.db = index;
   }
 
-  public void replyMode(ReplyMode mode) {
-    output.replyMode(mode);
-  }
-
   /** Closes the session after the reply to the running command. */
   public void closeAfterThisReply() {
     closeAfterCommand = true;
@@ -198,12 +196,19 @@ public final class ProxySession implements SessionReads.Client {
     return !replies.isEmpty();
   }
 
-  /** Returns whether all commands before this one are answered, or replies are discarded. */
-  public boolean isNext(PendingCommand pending) {
-    return replies.isNext(pending);
+  @Override
+  public CommandQueue queue() {
+    return queue;
   }
 
   @Override
+  public void onRerouted() {
+    if (reads != null) {
+      reads.onUntrackedCommand();
+    }
+  }
+
+  /** Delays further commands until all earlier ones are answered. */
   public void pauseUntilAnswered() {
     input.pauseUntilAnswered();
   }
@@ -212,20 +217,6 @@ public final class ProxySession implements SessionReads.Client {
   public void mayWaitAt(WaitLocation at) {
     lastWaitLocation = at;
     pauseUntilAnswered();
-  }
-
-  /**
-   * Runs the commands of a batch.
-   *
-   * @return false if the session paused; it keeps the batch until the remaining commands have run
-   */
-  public boolean run(CommandBatch batch) {
-    return input.run(batch);
-  }
-
-  /** Returns whether a batch has commands that have not started yet. */
-  public boolean isPaused() {
-    return input.isPaused();
   }
 
   void onCommandStarted() {
@@ -253,22 +244,12 @@ public final class ProxySession implements SessionReads.Client {
   }
 
   /** Registers a new command and reserves the next position in the reply order for it. */
-  public PendingCommand begin(Kind kind, int requestBytes) {
-    return begin(core.pool().take(this, kind), requestBytes);
-  }
-
-  /** Registers a new command with a large value, which is shared instead of copied. */
-  public PendingCommand begin(Kind kind, int requestBytes, PagedBytes pages, int pagesAt) {
+  public PendingCommand begin(Kind kind, long requestBytes) {
     PendingCommand pending = core.pool().take(this, kind);
-    pending.share(pages, pagesAt);
-    return begin(pending, requestBytes);
-  }
-
-  private PendingCommand begin(PendingCommand pending, int requestBytes) {
     hasUsedShards = true;
-    pending.db = db;
+    pending.request().setDb(db);
     byte[] preface = preface();
-    pending.length = preface == null ? requestBytes : preface.length + requestBytes;
+    pending.slot().setRequestBytes(preface == null ? requestBytes : preface.length + requestBytes);
     output.expect(pending);
     return pending;
   }
@@ -283,11 +264,6 @@ public final class ProxySession implements SessionReads.Client {
     return info.preface();
   }
 
-  /** Sends a reply generated by the proxy, after all earlier replies. Clears the buffer. */
-  public void reply(ReplyBuffer reply) {
-    output.reply(reply);
-  }
-
   /** Returns whether the session belongs to the given event loop. */
   boolean runsOn(ProxyCore loop) {
     return core == loop;
@@ -297,23 +273,18 @@ public final class ProxySession implements SessionReads.Client {
     return !subscriptions.isEmpty();
   }
 
-  /** Sends a push message immediately, in any reply mode. */
-  public void push(byte[] bytes, int from, int to) {
-    output.push(bytes, from, to);
-  }
-
   /** Sends an error reply after all earlier replies. The text starts with the error prefix. */
   public void error(String codeAndText) {
     ReplyBuffer reply = core.scratch();
     reply.error(codeAndText);
-    reply(reply);
+    output.reply(reply);
   }
 
   /** Replies to the current command with OK. */
   public void ok() {
     ReplyBuffer reply = core.scratch();
     reply.ok();
-    reply(reply);
+    output.reply(reply);
   }
 
   @Override
@@ -329,13 +300,8 @@ public final class ProxySession implements SessionReads.Client {
   }
 
   @Override
-  public boolean hasRoomFor(PendingCommand read, long replyBytes) {
-    return output.hasRoomFor(read, replyBytes);
-  }
-
-  @Override
-  public boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
-    return output.tryPostpone(read, replyBytes, repeat);
+  public boolean tryPostpone(PendingCommand read, long replyBytes) {
+    return output.tryPostpone(read, replyBytes);
   }
 
   /** Returns the size of the replies that wait for earlier ones. */
@@ -350,7 +316,7 @@ public final class ProxySession implements SessionReads.Client {
 
   private void afterReply() {
     if (replies.isEmpty()) {
-      order.onAllAnswered();
+
       input.onAllAnswered();
       transaction.onAllAnswered();
       if (!state.startsCommands()) {
@@ -378,11 +344,6 @@ public final class ProxySession implements SessionReads.Client {
   /** Returns whether the client has no open transaction, watched keys or blocked command. */
   public boolean isQuiescent() {
     return blockedCommands == 0 && transaction.isIdle();
-  }
-
-  /** Reports a protocol error after the replies to earlier commands, then closes the session. */
-  public void onProtocolError(String message) {
-    input.onProtocolError(message);
   }
 
   /** Starts no more commands, and closes the connection after all replies have been sent. */
@@ -422,10 +383,10 @@ public final class ProxySession implements SessionReads.Client {
   public void onInputEnded() {
     inputEnded = true;
     PendingCommand last = replies.last();
-    if (blockedCommands > 0 || last != null && last.hasBlocked && !last.answered) {
+    if (blockedCommands > 0 || last != null && last.hasBlocked() && !last.slot().isFilled()) {
       closeBlockedClient();
     } else if (last != null && last.mayWaitForKeys()) {
-      lastWaitLocation.endWait(last.waitId);
+      lastWaitLocation.endWait(last.waitId());
     }
   }
 
@@ -437,7 +398,7 @@ public final class ProxySession implements SessionReads.Client {
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
     if (wait.mayWaitForKeys()) {
-      info.wait.onBlocked(at, wait.waitId);
+      info.wait.onBlocked(at, wait.waitId());
     }
     blockedCommands++;
     if (state == SessionState.CLOSED) {
@@ -483,7 +444,7 @@ public final class ProxySession implements SessionReads.Client {
    */
   public void onClosed() {
     info.gone = true;
-    if (!inputEnded || !isPaused() && replies.isEmpty()) {
+    if (!inputEnded || !input.isPaused() && replies.isEmpty()) {
       releaseResources();
       return;
     }
@@ -504,5 +465,28 @@ public final class ProxySession implements SessionReads.Client {
     core.trackers().stopTracking(this);
     transaction.onClosed();
     unlistIfFinished();
+  }
+
+  /** Whether the client's next command is a read that any connection to the master can serve. */
+  public boolean mayBypass(CommandSpec spec) {
+    return spec.has(CommandFlag.READONLY)
+        && !spec.runsScript()
+        && !spec.mayReplicate()
+        && !info.isTracking()
+        && info.touchesKeys;
+  }
+
+  /** Whether a command for this shard would follow all earlier ones on its connection. */
+  public boolean isOnlyUsing(int shard) {
+    return !hasUnanswered()
+        || shard >= 0 && queue.isOnlyOn(transaction.upstreamFor(core.shard(shard)));
+  }
+
+  /**
+   * Returns false if a script should stay in the input instead of being held. All later commands
+   * depend on it anyway, and the earlier replies may show that it needs a coordinator.
+   */
+  public boolean mayStartUnprovenScript(int shard) {
+    return core.routing().shards() == 1 || isOnlyUsing(shard);
   }
 }

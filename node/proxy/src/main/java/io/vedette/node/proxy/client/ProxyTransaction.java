@@ -3,6 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandBatch;
@@ -41,7 +42,7 @@ public final class ProxyTransaction {
   private ScriptScope scriptScope = ScriptScope.DECLARED_KEYS;
 
   /** Whether SCRIPT FLUSH is queued. */
-  public boolean flushesScripts;
+  private boolean flushesScripts;
 
   /** Whether the block has a command that every shard must execute. */
   private boolean needsAllShards;
@@ -65,7 +66,7 @@ public final class ProxyTransaction {
 
   private final QueuedCommands queued = new QueuedCommands();
 
-  /** The value of {@link ProxyCore#handovers} when {@link #shard} was resolved. */
+  /** The value of {@link KnownShards#handovers} when {@link #shard} was resolved. */
   private int handovers;
 
   private final WatchConnections watches;
@@ -146,8 +147,8 @@ public final class ProxyTransaction {
 
   /** Resolves the shard again if slots have moved since the last command. */
   private void followKeys() {
-    if (handovers != core.handovers()) {
-      handovers = core.handovers();
+    if (handovers != core.shards().handovers()) {
+      handovers = core.shards().handovers();
       if (shard >= 0 && !hasQueueError) {
         shard = core.shardResolver().shardOf(CommandBatch.wrap(queued.join()));
       }
@@ -230,7 +231,7 @@ public final class ProxyTransaction {
     session.info().queuedCommands++;
     ReplyBuffer reply = core.scratch();
     reply.queued();
-    session.reply(reply);
+    session.output.reply(reply);
   }
 
   /**
@@ -256,7 +257,7 @@ public final class ProxyTransaction {
       ReplyBuffer reply = core.scratch();
       reply.protocol(session.protocol());
       reply.nullArray();
-      session.reply(reply);
+      session.output.reply(reply);
       watches.release();
     } else if (deferred != null && session.hasUnanswered()) {
       // Deferred commands must not overtake earlier commands that went to other shards.
@@ -288,7 +289,7 @@ public final class ProxyTransaction {
     }
     ReplyBuffer reply = core.scratch();
     reply.array(0);
-    session.reply(reply);
+    session.output.reply(reply);
   }
 
   /** Records that a queued command calls a script. */
@@ -326,10 +327,17 @@ public final class ProxyTransaction {
   }
 
   private boolean maySend() {
-    return hasUnprovenScript()
-        ? session.order.mayStartUnprovenScript(onlyShard(), core.routing())
-        : session.order.maySendTo(onlyShard())
-            && (channelShards.isEmpty() || session.order.mayPublishOn(onlyShard()));
+    return !hasUnprovenScript() || session.mayStartUnprovenScript(onlyShard());
+  }
+
+  private CommandEffect effect() {
+    if (hasUnprovenScript()) {
+      return CommandEffect.ANY;
+    }
+    if (!channelShards.isEmpty()) {
+      return CommandEffect.WRITE_AND_MESSAGE;
+    }
+    return writes ? CommandEffect.WRITE : CommandEffect.READ;
   }
 
   private boolean acquirePublishPermits() {
@@ -381,18 +389,10 @@ public final class ProxyTransaction {
     }
     PendingCommand pending =
         deferred == null ? session.begin(kind, block.length) : deferred.beginBlock(kind, count);
-    pending.blockReplies = count + 1;
-    int target = onlyShard();
-    upstream.add(pending, block, 0, block.length);
-    if (writes) {
-      session.order.onWrite(target);
-    }
-    if (!channelShards.isEmpty()) {
-      session.order.onMessage(target);
-    }
-    if (hasUnprovenScript()) {
-      session.order.onUnprovenScript(target);
-    }
+    pending.request().setLeadingReplies(count + 1);
+    pending.route().setEffect(effect());
+    pending.submit(upstream, block, 0, block.length);
+
     if (!watches.isEmpty()) {
       watches.release();
     }
@@ -415,6 +415,14 @@ public final class ProxyTransaction {
     queued.clear();
     session.info().queuedCommands = -1;
     session.info().queuedDatabase = -1;
+  }
+
+  public void addScriptFlush() {
+    flushesScripts = true;
+  }
+
+  public boolean flushesScripts() {
+    return flushesScripts;
   }
 
   public boolean hasWrites() {

@@ -27,19 +27,19 @@ public final class ReplyLatencies {
    */
   void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
     unsampledCommands += commands;
-    if (unsampledCommands >= EVERY && last != null && !last.answered && !last.mayWait()) {
-      last.timed(command, unsampledCommands, nowNs);
+    if (unsampledCommands >= EVERY && last != null && !last.slot().isFilled() && !last.mayWait()) {
+      last.slot().startSample(command, unsampledCommands, nowNs);
       unsampledCommands = 0;
     }
   }
 
   /** Records the latency of a sampled command. */
   void onReply(PendingCommand pending, long nowNs) {
-    CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
+    CommandSpec spec =
+        specs.computeIfAbsent(pending.slot().sampleName(), CommandTable.standard()::find);
     if (spec != null) {
-      times.add(spec, nowNs - pending.startedNs(), pending.sampleWeight());
+      times.add(spec, nowNs - pending.slot().startedNs(), pending.slot().sampleWeight());
     }
-    pending.timed("", 0, 0);
   }
 
   public void addTo(FamilyLatencies to) {

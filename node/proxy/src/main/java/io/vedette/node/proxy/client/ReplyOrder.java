@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.upstream.queue.CommandPool;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.offheap.PagedBytes;
-import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -13,10 +13,7 @@ final class ReplyOrder {
   /** The request bytes in flight at which a client's next command must wait. */
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
-  /** Stands for a held reply that is in its command's pages. */
-  private static final byte[] IN_PAGES = {};
-
-  private final PendingCommand.Pool pool;
+  private final CommandPool pool;
   private final ClientOutput output;
   private final InFlightWindow window = new InFlightWindow();
   private PendingCommand head;
@@ -26,7 +23,7 @@ final class ReplyOrder {
   private long heldBytes;
   private boolean closed;
 
-  ReplyOrder(PendingCommand.Pool pool, ClientOutput output) {
+  ReplyOrder(CommandPool pool, ClientOutput output) {
     this.pool = pool;
     this.output = output;
   }
@@ -44,11 +41,6 @@ final class ReplyOrder {
   /** Returns the newest command whose reply has not been sent to the client, or null. */
   PendingCommand last() {
     return tail;
-  }
-
-  /** Whether everything before a command is answered. */
-  boolean isNext(PendingCommand pending) {
-    return closed || head == pending;
   }
 
   /** Whether some command must be answered before the next one starts. */
@@ -70,11 +62,11 @@ final class ReplyOrder {
     if (tail == null) {
       head = pending;
     } else {
-      tail.next = pending;
+      tail.slot().setNext(pending);
     }
     tail = pending;
     inFlight++;
-    inFlightBytes += pending.requestBytes();
+    inFlightBytes += pending.slot().requestBytes();
   }
 
   /** Writes bytes directly to the client, bypassing the reply order. */
@@ -91,7 +83,7 @@ final class ReplyOrder {
       hold(pending, bytes, from, to);
       return;
     }
-    if (!pending.muted) {
+    if (!pending.slot().isMuted()) {
       append(bytes, from, to);
     }
     releaseWithSuccessors();
@@ -101,16 +93,14 @@ final class ReplyOrder {
   void answer(PendingCommand pending, PagedBytes reply) {
     window.onReply(reply.length());
     if (pending != head) {
-      pending.answered = true;
-      if (!pending.muted && !closed) {
-        pending.releasePages();
-        pending.pages = reply.retain();
+      pending.slot().markFilled();
+      if (!pending.slot().isMuted() && !closed) {
+        pending.slot().keep(reply);
         heldBytes += reply.length();
-        pending.reply = IN_PAGES;
       }
       return;
     }
-    if (!pending.muted && !closed) {
+    if (!pending.slot().isMuted() && !closed) {
       output.append(reply);
     }
     releaseWithSuccessors();
@@ -118,12 +108,11 @@ final class ReplyOrder {
 
   private void releaseWithSuccessors() {
     leave();
-    while (head != null && head.answered) {
-      byte[] reply = head.reply;
-      if (reply == IN_PAGES) {
-        heldBytes -= head.pages.length();
-        output.append(head.pages);
-      } else if (reply != null) {
+    while (head != null && head.slot().isFilled()) {
+      if (head.slot().largeReply() instanceof PagedBytes pages) {
+        heldBytes -= pages.length();
+        output.append(pages);
+      } else if (head.slot().reply() instanceof byte[] reply) {
         heldBytes -= reply.length;
         append(reply, 0, reply.length);
       }
@@ -133,21 +122,21 @@ final class ReplyOrder {
 
   /** Buffers a reply until all earlier commands are answered. */
   void hold(PendingCommand pending, byte[] bytes, int from, int to) {
-    pending.answered = true;
-    if (!pending.muted && !closed) {
-      pending.reply = Arrays.copyOfRange(bytes, from, to);
+    pending.slot().markFilled();
+    if (!pending.slot().isMuted() && !closed) {
+      pending.slot().keep(bytes, from, to);
       heldBytes += to - from;
     }
   }
 
   private void leave() {
     PendingCommand done = head;
-    head = done.next;
+    head = done.slot().next();
     if (head == null) {
       tail = null;
     }
     inFlight--;
-    inFlightBytes -= done.requestBytes();
+    inFlightBytes -= done.slot().requestBytes();
     pool.give(done);
   }
 
@@ -156,11 +145,11 @@ final class ReplyOrder {
    */
   void close(Consumer<PendingCommand> onDiscarded) {
     closed = true;
-    for (PendingCommand pending = head; pending != null; pending = pending.next) {
-      if (pending.reply != null) {
+    for (PendingCommand pending = head; pending != null; pending = pending.slot().next()) {
+      if (pending.slot().reply() != null) {
         onDiscarded.accept(pending);
       }
-      pending.reply = null;
+      pending.slot().discardReply();
     }
     heldBytes = 0;
   }

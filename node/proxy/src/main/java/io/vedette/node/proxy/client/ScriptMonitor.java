@@ -165,7 +165,7 @@ final class ScriptMonitor {
     @Override
     public boolean onReply(byte[] bytes, int from, int to) {
       if (onStarted == null && isFromScript(bytes, from, to)) {
-        session.push(bytes, from, to);
+        session.output.push(bytes, from, to);
       }
       return true;
     }

@@ -11,7 +11,7 @@ import java.util.BitSet;
  * for a publish permit. The rest of the batch then waits, and the proxy stops reading from the
  * client. Several reasons can apply at once, in any {@link SessionState}.
  */
-final class SessionInput {
+public final class SessionInput {
   private final ProxySession session;
   private final ProxyCore core;
   private final ProxyClientInfo info;
@@ -51,7 +51,12 @@ final class SessionInput {
     this.output = output;
   }
 
-  boolean run(CommandBatch input) {
+  /**
+   * Runs the commands of a batch.
+   *
+   * @return false if the session paused; it keeps the batch until the remaining commands have run
+   */
+  public boolean run(CommandBatch input) {
     batch = input;
     if (publishPermits != null) {
       publishPermits.clear();
@@ -62,7 +67,8 @@ final class SessionInput {
     return finished;
   }
 
-  boolean isPaused() {
+  /** Returns whether a batch has commands that have not started yet. */
+  public boolean isPaused() {
     return batch != null;
   }
 
@@ -165,7 +171,8 @@ final class SessionInput {
     }
   }
 
-  void onProtocolError(String message) {
+  /** Reports a protocol error after the replies to earlier commands, then closes the session. */
+  public void onProtocolError(String message) {
     protocolError = message;
     if (batch == null) {
       closeWithProtocolError();

@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
@@ -16,17 +15,9 @@ public interface ShardResolver {
    */
   int shardOf(CommandBatch request);
 
-  /** Whether the request publishes a Pub/Sub message. */
-  boolean isMessage(CommandBatch request);
+  /** Whether each shard can execute its part of a request alone. */
+  boolean isDivisible(CommandBatch request);
 
-  /** Whether {@link #splitByShard} runs the request as a cross-shard transaction. */
-  boolean needsTransaction(CommandBatch request);
-
-  /**
-   * Splits a queued command among the shards that now own its keys.
-   *
-   * @param misrouted its entry in the reply order; the upstream connection releases it
-   * @return false if the command cannot be split
-   */
-  boolean splitByShard(PendingCommand misrouted, CommandBatch request, UpstreamConnection from);
+  /** Continues a command on the shards that it needs; returns false if that is not possible. */
+  boolean tryDelegate(ProxySession session, PendingCommand command, CommandBatch request);
 }

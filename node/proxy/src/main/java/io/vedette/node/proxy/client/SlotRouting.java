@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.upstream.queue.CommandRouting;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -9,10 +10,10 @@ import java.util.BitSet;
 /** Maps a key to its shard, given as an index into the topology's shards. Immutable. */
 public final class SlotRouting {
   /** The result for keys on several shards. */
-  public static final int CROSS = -1;
+  public static final int CROSS = CommandRouting.SEVERAL_SHARDS;
 
   /** The result for a command without keys. */
-  public static final int ANY_SHARD = -2;
+  public static final int ANY_SHARD = CommandRouting.NO_KEYS;
 
   private final Topology topology;
   private final short[] shardOfSlot;

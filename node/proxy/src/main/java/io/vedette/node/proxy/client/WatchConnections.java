@@ -103,7 +103,9 @@ public final class WatchConnections {
     if (wanted.size() == 1) {
       UpstreamConnection upstream = upstreams.get(core.shard(wanted.keySet().iterator().next()));
       ReplyBuffer request = core.request(batch, command);
-      upstream.add(session.begin(Kind.WATCH, request.size()), request.bytes(), 0, request.size());
+      session
+          .begin(Kind.WATCH, request.size())
+          .submit(upstream, request.bytes(), 0, request.size());
     } else {
       watchAtSeveral(wanted);
     }
@@ -137,22 +139,22 @@ public final class WatchConnections {
           }
           byte[] request = CommandText.ofBytes(words);
           PendingCommand part = core.pool().take(session, Kind.WATCH);
-          part.db = place.db;
-          part.gather =
+          part.request().setDb(place.request().db());
+          part.replyTo(
               (_, bytes, from, to) -> {
                 answer[0] = bytes[from] == '-' ? Arrays.copyOfRange(bytes, from, to) : answer[0];
                 if (--missing[0] == 0) {
-                  core.answer(place, answer[0]);
+                  place.answer(answer[0]);
                 }
-              };
-          upstreams.get(core.shard(shard)).add(part, request, 0, request.length);
+              });
+          part.submit(upstreams.get(core.shard(shard)), request, 0, request.length);
         });
   }
 
   void unwatch() {
     UpstreamConnection only = only();
     if (only != null && !only.watch().isBroken()) {
-      only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
+      session.begin(Kind.READ, UNWATCH.length).submit(only, UNWATCH, 0, UNWATCH.length);
     } else {
       needsUnwatch = !upstreams.isEmpty();
       session.ok();

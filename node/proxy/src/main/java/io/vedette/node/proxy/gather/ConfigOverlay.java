@@ -28,7 +28,7 @@ public final class ConfigOverlay extends Gather {
       ProxyCore core, ProxySession session, byte[] request, Map<String, String> own) {
     PendingCommand place = session.begin(Kind.READ, request.length);
     PendingCommand part = new ConfigOverlay(core, place, own).part(0, Kind.READ, 0);
-    core.shard(0).upstream(2).add(part, request, 0, request.length);
+    part.submit(core.shard(0).upstream(2), request, 0, request.length);
   }
 
   @Override

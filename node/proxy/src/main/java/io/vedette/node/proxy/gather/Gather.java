@@ -41,11 +41,11 @@ abstract class Gather implements ReplyCollector {
    */
   final void setRestartAction(Runnable task) {
     again = task;
-    handovers = core.handovers();
+    handovers = core.shards().handovers();
   }
 
   final Requester client() {
-    return place.client;
+    return place.client();
   }
 
   final ProxyCore core() {
@@ -54,10 +54,9 @@ abstract class Gather implements ReplyCollector {
 
   /** Creates a subrequest of the command, to be added to an upstream connection. */
   final PendingCommand part(int index, PendingCommand.Kind kind, int db) {
-    PendingCommand part = core.pool().take(place.client, kind);
-    part.gather = this;
-    part.part = index;
-    part.db = db;
+    PendingCommand part = core.pool().take(place.client(), kind);
+    part.replyTo(this, index);
+    part.request().setDb(db);
     return part;
   }
 
@@ -75,18 +74,18 @@ abstract class Gather implements ReplyCollector {
     }
     boolean isCounting =
         error != null && ShardError.of(error, 0, error.length) == ShardError.COUNTING;
-    if (again != null && (isCounting || handovers != core.handovers())) {
+    if (again != null && (isCounting || handovers != core.shards().handovers())) {
       again.run();
       return;
     }
     if (error != null) {
-      core.answer(place, error);
+      place.answer(error);
       return;
     }
     ReplyBuffer out = core.scratch();
-    out.protocol(place.client.protocol());
+    out.protocol(place.client().protocol());
     finish(out);
-    core.answer(place, out.bytes(), 0, out.size());
+    place.answer(out.bytes(), 0, out.size());
     out.clear();
   }
 

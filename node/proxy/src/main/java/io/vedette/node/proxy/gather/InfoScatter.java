@@ -3,9 +3,11 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -48,11 +50,12 @@ public final class InfoScatter {
         gather.onPart(i, NO_REPLY, 0, NO_REPLY.length);
         continue;
       }
-      PendingCommand part = gather.part(i, Kind.READ, 0);
-      if (!needsAllShards) {
-        part.gather = new TimedPart(gather, shard, i);
-      }
-      shard.upstream(2).add(part, request, 0, request.length);
+      // The request can outlast the reply to INFO, so the client's next commands must not depend on
+      // it.
+      PendingCommand part =
+          core.pool().take(new InternalRequester(core, 2, new UnconfirmedWrites()), Kind.READ);
+      part.replyTo(needsAllShards ? gather : new TimedPart(gather, shard, i), i);
+      part.submit(shard.upstream(2), request, 0, request.length);
     }
   }
 

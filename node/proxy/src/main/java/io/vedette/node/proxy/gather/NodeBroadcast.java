@@ -88,7 +88,7 @@ public final class NodeBroadcast {
                 publishAction.ifPresent(Runnable::run);
               }
               if (reply[0] == '-' || nodes.size() == 1) {
-                core.answer(place, reply);
+                place.answer(reply);
               } else {
                 sendToOtherNodes();
               }
@@ -114,10 +114,9 @@ public final class NodeBroadcast {
       return;
     }
     if (refusals.isEmpty()) {
-      core.answer(place, OK);
+      place.answer(OK);
     } else {
-      core.fail(
-          place,
+      place.fail(
           "ERR the command succeeded on "
               + (nodes.size() - refusals.size())
               + " of "

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.replica.ShardReads;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.queue.Carrier;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
@@ -68,7 +69,7 @@ public final class Scatter {
    */
   public void spread(
       PendingCommand place,
-      UpstreamConnection from,
+      Carrier from,
       byte[] preface,
       CommandBatch batch,
       int command,
@@ -85,7 +86,7 @@ public final class Scatter {
   private void spread(
       PendingCommand place,
       ProxySession session,
-      UpstreamConnection from,
+      Carrier from,
       byte[] preface,
       CommandBatch batch,
       int command,
@@ -120,7 +121,7 @@ public final class Scatter {
           }
         }
         ShardState home = core.shard(shard);
-        PendingCommand part = gather.part(partOfShard[shard], kind, place.db);
+        PendingCommand part = gather.part(partOfShard[shard], kind, place.request().db());
         ShardReads replica =
             from == null && session.reads() != null ? session.reads().select(home) : null;
         if (replica != null) {
@@ -131,7 +132,8 @@ public final class Scatter {
             from == null
                 ? session.transaction.upstreamFor(home)
                 : home.upstream(from.protocol(), from.policy());
-        upstream.add(part, preface, request.bytes(), 0, request.size());
+        part.route().setMayBypass(from == null && session.mayBypass(spec));
+        part.submit(upstream, preface, request.bytes(), 0, request.size());
       }
     }
   }
@@ -210,7 +212,7 @@ public final class Scatter {
     }
     for (int shard = 0; shard < shards; shard++) {
       UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
-      upstream.add(gather.part(shard, kind, session.db()), bytes, 0, size);
+      gather.part(shard, kind, session.db()).submit(upstream, bytes, 0, size);
     }
     if (own != null) {
       gather.onPart(shards, own, 0, own.length);
@@ -234,7 +236,7 @@ public final class Scatter {
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     for (int shard = 0; shard < shards; shard++) {
       UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
-      upstream.add(gather.part(shard, kind, place.db), request, 0, request.length);
+      gather.part(shard, kind, place.request().db()).submit(upstream, request, 0, request.length);
     }
   }
 
@@ -274,7 +276,7 @@ public final class Scatter {
     if (owners.length == 0) {
       ReplyBuffer empty = core.scratch();
       empty.array(0);
-      session.reply(empty);
+      session.output.reply(empty);
       return;
     }
     PendingCommand place = session.begin(Kind.READ, batch.commandBytes(command));
@@ -287,23 +289,6 @@ public final class Scatter {
           shard,
           core.request(batch, command));
     }
-  }
-
-  /**
-   * Sends a command whose ACL check the shard performs.
-   *
-   * @param batch holds the command, wrapped in {@code VEDETTE FOR}
-   */
-  public void judged(
-      ProxySession session, CommandBatch batch, Kind kind, boolean callsScript, int shard) {
-    ReplyBuffer request = core.request(batch, 0);
-    PendingCommand place = session.begin(kind, request.size());
-    PendingCommand part = core.pool().take(session, kind);
-    part.callsScript = callsScript;
-    part.db = session.db();
-    part.whole = place;
-    part.gather = (_, bytes, from, to) -> core.answer(place, bytes, from, to);
-    add(session, part, shard, request);
   }
 
   /** Handles SCAN, which visits the shards one after another. */
@@ -338,7 +323,7 @@ public final class Scatter {
   public void awaitAppliedCommits(ProxySession session) {
     session.crossShard.requireAppliedCommits();
     PendingCommand place = session.begin(Kind.READ, 0);
-    place.muted = true;
+    place.slot().setMuted(true);
     probeUnapplied(session, place);
     session.crossShard.clearUnapplied();
   }
@@ -350,22 +335,22 @@ public final class Scatter {
   private void probeUnapplied(ProxySession session, PendingCommand place) {
     Set<String> names = session.crossShard.unapplied();
     List<ShardState> shards =
-        names.stream().flatMap(name -> core.shardNamed(name).stream()).toList();
+        names.stream().flatMap(name -> core.shards().named(name).stream()).toList();
     List<ShardState> asked = shards.isEmpty() ? List.of(core.shard(0)) : shards;
     byte[] request = CommandText.of("DBSIZE");
     Gather gather = new Gathers.Any(core, place, asked.size());
     for (int i = 0; i < asked.size(); i++) {
       ShardState shard = asked.get(i);
       PendingCommand part = gather.part(i, Kind.READ, 0);
-      part.gather =
+      part.replyTo(
           (index, reply, from, to) -> {
             if (reply[from] == '-') {
               // WAIT must not count replicas for a write that the shard may not have.
               gather.client().written().inherit(shard, true);
             }
             gather.onPart(index, reply, from, to);
-          };
-      session.sharedUpstream(shard).add(part, request, 0, request.length);
+          });
+      part.submit(session.sharedUpstream(shard), request, 0, request.length);
     }
   }
 
@@ -410,14 +395,16 @@ public final class Scatter {
     Runnable giveUp =
         () -> {
           hasGivenUp[0] = true;
-          core.answer(place, durable ? NONE_DURABLE : UpstreamWaits.NONE);
+          place.answer(durable ? NONE_DURABLE : UpstreamWaits.NONE);
         };
     Runnable cancelTimer = limitMs == 0 ? () -> {} : core.after(limitMs, giveUp);
     // The probe can outlast the wait, and the client's next commands must not queue behind it.
     PendingCommand probe =
         core.pool()
-            .take(new InternalRequester(session.protocol(), new UnconfirmedWrites()), Kind.READ);
-    probe.gather =
+            .take(
+                new InternalRequester(core, session.protocol(), new UnconfirmedWrites()),
+                Kind.READ);
+    probe.replyTo(
         (_, reply, from, _) -> {
           if (reply[from] != '-') {
             session.crossShard.clearUnapplied();
@@ -431,7 +418,7 @@ public final class Scatter {
           } else {
             awaitRemaining(session, place, durable, number, sinceMs);
           }
-        };
+        });
     probeUnapplied(session, probe);
   }
 
@@ -470,15 +457,15 @@ public final class Scatter {
     for (int i = 0; i < shards.length; i++) {
       PendingCommand part = gather.part(i, Kind.WAIT, session.db());
       if (session.written().hasLost(shards[i]) && !shards[i].isHandingOver()) {
-        core.answer(part, UpstreamWaits.NONE);
+        part.answer(UpstreamWaits.NONE);
       } else {
-        part.waitId = core.nextWaitId();
-        part.waitsForReplicas = true;
+        part.setWaitId(core.nextWaitId());
+        part.markWaitForReplicas();
         ReplyBuffer request = core.request();
         request.array(3 + number.length);
         request.bulk(ProxyCommands.VEDETTE);
         request.bulk(durable ? ProxyCommands.WAITAOF : ProxyCommands.WAIT);
-        request.bulkLong(part.waitId);
+        request.bulkLong(part.waitId());
         for (long argument : number) {
           request.bulkLong(argument);
         }
@@ -489,7 +476,7 @@ public final class Scatter {
 
   private void add(ProxySession session, PendingCommand part, int shard, ReplyBuffer request) {
     UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
-    upstream.add(part, request.bytes(), 0, request.size());
+    part.submit(upstream, request.bytes(), 0, request.size());
   }
 
   private static void copy(ReplyBuffer to, CommandBatch batch, int command, int argument) {

@@ -101,11 +101,11 @@ final class ClusterSizeCommands {
         .whenCompleteAsync(
             (answer, failure) -> {
               if (failure != null) {
-                core.fail(place, SILENT);
+                place.fail(SILENT);
               } else {
                 ReplyBuffer out = new ReplyBuffer();
                 writer.accept(answer, out);
-                core.answer(place, out.toByteArray());
+                place.answer(out.toByteArray());
               }
             },
             loop);

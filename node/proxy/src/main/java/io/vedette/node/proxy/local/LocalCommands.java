@@ -122,7 +122,7 @@ public final class LocalCommands {
       ProxyBroadcast.start(core, processInfo.clients().peers(), loop, call);
     }
     if (out.size() > 0) {
-      session.reply(out);
+      session.output.reply(out);
     }
     return true;
   }
@@ -300,9 +300,10 @@ public final class LocalCommands {
       return;
     }
     ReplyBuffer request = core.request(call.batch(), call.command());
-    core.shard(0)
-        .upstream(call.session().protocol())
-        .add(call.session().begin(Kind.READ, request.size()), request.bytes(), 0, request.size());
+    call.session()
+        .begin(Kind.READ, request.size())
+        .submit(
+            core.shard(0).upstream(call.session().protocol()), request.bytes(), 0, request.size());
   }
 
   private void reset(LocalCall call) {
@@ -315,11 +316,11 @@ public final class LocalCommands {
     session.info().protocol(2);
     session.info().name("");
     session.info().evictable(true);
-    session.info().touchesKeys = true;
+
     session.info().wantsMaintenanceNotices(false);
     session.info().confirmedBy(null);
-    session.info().readFrom = null;
-    session.replyMode(ReplyMode.ON);
+    session.info().resetReadOptions();
+    session.output.replyMode(ReplyMode.ON);
     users.onConnected(session.info());
     session.onPolicyChanged();
     call.out().simple("RESET");

@@ -92,7 +92,7 @@ final class ProxyBroadcast {
       failures.add(peer.name() + " (no reply)");
     }
     if (--missing == 0 || hasFoundTarget()) {
-      core.answer(place, mergedReply());
+      place.answer(mergedReply());
       place = null;
     }
   }
@@ -118,7 +118,7 @@ final class ProxyBroadcast {
 
   private byte[] mergedReply() {
     ReplyBuffer out = new ReplyBuffer();
-    out.protocol(place.client.protocol());
+    out.protocol(place.client().protocol());
     if (!failures.isEmpty() && !hasFoundTarget()) {
       out.error(
           "ERR the command was not confirmed by "

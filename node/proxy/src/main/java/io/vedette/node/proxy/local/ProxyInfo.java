@@ -75,7 +75,7 @@ final class ProxyInfo {
     switch (section) {
       case "server" -> {
         long uptimeSeconds = (core.wallMicros() - processInfo.startedAtMicros()) / 1_000_000;
-        fields.put("redis_version", core.redisVersion().text());
+        fields.put("redis_version", core.shards().redisVersion().text());
         fields.put("redis_git_sha1", "00000000");
         fields.put("redis_git_dirty", 0);
         fields.put("redis_mode", "standalone");

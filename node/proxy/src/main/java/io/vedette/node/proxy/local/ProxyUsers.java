@@ -44,7 +44,7 @@ public final class ProxyUsers {
     authenticator.password(config.requirePass());
     authenticator.admitMembers(config.members());
     this.zone = config.zone();
-    this.version = core::redisVersion;
+    this.version = core.shards()::redisVersion;
     this.access = new AccessGuard(clients.denialLog(), core::nowMs, () -> core.wallMicros() / 1000);
     this.shared = new UserReplication(users, (name, rules) -> changePublisher.accept(name, rules));
   }

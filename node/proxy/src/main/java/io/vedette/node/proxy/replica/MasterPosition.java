@@ -25,9 +25,9 @@ record MasterPosition(long epoch, long offset) {
       int db,
       Consumer<MasterPosition> receiver) {
     PendingCommand pending = pool.context().pool().take(requester, PendingCommand.Kind.READ);
-    pending.db = db;
-    pending.gather = (_, bytes, from, _) -> receiver.accept(parse(bytes, from));
-    master.add(pending, null, REQUEST, 0, REQUEST.length);
+    pending.request().setDb(db);
+    pending.replyTo((_, bytes, from, _) -> receiver.accept(parse(bytes, from)));
+    pending.submit(master, null, REQUEST, 0, REQUEST.length);
   }
 
   private static MasterPosition parse(byte[] bytes, int from) {

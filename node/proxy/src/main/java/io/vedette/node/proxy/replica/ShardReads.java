@@ -178,7 +178,7 @@ public final class ShardReads implements ReplyCollector {
 
   private void send(Read read) {
     repliesOutstanding++;
-    connection.send(this, read.request(), read.pending().db, requiredOffset);
+    connection.send(this, read.request(), read.pending().request().db(), requiredOffset);
   }
 
   @Override
@@ -192,7 +192,7 @@ public final class ShardReads implements ReplyCollector {
     }
     isRefused |= error == ShardError.BEHIND;
     if (!isRefused) {
-      pool.context().answer(takeServed(), bytes, from, to);
+      takeServed().answer(bytes, from, to);
     } else if (repliesOutstanding == 0) {
       waitOrFallBack();
     }
@@ -200,14 +200,13 @@ public final class ShardReads implements ReplyCollector {
 
   /** Whether the next reply goes to the client unchanged, so {@link #forward} may take it. */
   boolean canForward() {
-    return !isRefused && reads.getFirst().pending().gather == null;
+    return !isRefused && !reads.getFirst().pending().hasCollector();
   }
 
   /** Passes a large value to the client without copying it. */
   void forward(PagedBytes reply) {
     repliesOutstanding--;
-    PendingCommand pending = takeServed();
-    pending.client.onReply(pending, reply);
+    takeServed().answer(reply);
   }
 
   private PendingCommand takeServed() {
@@ -254,7 +253,7 @@ public final class ShardReads implements ReplyCollector {
     UpstreamConnection master = session.client().sharedUpstream(shard);
     while (!reads.isEmpty()) {
       Read read = reads.removeFirst();
-      master.add(read.pending(), null, read.request(), 0, read.request().length);
+      read.pending().submit(master, null, read.request(), 0, read.request().length);
     }
     session.requestPosition(this);
   }

@@ -26,7 +26,7 @@ final class StalenessBound {
   private final ReplicaPool pool;
   private final ShardState shard;
   private final long epoch;
-  private final InternalRequester requester = new InternalRequester(2, new UnconfirmedWrites());
+  private final InternalRequester requester;
   private Sample previous;
   private Sample latest;
   private long requestedAtMs;
@@ -36,6 +36,7 @@ final class StalenessBound {
 
   StalenessBound(ReplicaPool pool, ShardState shard, long epoch) {
     this.pool = pool;
+    this.requester = new InternalRequester(pool.context(), 2, new UnconfirmedWrites());
     this.shard = shard;
     this.epoch = epoch;
   }

@@ -16,6 +16,7 @@ import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.codec.PopSource;
+import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
@@ -95,7 +96,7 @@ public final class CommandRouter implements CommandDispatch {
       return true;
     }
     ProxyClientInfo info = session.info();
-    info.lastCommand = spec.name();
+    info.setLastCommand(spec.name());
     if (!spec.accepts(batch.argumentCount(command))) {
       session.transaction.refuse(CommandErrors.wrongArity(spec));
       return true;
@@ -119,7 +120,7 @@ public final class CommandRouter implements CommandDispatch {
         && local.paused().tryPostpone(session, RouteTable.writes(session, spec))) {
       return false;
     }
-    info.commands++;
+
     ProxyMonitors monitors = local.monitors();
     if (monitors.isEmpty()) {
       return route(session, batch, command, spec);
@@ -225,7 +226,6 @@ public final class CommandRouter implements CommandDispatch {
               command,
               spec,
               local.localContribution(session, batch, command, spec));
-          recordWrite(session, spec, core.routing().shards() == 1 ? 0 : SlotRouting.CROSS);
         }
       }
       case TRANSACTION ->
@@ -242,7 +242,7 @@ public final class CommandRouter implements CommandDispatch {
     if (session.crossShard.hasOpenGroup()) {
       return rules.mayJoinGroup(session, batch, command, spec);
     }
-    if (session.order.awaitsScript() && !rules.mayFollowScript(session, batch, command, spec)) {
+    if (!session.queue().isRegular() && !rules.mayFollowIrregular(session, batch, command, spec)) {
       return false;
     }
     if (session.crossShard.hasUnapplied() && route == Route.WAIT) {
@@ -287,22 +287,19 @@ public final class CommandRouter implements CommandDispatch {
     if (session.crossShard.hasOpenGroup() || scope == ScriptScope.CROSS_SHARD) {
       return across(session, batch, command, spec);
     }
-    if (scope == ScriptScope.UNPROVEN
-        && !session.order.mayStartUnprovenScript(shard, core.routing())) {
+    if (scope == ScriptScope.UNPROVEN && !session.mayStartUnprovenScript(shard)) {
       return false;
     }
-    sendWithAclRules(session, batch, command, spec, shard);
-    if (scope == ScriptScope.UNPROVEN) {
-      session.order.onUnprovenScript(shard);
-    }
+    CommandEffect effect =
+        scope == ScriptScope.UNPROVEN ? CommandEffect.ANY : RouteTable.effectOf(spec);
+    sendWithAclRules(session, batch, command, spec, shard, effect);
     scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     return true;
   }
 
   private boolean publish(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    return session.order.mayPublishOn(shard)
-        && core.publishOrder().mayPublish(session, shard)
+    return core.publishOrder().mayPublish(session, shard)
         && sendOrJoinGroup(session, batch, command, spec, shard);
   }
 
@@ -319,14 +316,6 @@ public final class CommandRouter implements CommandDispatch {
     CrossShardCommands plain =
         new CrossShardCommands(request, false, spec.mayReplicate(), false, List.of(), null, 1);
     return session.crossShard.openGroup().tryAddPlain(plain, shard);
-  }
-
-  private static void recordWrite(ProxySession session, CommandSpec spec, int shard) {
-    if (spec.has(CommandFlag.PUBLISHES)) {
-      session.order.onMessage(shard);
-    } else if (RouteTable.kindOf(spec) == Kind.WRITE) {
-      session.order.onWrite(shard);
-    }
   }
 
   /** Runs the command as a cross-shard transaction, coordinated by one of its keys' shards. */
@@ -359,13 +348,17 @@ public final class CommandRouter implements CommandDispatch {
    * sees which keys it accesses.
    */
   private void sendWithAclRules(
-      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
-    CommandBatch judged = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
-    if (judged == null) {
-      send(session, batch, command, spec, shard);
+      ProxySession session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      int shard,
+      CommandEffect effect) {
+    CommandBatch wrapped = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
+    if (wrapped == null) {
+      send(session, batch, command, spec, shard, effect);
     } else {
-      scatter.judged(session, judged, RouteTable.kindOf(spec), spec.runsScript(), shard);
-      recordWrite(session, spec, shard);
+      submit(session, core.request(wrapped, 0), spec, shard, effect);
     }
   }
 
@@ -376,7 +369,7 @@ public final class CommandRouter implements CommandDispatch {
     }
     if (SortPatterns.readsExternalKeys(batch, command)) {
 
-      sendWithAclRules(session, batch, command, spec, shard);
+      sendWithAclRules(session, batch, command, spec, shard, RouteTable.effectOf(spec));
     } else {
       send(session, batch, command, spec, shard);
     }
@@ -417,10 +410,10 @@ public final class CommandRouter implements CommandDispatch {
     UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     Kind kind = spec.isWrite() ? Kind.BLOCKING : Kind.BLOCKING_READ;
     PendingCommand pending = session.begin(kind, request.size());
-    pending.waitId = id;
-    pending.popSource = PopSource.of(spec, batch, command);
-    pending.blockReplies = 1;
-    upstream.add(pending, request.bytes(), 0, request.size());
+    pending.setWaitId(id);
+    pending.setPopSource(PopSource.of(spec, batch, command));
+    pending.request().setLeadingReplies(1);
+    pending.submit(upstream, request.bytes(), 0, request.size());
     session.mayWaitAt(upstream);
     return true;
   }
@@ -433,34 +426,59 @@ public final class CommandRouter implements CommandDispatch {
       return across(session, batch, command, spec);
     } else {
       scatter.spread(session, batch, command, spec);
-      recordWrite(session, spec, shard);
     }
     return true;
   }
 
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    send(session, batch, command, spec, shard, RouteTable.effectOf(spec));
+  }
+
+  private void send(
+      ProxySession session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      int shard,
+      CommandEffect effect) {
     if (session.reads() != null && replicaReads.trySend(session, batch, command, shard)) {
       return;
     }
-    Kind kind = RouteTable.kindOf(spec);
-    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
-    int value = batch.largeArgument(command);
-    if (value > 0) {
-      int at = batch.offset(command, value) - start;
-      PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);
-      upstream.add(pending, batch.bytes(), start, length);
-    } else if (length > 0) {
-      PendingCommand pending = session.begin(kind, length);
-      pending.callsScript = spec.runsScript();
-      upstream.add(pending, batch.bytes(), start, length);
-    } else {
-      ReplyBuffer request = core.request(batch, command);
-      upstream.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());
+    if (length == 0) {
+      submit(session, core.request(batch, command), spec, shard, effect);
+      return;
     }
-    recordWrite(session, spec, shard);
+    int value = batch.largeArgument(command);
+    PendingCommand pending =
+        begin(session, spec, effect, length + (value > 0 ? batch.length(command, value) : 0L));
+    if (value > 0) {
+      pending.request().share(batch.pages(command, value), batch.offset(command, value) - start);
+    }
+    pending.submit(
+        session.transaction.upstreamFor(core.shard(shard)), batch.bytes(), start, length);
+  }
+
+  private void submit(
+      ProxySession session,
+      ReplyBuffer request,
+      CommandSpec spec,
+      int shard,
+      CommandEffect effect) {
+    begin(session, spec, effect, request.size())
+        .submit(
+            session.transaction.upstreamFor(core.shard(shard)), request.bytes(), 0, request.size());
+  }
+
+  private static PendingCommand begin(
+      ProxySession session, CommandSpec spec, CommandEffect effect, long requestBytes) {
+    PendingCommand pending = session.begin(RouteTable.kindOf(spec), requestBytes);
+    pending.request().setCallsScript(spec.runsScript());
+    pending.route().setEffect(effect);
+    pending.route().setMayBypass(session.mayBypass(spec));
+    return pending;
   }
 
   private int shardOf(CommandBatch batch, int command, CommandSpec spec) {

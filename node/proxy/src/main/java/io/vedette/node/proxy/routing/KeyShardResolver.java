@@ -3,13 +3,12 @@ package io.vedette.node.proxy.routing;
 import io.vedette.node.proxy.blocking.MultiShardWaits;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.ShardResolver;
 import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
-import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
@@ -85,12 +84,6 @@ final class KeyShardResolver implements ShardResolver {
     return keys;
   }
 
-  @Override
-  public boolean isMessage(CommandBatch request) {
-    CommandSpec last = specOf(request, request.size() - 1);
-    return last != null && last.has(CommandFlag.PUBLISHES);
-  }
-
   private int shardOf(CommandBatch batch, int command) {
     CommandSpec spec = specOf(batch, command);
     if (spec == null || spec.isInternal() && spec.keySpecs().isEmpty()) {
@@ -134,37 +127,37 @@ final class KeyShardResolver implements ShardResolver {
   }
 
   @Override
-  public boolean needsTransaction(CommandBatch request) {
-    int shard = shardOf(request);
-    return shard < 0
-        && shard != SlotRouting.ANY_SHARD
-        && splitsIntoTransaction(specOf(request, request.size() - 1));
-  }
-
-  private boolean splitsIntoTransaction(CommandSpec spec) {
-    Route route = routes.of(spec);
-    return route != Route.BLOCKING && (route != Route.MANY_KEYS || config.isAtomic());
+  public boolean isDivisible(CommandBatch request) {
+    return routes.of(specOf(request, request.size() - 1)) == Route.MANY_KEYS && !config.isAtomic();
   }
 
   @Override
-  public boolean splitByShard(
-      PendingCommand misroutedCommand, CommandBatch request, UpstreamConnection from) {
+  public boolean tryDelegate(ProxySession session, PendingCommand command, CommandBatch request) {
     int last = request.size() - 1;
     CommandSpec spec = specOf(request, last);
     if (routes.of(spec) == Route.BLOCKING) {
-      return pops.takeOver(misroutedCommand, request, last, spec, from);
+      pops.takeOver(session, command, request, last, spec);
+      return true;
     }
-    if (splitsIntoTransaction(spec)) {
-      CrossShardCommands joint = joint(request, misroutedCommand.missingKeys);
-      return joint != null && core.across().takeOver(misroutedCommand, joint, from);
+    if (!isDivisible(request)) {
+      CrossShardCommands joint = joint(request, command.route().missingKeys());
+      if (joint != null) {
+        core.across().run(session, command, joint);
+      }
+      return joint != null;
     }
     ReplyBuffer preface = new ReplyBuffer();
     for (int i = 0; i < last; i++) {
       ProxyCore.append(preface, request, i);
     }
-    from.release(misroutedCommand);
+
     scatter.spread(
-        misroutedCommand, from, last == 0 ? null : preface.toByteArray(), request, last, spec);
+        command,
+        command.route().carrier(),
+        last == 0 ? null : preface.toByteArray(),
+        request,
+        last,
+        spec);
     return true;
   }
 

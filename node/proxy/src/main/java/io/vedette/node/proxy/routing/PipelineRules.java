@@ -11,8 +11,8 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 
 /**
- * Decides which commands may start behind an unanswered script, and which may join a client's open
- * group of cross-shard commands. All others wait for the earlier replies.
+ * Decides which commands may start while their queue has to check the order, and which may join a
+ * client's open group of cross-shard commands. All others wait for the earlier replies.
  */
 final class PipelineRules {
   /** A longer run of single-shard commands is cheaper outside a transaction. */
@@ -30,18 +30,28 @@ final class PipelineRules {
     this.config = config;
   }
 
-  boolean mayFollowScript(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    // A queued command has no effect yet, and EXEC checks its own shard.
-    if (core.routing().shards() <= 1 || session.transaction.isOpen()) {
+  /**
+   * A command that is more than a request to masters could overtake those that the queue orders.
+   */
+  boolean mayFollowIrregular(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    // A command inside MULTI has no effect yet, and EXEC is a request or waits by itself.
+    if (!session.hasUnanswered() || session.transaction.isOpen()) {
       return true;
     }
     return switch (routes.of(spec)) {
-      case LOCAL, ALWAYS_LOCAL -> true;
+      case LOCAL, ALWAYS_LOCAL -> !session.queue().hasHeld() || spec.name().equals("ping");
       case TRANSACTION -> spec.name().equals("multi");
-      case ONE_SHARD, MANY_KEYS, PUBLISH, BLOCKING ->
-          session.order.maySendTo(CommandShard.of(core.routing(), batch, command, spec));
-      default -> false;
+      case ONE_SHARD, MANY_KEYS, PUBLISH ->
+          session.reads() == null || isOnSameConnection(session, batch, command, spec);
+      case BLOCKING -> isOnSameConnection(session, batch, command, spec);
+      default -> core.routing().shards() == 1 && session.isOnlyUsing(0);
     };
+  }
+
+  private boolean isOnSameConnection(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    return session.isOnlyUsing(CommandShard.of(core.routing(), batch, command, spec));
   }
 
   /**

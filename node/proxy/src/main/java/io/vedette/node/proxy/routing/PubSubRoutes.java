@@ -57,7 +57,7 @@ final class PubSubRoutes {
       ReplyBuffer out = core.scratch();
       out.protocol(session.protocol());
       core.subscribers().unsubscribe(session, kind, names, out);
-      session.push(out.bytes(), 0, out.size());
+      session.output.push(out.bytes(), 0, out.size());
       out.clear();
     } else if (core.routing().shards() == 0) {
       session.error(CommandErrors.NO_TOPOLOGY);

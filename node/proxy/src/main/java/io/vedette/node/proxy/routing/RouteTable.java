@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.routing;
 
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
@@ -95,6 +96,14 @@ final class RouteTable {
             || spec.has(CommandFlag.PUBLISHES)
             || spec.runsScript() && !spec.has(CommandFlag.READONLY);
     return writes ? Kind.WRITE : Kind.READ;
+  }
+
+  /** Returns the effect of a command that uses only the keys or the channel that it names. */
+  static CommandEffect effectOf(CommandSpec spec) {
+    if (spec.has(CommandFlag.PUBLISHES)) {
+      return CommandEffect.MESSAGE;
+    }
+    return kindOf(spec) == Kind.WRITE ? CommandEffect.WRITE : CommandEffect.READ;
   }
 
   /** Whether a command is a write, or the EXEC of a transaction that contains one. */

@@ -44,16 +44,18 @@ final class ScriptLookup {
   private static void fetch(ProxyCore core, ProxySession session, String digest, int shard) {
     PendingCommand show =
         core.pool()
-            .take(new InternalRequester(session.protocol(), new UnconfirmedWrites()), Kind.READ);
-    show.db = session.db();
-    show.gather =
+            .take(
+                new InternalRequester(core, session.protocol(), new UnconfirmedWrites()),
+                Kind.READ);
+    show.request().setDb(session.db());
+    show.replyTo(
         (_, reply, from, to) -> {
           if (reply[from] == '$') {
             core.scripts()
                 .learn(Arrays.copyOfRange(reply, ReplyBytes.afterLine(reply, from), to - 2));
           }
-        };
+        });
     byte[] request = CommandText.of("SCRIPT", "SHOW", digest);
-    session.sharedUpstream(core.shard(shard)).add(show, request, 0, request.length);
+    show.submit(session.sharedUpstream(core.shard(shard)), request, 0, request.length);
   }
 }

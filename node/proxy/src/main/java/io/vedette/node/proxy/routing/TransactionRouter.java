@@ -63,7 +63,7 @@ final class TransactionRouter {
         }
       }
       case "exec" -> {
-        if (transaction.flushesScripts) {
+        if (transaction.flushesScripts()) {
           scripts.forget();
         }
         return transaction.exec();
@@ -101,7 +101,9 @@ final class TransactionRouter {
       case BLOCK -> queueInBlock(session, batch, command, spec);
       case READS_ALL_SHARDS -> transaction.queueForAllShards(batch, command, false, false);
       case CHANGES_ALL_SHARDS -> {
-        transaction.flushesScripts |= spec.name().equals("script|flush");
+        if (spec.name().equals("script|flush")) {
+          transaction.addScriptFlush();
+        }
         transaction.queueForAllShards(batch, command, spec.isWrite(), true);
       }
       case SELECT -> {

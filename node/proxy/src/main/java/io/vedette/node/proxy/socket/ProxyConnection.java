@@ -189,7 +189,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     }
     loop.processInfo().commands().add(input.size() - before);
     inputGroup.onParsed(loop.core(), input);
-    boolean done = session.isPaused() ? false : input.size() == 0 || session.run(input);
+    boolean done = session.input.isPaused() ? false : input.size() == 0 || session.input.run(input);
     if (done) {
       keepPartial(input);
     } else {
@@ -197,7 +197,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
       setReading(false);
     }
     if (isInputRejected()) {
-      session.onProtocolError(violation);
+      session.input.onProtocolError(violation);
     } else if (awaitsLogin() && done) {
       take(batch);
       return;
@@ -269,7 +269,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   private void endIfDone() {
-    if (isAllInputParsed() && !session.isPaused()) {
+    if (isAllInputParsed() && !session.input.isPaused()) {
       session.closeAfterReplies();
     }
   }
@@ -386,7 +386,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private void readAgain() {
     if (stoppedMs != 0) {
       stoppedMs = 0;
-      setWantsInput(!session.isPaused());
+      setWantsInput(!session.input.isPaused());
     }
   }
 

@@ -353,7 +353,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private void connect(Promise<Void> connected) {
     updateClock();
-    if (core.connect()) {
+    if (core.shards().connect()) {
       connected.trySuccess(null);
     } else {
       loop.schedule(() -> connect(connected), TICK_MS, TimeUnit.MILLISECONDS);
@@ -406,8 +406,8 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private void probe() {
     updateClock();
-    probeAgainMs = core.probe();
-    unreachableShards = core.unreachableShards();
+    probeAgainMs = core.shards().probe();
+    unreachableShards = core.shards().unreachable();
     processInfo.commands().sample(core.nowMs());
     long timeoutMs = processInfo.settings().timeoutSeconds() * 1000L;
     if (timeoutMs > 0 && core.nowMs() - idleCheckedMs >= IDLE_CHECK_MS) {

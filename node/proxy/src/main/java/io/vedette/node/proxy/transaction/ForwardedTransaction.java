@@ -27,7 +27,7 @@ import java.util.List;
  * key.
  *
  * <pre>
- * WAITING --earlier commands are answered--> BINDING_WATCHES --all bound--> SUBMITTED
+ * CREATED --> BINDING_WATCHES --all bound--> SUBMITTED
  * SUBMITTED --result, or an error for the client--> DONE
  * SUBMITTED --not executed--> BACKING_OFF --pause is over--> SUBMITTED
  * </pre>
@@ -36,12 +36,8 @@ import java.util.List;
  */
 final class ForwardedTransaction {
 
-  private static final long FIRST_PAUSE_MS = 2;
-  private static final long MAX_PAUSE_MS = 50;
-  private static final long NEVER = Long.MAX_VALUE;
-
   private enum State implements ProtocolState<State> {
-    WAITING,
+    CREATED,
     BINDING_WATCHES,
     SUBMITTED,
     BACKING_OFF,
@@ -50,7 +46,7 @@ final class ForwardedTransaction {
     @Override
     public boolean canTransitionTo(State next) {
       return switch (this) {
-        case WAITING -> next == BINDING_WATCHES || next == SUBMITTED;
+        case CREATED -> next == BINDING_WATCHES || next == SUBMITTED;
         case BINDING_WATCHES, BACKING_OFF -> next == SUBMITTED;
         case SUBMITTED -> next == SUBMITTED || next == BACKING_OFF || next == DONE;
         case DONE -> false;
@@ -79,16 +75,11 @@ final class ForwardedTransaction {
    */
   private final boolean mayAnswerEarly;
 
-  /** Sends the commands that the client pipelined after the transaction; null if there are none. */
-  private final Runnable behind;
-
-  private State state = State.WAITING;
+  private State state = State.CREATED;
   private String watchToken = "";
   private int watchConnections;
   private int unboundWatches;
   private ShardState coordinator;
-  private long pauseMs = FIRST_PAUSE_MS;
-  private long failingSinceMs = NEVER;
 
   ForwardedTransaction(
       ProxyCore core, ProxySession session, PendingCommand place, CrossShardCommands commands) {
@@ -99,14 +90,16 @@ final class ForwardedTransaction {
     this.parsed = CommandBatch.wrap(commands.requests());
     this.requester =
         new InternalRequester(
-            session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
+            core,
+            session.protocol(),
+            commands.writes() ? session.written() : new UnconfirmedWrites());
     List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
     this.watchedKeys = texts(watched);
-    this.keys = new ArrayList<>(core.keysOf(parsed));
+    this.keys = new ArrayList<>(core.shardResolver().keysOf(parsed));
     keys.addAll(commands.found());
     keys.addAll(watched);
     this.isCached = core.trackers().cachesNextRead(session);
-    this.behind = place.behind;
+
     // WAIT, replica reads and cache invalidations do not wait for locks, so they rule out an early
     // reply.
     this.mayAnswerEarly =
@@ -130,13 +123,7 @@ final class ForwardedTransaction {
    */
   private void on(byte[] reply, int from, int to) {
     switch (state) {
-      case WAITING -> {
-        if (session.isNext(place.outermost())) {
-          bindWatches();
-        } else {
-          pause();
-        }
-      }
+      case CREATED -> bindWatches();
       case BINDING_WATCHES -> {
         // Errors are ignored here: the coordinator will find that the keys are not watched.
         if (--unboundWatches == 0) {
@@ -154,11 +141,6 @@ final class ForwardedTransaction {
       case DONE ->
           throw new IllegalStateException("received an event after the transaction finished");
     }
-  }
-
-  private void pause() {
-    core.after(pauseMs, () -> on(null, 0, 0));
-    pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
   }
 
   private void bindWatches() {
@@ -180,13 +162,14 @@ final class ForwardedTransaction {
     watchConnections = upstreams.size();
     unboundWatches = watchConnections;
     byte[] request = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.WATCHED, watchToken);
-    upstreams.forEach(upstream -> upstream.add(part(Kind.WATCH), null, request, 0, request.length));
+    upstreams.forEach(
+        upstream -> part(Kind.WATCH).submit(upstream, null, request, 0, request.length));
   }
 
   private PendingCommand part(Kind kind) {
     PendingCommand part = core.pool().take(requester, kind);
-    part.db = place.db;
-    part.gather = (_, bytes, from, to) -> on(bytes, from, to);
+    part.request().setDb(place.request().db());
+    part.replyTo((_, bytes, from, to) -> on(bytes, from, to));
     return part;
   }
 
@@ -199,8 +182,8 @@ final class ForwardedTransaction {
     transitionTo(State.SUBMITTED);
     coordinator = shardOfFirstKey();
     PendingCommand part = part(Kind.TRANSACTION);
-    part.waitId = core.nextWaitId();
-    part.carried = parsed;
+    part.setWaitId(core.nextWaitId());
+    part.request().setCarried(parsed);
     byte[] request =
         new TransactionRequest(
                 commands.requests(),
@@ -210,18 +193,16 @@ final class ForwardedTransaction {
                 watchToken,
                 watchConnections,
                 mayAnswerEarly)
-            .toCommand(part.waitId);
-    session
-        .transaction
-        .upstreamForCoordinator(coordinator)
-        .add(part, null, request, 0, request.length);
+            .toCommand(part.waitId());
+    part.submit(
+        session.transaction.upstreamForCoordinator(coordinator), null, request, 0, request.length);
   }
 
   private void onError(byte[] reply, int from, int to) {
     String error = RespArrayBuilder.text(reply, from + 1, to - from - 3);
     ShardError kind = ShardError.of(reply, from, to);
     boolean hasWaitedForMaster =
-        kind == ShardError.REFUSED && core.shardNamed(coordinator.name()).isPresent();
+        kind == ShardError.REFUSED && core.shards().named(coordinator.name()).isPresent();
     if (kind.isRetryable(true) && !hasWaitedForMaster) {
       retry(error);
     } else if (kind.isRetryable(commands.writes()) && !hasWaitedForMaster) {
@@ -231,19 +212,17 @@ final class ForwardedTransaction {
               + coordinator.name()
               + " failed: the command was not executed.");
     } else {
-      core.answer(place, reply, from, to);
-      finish();
+      place.answer(reply, from, to);
+      transitionTo(State.DONE);
     }
   }
 
   private void retry(String error) {
-    failingSinceMs = Math.min(failingSinceMs, core.nowMs());
-    if (core.nowMs() - failingSinceMs < core.bufferLimit().timeoutMs()) {
+    if (requester.queue().tryRetryLater(() -> on(null, 0, 0))) {
       transitionTo(State.BACKING_OFF);
-      pause();
     } else {
-      core.fail(place, error);
-      finish();
+      place.fail(error);
+      transitionTo(State.DONE);
     }
   }
 
@@ -259,7 +238,7 @@ final class ForwardedTransaction {
       int length = (int) ReplyBytes.numberOf(result, at);
       at = ReplyBytes.afterLine(result, at);
       String shard = RespArrayBuilder.text(result, at, length);
-      core.shardNamed(shard).ifPresent(session.written()::addSent);
+      core.shards().named(shard).ifPresent(session.written()::addSent);
       if (mayAnswerEarly && !shard.equals(coordinator.name())) {
         session.crossShard.addUnapplied(shard);
       }
@@ -268,21 +247,14 @@ final class ForwardedTransaction {
     if (commands.callsScripts() && undeclaredKeys == UndeclaredKeys.ON_OTHER_SHARDS) {
       core.scripts().markCrossShard(parsed);
     }
-    core.answer(place, result, at, to);
+    place.answer(result, at, to);
     // No shard tracks undeclared keys, so the client must not cache what it has read.
     if (isCached && undeclaredKeys != UndeclaredKeys.NONE) {
       core.trackers().invalidateAll(session);
     } else if (isCached) {
       core.trackers().invalidateKeys(session, keys);
     }
-    finish();
-  }
-
-  private void finish() {
     transitionTo(State.DONE);
-    if (behind != null) {
-      behind.run();
-    }
   }
 
   private void transitionTo(State next) {

@@ -4,7 +4,6 @@ import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.CrossShardExecutor;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 
@@ -44,17 +43,5 @@ public final class TransactionForwarder implements CrossShardExecutor {
   @Override
   public void run(ProxySession session, PendingCommand part, CrossShardCommands commands) {
     new ForwardedTransaction(core, session, part, commands).start();
-  }
-
-  @Override
-  public boolean takeOver(
-      PendingCommand misroutedCommand, CrossShardCommands commands, UpstreamConnection from) {
-    boolean isWhole = misroutedCommand.gather == null || misroutedCommand.whole != null;
-    if (!isWhole || !(misroutedCommand.client instanceof ProxySession session)) {
-      return false;
-    }
-    from.release(misroutedCommand);
-    run(session, misroutedCommand, commands);
-    return true;
   }
 }

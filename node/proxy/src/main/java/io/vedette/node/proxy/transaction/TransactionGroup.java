@@ -124,9 +124,8 @@ final class TransactionGroup implements CrossShardState.Group {
   private PendingCommand part(int member, ReplyCollector collector) {
     PendingCommand place = members.get(member).place;
     PendingCommand part = core.pool().take(session, writes() ? Kind.WRITE : Kind.READ);
-    part.db = place.db;
-    part.whole = place;
-    part.gather = collector;
+    part.request().setDb(place.request().db());
+    part.replyTo(collector);
     return part;
   }
 
@@ -134,7 +133,7 @@ final class TransactionGroup implements CrossShardState.Group {
   private void runAlone(int index) {
     Member member = members.get(index);
     if (outages.get(member.need) instanceof byte[] error) {
-      core.answer(member.place, error);
+      member.place.answer(error);
       if (index + 1 < members.size()) {
         runAlone(index + 1);
       }
@@ -152,7 +151,7 @@ final class TransactionGroup implements CrossShardState.Group {
                     && core.nowMs() - startMs >= MIN_OUTAGE_MS) {
                   outages.put(member.need, Arrays.copyOfRange(reply, from, to));
                 }
-                core.answer(member.place, reply, from, to);
+                member.place.answer(reply, from, to);
                 runAlone(index + 1);
               });
     }
@@ -171,7 +170,7 @@ final class TransactionGroup implements CrossShardState.Group {
       // A read must not fail because writes are refused, nor a command because of another's shard.
       runAlone(0);
     } else {
-      members.forEach(member -> core.answer(member.place, RespArrayBuilder.bytes(error)));
+      members.forEach(member -> member.place.answer(RespArrayBuilder.bytes(error)));
     }
   }
 
@@ -200,7 +199,7 @@ final class TransactionGroup implements CrossShardState.Group {
         out.raw(replies, at, end - at);
         at = end;
       }
-      core.answer(member.place, out.bytes(), 0, out.size());
+      member.place.answer(out.bytes(), 0, out.size());
     }
   }
 

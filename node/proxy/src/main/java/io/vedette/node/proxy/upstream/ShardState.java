@@ -1,8 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
+import io.vedette.node.proxy.upstream.UpstreamConnection.Use;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
+import io.vedette.node.proxy.upstream.queue.CommandFailure;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -39,7 +40,10 @@ public final class ShardState extends KnownMaster {
   private final UpstreamContext core;
   private final UpstreamConnection[] usual = new UpstreamConnection[2];
 
-  /** All shared connections: one per RESP version and confirmation policy in use. */
+  /**
+   * All shared connections: one per RESP version and confirmation policy in use, and their
+   * bypasses.
+   */
   private UpstreamConnection[] shared;
 
   /**
@@ -67,8 +71,8 @@ public final class ShardState extends KnownMaster {
   public ShardState(UpstreamContext core, String name, int index) {
     super(name, index);
     this.core = core;
-    usual[0] = new UpstreamConnection(core, this, 2, null);
-    usual[1] = new UpstreamConnection(core, this, 3, null);
+    usual[0] = new UpstreamConnection(core, this, 2, null, Use.SHARED);
+    usual[1] = new UpstreamConnection(core, this, 3, null, Use.SHARED);
     shared = usual;
     subscriptions = new SubscriptionConnection(core, this);
   }
@@ -89,9 +93,9 @@ public final class ShardState extends KnownMaster {
       return;
     }
     replacedEpoch = previousEpoch;
-    generation++;
+    startGeneration();
     boolean isPlanned = shard.earliestLosslessEpoch() <= previousEpoch;
-    handovers.onMasterChanged(isPlanned, generation);
+    handovers.onMasterChanged(isPlanned, generation());
     for (UpstreamConnection upstream : shared) {
       upstream.onMasterChanged(isPlanned);
     }
@@ -151,11 +155,20 @@ public final class ShardState extends KnownMaster {
       return usual[protocol - 2];
     }
     for (UpstreamConnection upstream : shared) {
-      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy && !upstream.isBypass()) {
         return upstream;
       }
     }
-    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    return addShared(new UpstreamConnection(core, this, protocol, policy, Use.SHARED));
+  }
+
+  /** Returns a new connection for the {@link ReadBypass} of a shared one. */
+  UpstreamConnection openBypass(UpstreamConnection delayed) {
+    return addShared(
+        new UpstreamConnection(core, this, delayed.protocol(), delayed.policy(), Use.BYPASS));
+  }
+
+  private UpstreamConnection addShared(UpstreamConnection upstream) {
     shared = Arrays.copyOf(shared, shared.length + 1);
     shared[shared.length - 1] = upstream;
     return upstream;
@@ -232,7 +245,8 @@ public final class ShardState extends KnownMaster {
     if (watchUpstreams.size() >= MAX_WATCH_CONNECTIONS || !core.hasRoomForConnection()) {
       return null;
     }
-    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    UpstreamConnection upstream =
+        new UpstreamConnection(core, this, protocol, policy, Use.DEDICATED);
     watchUpstreams.add(upstream);
     return upstream;
   }
@@ -251,7 +265,7 @@ public final class ShardState extends KnownMaster {
   /** Closes a WATCH connection, which clears its watched keys on the shard. */
   public void dropWatchUpstream(UpstreamConnection upstream) {
     watchUpstreams.remove(upstream);
-    upstream.close(UpstreamErrors.parkedTooLong(name(), 0));
+    upstream.close(CommandFailure.NO_MASTER);
   }
 
   /** Whether commands are waiting because no master accepts them. */
@@ -358,13 +372,13 @@ public final class ShardState extends KnownMaster {
    * Handles the removal of the shard. Keep calling {@link #tick} until the commands in flight have
    * finished.
    */
-  public void retire(String error) {
+  public void retire() {
     replacedEpoch = target.epoch();
     for (UpstreamConnection upstream : shared) {
-      upstream.retire(error);
+      upstream.retire();
     }
     for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
-      upstream.retire(error);
+      upstream.retire();
     }
     subscriptions.close();
   }

@@ -1,19 +1,22 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.link.ShardConnection;
 import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import io.vedette.node.proxy.upstream.link.UpstreamState;
 import io.vedette.node.proxy.upstream.once.WriteNumbering;
-import io.vedette.node.proxy.upstream.queue.CommandOwner;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.CommandFailure;
+import io.vedette.node.proxy.upstream.queue.CommandQueue;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.queue.WatchStatus;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 
 /**
@@ -24,19 +27,24 @@ import io.vedette.protocol.resp.ReplyBuffer;
  *
  * <p>Commands are sent in batches, at the end of a loop iteration or when the previous batch is
  * answered. While the master is unavailable they are parked, that is, queued within the size and
- * time limits of {@code FailoverBufferLimit}. Queued commands whose slots have moved are rerouted
- * by {@link MisroutedCommands}.
- *
- * <p>When the socket is lost, unsent commands, refused commands and reads in flight are retried.
- * With exactly-once writes, {@code InDoubtCommands} asks the master about the writes in flight.
- * Otherwise they fail as soon as a master is known again; see {@link InFlightCommands}.
+ * time limits of {@code FailoverBufferLimit}. After a refusal or a lost socket, each command's
+ * {@link CommandQueue} decides whether it stays.
  *
  * <p>Answering a command runs client code, which may add commands or {@link #close} this
  * connection. A method that has answered a command must therefore read the state again before it
  * makes a transition.
  */
 public final class UpstreamConnection extends ShardConnection<UpstreamContext, ShardState>
-    implements CommandOwner {
+    implements Carrier {
+  /** Whose commands a connection carries. */
+  enum Use {
+    SHARED,
+    /** Those of one client, which watches keys or sends a large command. */
+    DEDICATED,
+    /** The reads that a {@link ReadBypass} has moved. */
+    BYPASS
+  }
+
   /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
@@ -50,31 +58,30 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   private final UpstreamWaits waits;
   private final WriteNumbering numbering = new WriteNumbering();
   private final UpstreamPipeline pipeline;
-  private final CommandsBehindScript commandsBehindScript;
+  private final Use use;
+  private final ReadBypass readBypass;
   private final WatchStatus watch = new WatchStatus();
   private final UpstreamLiveness liveness;
 
   /** Whether the socket drains until the reply to a final PING; see {@link #onMasterChanged}. */
   private boolean awaitsFinalReply;
 
-  /**
-   * The error for unsent commands once the shard has been removed; null until then. It is not a
-   * state, because the connection still drains and disconnects as usual.
-   */
-  private String shardRemovedError;
+  /** This is not a state, because the connection still drains and disconnects as usual. */
+  private boolean isShardRemoved;
 
-  /** Whether a flush is scheduled. Maintained by the {@link UpstreamContext}. */
-  public boolean dirty;
+  private boolean wasClosed;
+  private boolean isFlushScheduled;
 
-  UpstreamConnection(UpstreamContext core, ShardState shard, int protocol, ConfirmPolicy policy) {
+  UpstreamConnection(
+      UpstreamContext core, ShardState shard, int protocol, ConfirmPolicy policy, Use use) {
     super(core, shard, new ReconnectBackoff());
     this.protocol = protocol;
     this.policy = policy;
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
-    this.waits = new UpstreamWaits(core, this, resendBuffer);
-    this.commandsBehindScript = new CommandsBehindScript(core, resendBuffer);
-    this.pipeline =
-        new UpstreamPipeline(core, this, resendBuffer, waits, numbering, commandsBehindScript);
+    this.use = use;
+    this.waits = new UpstreamWaits(core, this);
+    this.pipeline = new UpstreamPipeline(core, this, waits, numbering);
+    this.readBypass = new ReadBypass(core, this);
     this.liveness = new UpstreamLiveness(core, pipeline);
   }
 
@@ -88,7 +95,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     return protocol;
   }
 
-  /** Returns the write confirmation policy, or null for the default policy of the shard. */
+  @Override
   public ConfirmPolicy policy() {
     return policy;
   }
@@ -105,8 +112,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   /** Returns whether commands are waiting because no master accepts them. */
-  boolean isWaitingForMaster() {
-    return !state().hasValidHandshake() && !commandsBehindScript.isBusy() && needsTick();
+  public boolean isWaitingForMaster() {
+    return !state().hasValidHandshake() && !isBypass() && !pipeline.hasBusyScript() && needsTick();
   }
 
   /** Returns the number of commands sent and not yet answered, including blocked commands. */
@@ -128,48 +135,56 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     return state() != UpstreamState.READY;
   }
 
-  /**
-   * Queues a client's command, or fails it if it must be parked and the parking limit is reached.
-   */
-  public void add(PendingCommand pending, byte[] bytes, int offset, int length) {
-    add(pending, pending.client.preface(), bytes, offset, length);
-  }
-
-  /**
-   * Queues a client's command with an explicit preface.
-   *
-   * @param preface the key tracking request to send directly before the command, or null
-   */
-  public void add(PendingCommand pending, byte[] preface, byte[] bytes, int offset, int length) {
-    pipeline.add(pending, preface, bytes, offset, length);
-  }
-
-  /** Moves a command that was taken out of this queue to another connection. */
-  public void transfer(PendingCommand pending, UpstreamConnection to) {
-    pipeline.transfer(pending, to.pipeline);
+  @Override
+  public boolean isBypass() {
+    return use == Use.BYPASS;
   }
 
   @Override
-  public void requeue(PendingCommand pending) {
-    pipeline.requeue(pending);
+  public boolean isRetired() {
+    return isShardRemoved || wasClosed;
+  }
+
+  /** Whether other clients' commands may be delaying reads. */
+  boolean isDelayed() {
+    return use == Use.SHARED
+        && state().isEstablished()
+        && (isSilentFor(ReadBypass.DELAY_MS)
+                && (pipeline.sentCount() > 0 || !state().hasValidHandshake())
+            || pipeline.awaitsOutcomes());
+  }
+
+  UpstreamPipeline pipeline() {
+    return pipeline;
   }
 
   @Override
-  public void release(PendingCommand pending) {
-    resendBuffer.release(pending);
+  public ResendBuffer resendBuffer() {
+    return resendBuffer;
+  }
+
+  @Override
+  public boolean tryEnqueue(PendingCommand command, boolean isNew) {
+    return pipeline.tryEnqueue(command, isNew);
+  }
+
+  /** Runs the flush that the connection has requested. */
+  public void onFlushDue() {
+    isFlushScheduled = false;
+    flush();
   }
 
   /**
    * Sends queued commands if the state allows it, or starts a handshake. Writes with an unknown
    * outcome also trigger a reconnect, because their errors are held until a master is known.
    */
-  public void flush() {
+  private void flush() {
     if (unsentCount() == 0
         && (state() != UpstreamState.DISCONNECTED || !pipeline.hasUnresolved())) {
       return;
     }
-    if (commandsBehindScript.isBusy()) {
-      pipeline.rejectUnsent();
+    if (pipeline.hasBusyScript()) {
+      pipeline.rejectBehindScript(pipeline.sentCount());
     } else if (state().needsHandshake() && pipeline.sentCount() == 0) {
       connectIfDue();
     } else if (state().hasValidHandshake()) {
@@ -180,13 +195,15 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
       }
     }
     if (unsentCount() > 0) {
+      readBypass.probeIfDelayed();
       core.scheduleTick();
     }
   }
 
   /** Sends a heartbeat if the connection is idle. Returns the milliseconds until the next call. */
   long probe() {
-    return liveness.probe(state());
+    readBypass.probeIfDelayed();
+    return isBypass() ? Long.MAX_VALUE : liveness.probe(state());
   }
 
   /** Returns whether commands are waiting, and the master has sent nothing for this long. */
@@ -231,7 +248,12 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   /** Answers a client's queued blocking commands with nil, unless a master may have run them. */
   public void withdrawUnsent(Requester client) {
-    pipeline.withdrawUnsent(client);
+    pipeline
+        .withdraw(
+            pipeline.sentCount(),
+            each ->
+                each.client() == client && !each.isInDoubt() && each.attempt().notExecutedIn() == 0)
+        .forEach(unsent -> unsent.answer(ReplyBytes.nullArray(protocol)));
   }
 
   /** Cancels the blocked commands of a client that has disconnected. */
@@ -253,7 +275,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
       transitionTo(UpstreamState.READY);
     }
     if (unsentCount() > 0) {
-      core.markDirty(this);
+      requestFlush();
     }
   }
 
@@ -273,11 +295,11 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   private void onPush(byte[] bytes, int from, int to) {
-    if (CommandsBehindScript.isBusyPush(bytes, from, to)) {
+    if (LongScript.isBusyPush(bytes, from, to)) {
       if (state().hasValidHandshake()) {
         transitionTo(UpstreamState.REFUSED);
       }
-      core.markDirty(this);
+      requestFlush();
       pipeline.onScriptBusy(bytes, from, to);
     } else if (shard.handovers.onPush(bytes, from, to)) {
       waits.onHandoverReport(
@@ -318,27 +340,27 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
    * can confirm them.
    */
   private void requeueRefused() {
-    commandsBehindScript.end();
-    boolean isMasterHealthy = pipeline.requeueRefused();
-    if (!isHandshakeOutdated() && !isMasterHealthy) {
+
+    if (!isHandshakeOutdated() && !pipeline.isRefusedForKeys()) {
       backoff.refused(core.nowMs());
     } else {
       backoff.atOnce();
-      core.markDirty(this);
+      requestFlush();
     }
-    pipeline.recountParking();
     core.scheduleTick();
-    pipeline.finishRequeue();
+    pipeline.requeueRefused();
   }
 
   @Override
   protected void onConnected(boolean isNewSocket) {
-    shard.handovers.onConnected();
+    if (!isBypass()) {
+      shard.handovers.onConnected();
+    }
     pipeline.onHandshakeAccepted();
     waits.setMasterFenced(false);
     backoff.succeeded();
     liveness.onProgress();
-    pipeline.resolveUnknown();
+    pipeline.dropUnresolvable();
     core.onUpstreamConnected(this);
   }
 
@@ -356,7 +378,10 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   @Override
   protected void requestFlush() {
-    core.markDirty(this);
+    if (!isFlushScheduled) {
+      isFlushScheduled = true;
+      core.flushLater(this);
+    }
   }
 
   /**
@@ -376,7 +401,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
       }
       case REFUSED, CONNECT_RETRY -> {
         backoff.atOnce();
-        core.markDirty(this);
+        requestFlush();
       }
       // onReady detects an outdated handshake, and a draining socket is about to close.
       case REHANDSHAKING, DRAINING -> {}
@@ -390,15 +415,15 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   void onSlotsLeft() {
     pipeline.onSlotsLeft();
     if (pipeline.sentCount() == 0) {
-      pipeline.rerouteMisrouted();
+      pipeline.review();
     } else if (state().hasValidHandshake()) {
       onNewEpoch();
     }
   }
 
   /** Handles the removal of the shard: drains the socket, then fails the remaining commands. */
-  void retire(String error) {
-    shardRemovedError = error;
+  void retire() {
+    isShardRemoved = true;
     onMasterChanged(true);
   }
 
@@ -433,35 +458,36 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   @Override
   public void abandonSocket() {
-    if (shardRemovedError != null) {
-      close(shardRemovedError);
+    if (isShardRemoved) {
+      close(CommandFailure.SHARD_REMOVED);
       return;
     }
     if (state() != UpstreamState.DISCONNECTED) {
       closeSocket();
     }
-    pipeline.resolveUnknown();
+    pipeline.dropUnresolvable();
     retryAtOnce();
     core.scheduleTick();
   }
 
-  /** Closes the socket and fails all queued commands with the given error. */
-  void close(String error) {
+  /** Closes the socket and fails all queued commands. */
+  void close(CommandFailure cause) {
+    wasClosed = true;
     closeSocket();
-    pipeline.failAll(error);
+    pipeline.dropAll(cause);
   }
 
   @Override
   protected void onDisconnected(Disconnect cause) {
     // After a planned change, the old master's socket has no writes of the current generation.
-    if (cause == Disconnect.LOST && !awaitsFinalReply) {
-      shard.generation++;
+    if (cause == Disconnect.LOST && !awaitsFinalReply && !isBypass()) {
+      shard.startGeneration();
       // Trust the handover report only if a new master is known. Otherwise the handover may have
       // been canceled.
       waits.setMasterFenced(waits.isMasterFenced() && isHandshakeOutdated());
     }
     awaitsFinalReply = false;
-    commandsBehindScript.end();
+
     pipeline.onDisconnected(cause != Disconnect.UNUSED);
   }
 
@@ -471,7 +497,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     if (state() == UpstreamState.DRAINING && isDrainOver()) {
       abandonSocket();
     }
-    pipeline.failExpired();
+    pipeline.dropOverdue();
     flush();
   }
 
@@ -485,7 +511,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
       return false;
     }
     boolean isCutOff =
-        shardRemovedError == null && !shard.isReplacedMasterFenced() && !liveness.isResponsive();
+        !isShardRemoved && !shard.isReplacedMasterFenced() && !liveness.isResponsive();
     return !awaitsFinalReply
         || msInState() >= core.bufferLimit().timeoutMs() / 2
         || isCutOff && waits.areResumable() && pipeline.areSentResumable();
@@ -496,8 +522,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   private void connectIfDue() {
-    if (shardRemovedError != null) {
-      close(shardRemovedError);
+    if (isShardRemoved) {
+      close(CommandFailure.SHARD_REMOVED);
     } else {
       handshakeIfDue();
     }
@@ -508,17 +534,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     pipeline.invalidateClientCaches();
   }
 
+  @Override
   public WatchStatus watch() {
     return watch;
-  }
-
-  @Override
-  public boolean ownsKeysOf(CommandBatch request) {
-    return core.isRoutedCorrectly(this, request);
-  }
-
-  @Override
-  public void reroute(PendingCommand pending) {
-    core.reroute(this, pending);
   }
 }

@@ -1,10 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
-import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
-import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.QueueContext;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionContext;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Topology;
 
 /** The services that an event loop provides to its upstream connections. */
@@ -15,25 +12,11 @@ public interface UpstreamContext extends SubscriptionContext, QueueContext {
 
   Topology topology();
 
-  FailoverBufferLimit bufferLimit();
-
   /** Whether a connection for one client leaves enough file descriptors for the cluster. */
   boolean hasRoomForConnection();
 
-  /** Returns a new id for a request that a push frame answers. */
-  long nextWaitId();
-
   /** Schedules a flush of the connection at the end of this loop iteration. */
-  void markDirty(UpstreamConnection upstream);
-
-  /** Whether the connection's shard owns all keys of a queued request. */
-  boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request);
-
-  /** Whether a rerouted request becomes a cross-shard transaction. */
-  boolean needsTransaction(CommandBatch request);
-
-  /** Forwards a misrouted command to the shards that own its keys. */
-  void reroute(UpstreamConnection upstream, PendingCommand misroutedCommand);
+  void flushLater(UpstreamConnection upstream);
 
   /** Called when per-user policies have changed. */
   void policiesChanged();

@@ -1,43 +1,54 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.node.proxy.upstream.codec.ShardError;
-import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
-import io.vedette.node.proxy.upstream.once.InDoubtCommands;
+import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.once.InDoubtResolver;
 import io.vedette.node.proxy.upstream.once.WriteNumbering;
+import io.vedette.node.proxy.upstream.queue.CommandFailure;
+import io.vedette.node.proxy.upstream.queue.CommandQueue;
 import io.vedette.node.proxy.upstream.queue.FailoverBufferQuota;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.PendingQueue;
-import io.vedette.node.proxy.upstream.queue.Requester;
-import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.queue.SendAttempt;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.runtime.memory.MemoryBudgets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Holds the commands of an {@link UpstreamConnection} from when they are queued until they are
- * answered. It writes them in batches, matches replies to them, and requeues them after a refusal
- * or a lost socket. The connection's state decides when each of these happens.
+ * Carries the commands of an {@link UpstreamConnection}: it writes them in batches, matches replies
+ * to them, and reports every other outcome to their {@link CommandQueue}s. A command that its queue
+ * does not take back keeps its position, so that it stays in order with the connection's own
+ * requests.
  */
 final class UpstreamPipeline {
   private final UpstreamContext core;
   private final UpstreamWindow window = new UpstreamWindow();
   private final UpstreamConnection upstream;
-  private final ShardState shard;
-  private final ResendBuffer resendBuffer;
   private final UpstreamWaits waits;
   private final WriteNumbering numbering;
-  private final CommandsBehindScript commandsBehindScript;
-  private final InFlightCommands inFlightCommands;
-  private final InDoubtCommands inDoubt;
+  private final InDoubtResolver resolver;
   private final FailoverBufferQuota bufferQuota;
-  private final MisroutedCommands misrouted;
 
   /** The commands that await a reply, followed by the unsent commands. */
-  private PendingQueue queue = new PendingQueue();
+  private final PendingQueue queue = new PendingQueue();
+
+  /** The commands that return to the head of {@link #queue} when nothing is in flight. */
+  private final List<PendingCommand> refused = new ArrayList<>();
+
+  /**
+   * The writes in doubt without a number. They fail once a master is known, so that a retry finds
+   * one.
+   */
+  private final ArrayDeque<PendingCommand> unresolvable = new ArrayDeque<>();
 
   /** The number of commands at the head of {@link #queue} that have been sent. */
   private int sentCount;
@@ -53,24 +64,23 @@ final class UpstreamPipeline {
   /** Whether the master may be tracking keys on this connection for client-side caching. */
   private boolean hasTrackedKeys;
 
+  private boolean hasLostSlots;
+  private boolean isRefusedForKeys;
+
+  /** Null unless a long script occupies the connection. */
+  private LongScript busyScript;
+
   UpstreamPipeline(
       UpstreamContext core,
       UpstreamConnection upstream,
-      ResendBuffer resendBuffer,
       UpstreamWaits waits,
-      WriteNumbering numbering,
-      CommandsBehindScript commandsBehindScript) {
+      WriteNumbering numbering) {
     this.core = core;
     this.upstream = upstream;
-    this.shard = upstream.shard();
-    this.resendBuffer = resendBuffer;
     this.waits = waits;
     this.numbering = numbering;
-    this.commandsBehindScript = commandsBehindScript;
-    this.inFlightCommands = new InFlightCommands(core, upstream, resendBuffer);
-    this.inDoubt = new InDoubtCommands(core, upstream, numbering);
+    this.resolver = new InDoubtResolver(core, upstream, numbering);
     this.bufferQuota = new FailoverBufferQuota(core.bufferLimit());
-    this.misrouted = new MisroutedCommands(core, upstream);
   }
 
   int sentCount() {
@@ -85,22 +95,41 @@ final class UpstreamPipeline {
     return queue.size() == 0;
   }
 
+  List<PendingCommand> commands() {
+    return IntStream.range(0, queue.size()).mapToObj(queue::get).toList();
+  }
+
+  private Stream<PendingCommand> clientCommands() {
+    return commands().stream().filter(command -> !command.isOwn());
+  }
+
   /** Whether refused commands or writes with an unknown outcome are waiting outside the queue. */
   boolean hasUnresolved() {
-    return !inFlightCommands.isEmpty();
+    return !refused.isEmpty() || !unresolvable.isEmpty();
+  }
+
+  /** Whether the unsent commands wait for a master's report on those in doubt. */
+  boolean awaitsOutcomes() {
+    return resolver.hasInDoubt();
+  }
+
+  boolean hasBusyScript() {
+    return busyScript != null;
   }
 
   boolean startsWithLargeCommand() {
-    return !isEmpty() && queue.get(0).requestBytes() >= MemoryBudgets.DEDICATED_BYTES;
+    return !isEmpty() && queue.get(0).request().totalBytes() >= MemoryBudgets.DEDICATED_BYTES;
   }
 
   /** Whether another master can answer all commands in flight. */
   boolean areSentResumable() {
     for (int i = 0; i < sentCount; i++) {
-      PendingCommand pending = queue.get(i);
+      PendingCommand command = queue.get(i);
       boolean isRepeatable =
-          pending.number != 0 || pending.kind == Kind.READ || pending.followsHandover(shard);
-      if (!pending.isOwn() && (!isRepeatable || pending.publishes())) {
+          command.attempt().number() != 0
+              || command.kind() == Kind.READ
+              || command.followsHandover(upstream.shard());
+      if (!command.isOwn() && (!isRepeatable || command.request().publishes())) {
         return false;
       }
     }
@@ -112,82 +141,68 @@ final class UpstreamPipeline {
     return core.nowMs() - lastUsedMs;
   }
 
-  void add(PendingCommand pending, byte[] preface, byte[] bytes, int offset, int length) {
-    int totalBytes = preface == null ? length : preface.length + length;
-    if (upstream.isParking() && !bufferQuota.tryEnter(totalBytes + pending.longBytes)) {
-      core.fail(pending, UpstreamErrors.parkingFull(shard.name(), core.bufferLimit().bytes()));
-      return;
-    }
-    if (pending.isWrite()) {
-      pending.client.written().add(shard);
-    }
-    if (numbering.isEnabled()) {
-      pending.writesBefore = pending.client.written().count();
-    }
-    if (preface == null) {
-      resendBuffer.store(pending, bytes, offset, length);
-    } else {
-      resendBuffer.store(pending, preface, bytes, offset, length);
-      hasTrackedKeys = true;
-    }
-    lastUsedMs = core.nowMs();
-    pending.sinceMs = lastUsedMs;
-    queue.addLast(pending);
-    core.markDirty(upstream);
-  }
+  // ---- sending
 
-  void addInternal(Kind kind, byte[] request) {
-    if (kind == Kind.SCRIPT && upstream.isParking() && !bufferQuota.tryEnter(request.length)) {
-      return;
-    }
-    PendingCommand internal = core.pool().take(null, kind);
-    resendBuffer.store(internal, request, 0, request.length);
-    internal.db = db;
-    internal.sinceMs = core.nowMs();
-    queue.addLast(internal);
-    hasUrgentRequest |= kind == Kind.UNBLOCK;
-    core.markDirty(upstream);
-  }
-
-  void transfer(PendingCommand pending, UpstreamPipeline to) {
-    resendBuffer.move(pending, to.resendBuffer);
-    to.acceptTransfer(pending, hasTrackedKeys);
-  }
-
-  private void acceptTransfer(PendingCommand pending, boolean isTracked) {
-    if (pending.isWrite()) {
-      pending.client.written().add(shard);
-    }
-    if (pending.mayWaitForKeys()) {
-      pending.client.mayWaitAt(upstream);
-    }
-    pending.clearedIn = 0;
-    hasTrackedKeys |= isTracked;
-    requeue(pending);
-  }
-
-  void requeue(PendingCommand pending) {
+  boolean tryEnqueue(PendingCommand command, boolean isNew) {
     if (upstream.isParking()) {
-      bufferQuota.enter(pending.requestBytes());
+      if (!isNew) {
+        bufferQuota.enter(command.request().totalBytes());
+      } else if (!bufferQuota.tryEnter(command.request().totalBytes())) {
+        return false;
+      }
     }
-    queue.addLast(pending);
-    core.markDirty(upstream);
+    hasTrackedKeys |= command.request().hasPreface();
+    lastUsedMs = core.nowMs();
+    queue.addLast(command);
+    upstream.requestFlush();
+    return true;
   }
 
-  void withdrawUnsent(Requester client) {
-    List<PendingCommand> unsent =
-        queue.removeIf(
-            sentCount, each -> each.client == client && each.number == 0 && each.clearedIn == 0);
-    recountParking();
-    for (PendingCommand pending : unsent) {
-      resendBuffer.release(pending);
-      core.answer(pending, core.nullArray(upstream.protocol()));
+  /**
+   * Queues a request of the connection itself, unless it is a script for which there is no room.
+   */
+  void addInternal(Kind kind, byte[] request) {
+    if (kind != Kind.SCRIPT || !upstream.isParking() || bufferQuota.tryEnter(request.length)) {
+      addOwn(kind, request);
     }
+  }
+
+  PendingCommand addOwn(Kind kind, byte[] request) {
+    PendingCommand own = createOwn(kind, request);
+    queue.addLast(own);
+    hasUrgentRequest |= kind == Kind.UNBLOCK;
+    upstream.requestFlush();
+    return own;
+  }
+
+  private PendingCommand createOwn(Kind kind, byte[] request) {
+    PendingCommand own = core.pool().take(null, kind);
+    own.prepareOwn(upstream, request, core.nowMs());
+    own.request().setDb(db);
+    return own;
+  }
+
+  /**
+   * Removes and returns the matching commands from an index on. Their replies will be discarded.
+   */
+  List<PendingCommand> withdraw(int from, Predicate<PendingCommand> matches) {
+    List<PendingCommand> withdrawn = new ArrayList<>();
+    for (int i = from; i < sentCount; i++) {
+      if (matches.test(queue.get(i))) {
+        PendingCommand placeholder = createOwn(Kind.PROBE, UpstreamHeartbeat.PING);
+        placeholder.onSent(queue.get(i).attempt().repliesToSkip());
+        withdrawn.add(queue.get(i));
+        queue.set(i, placeholder);
+      }
+    }
+    withdrawn.addAll(queue.removeIf(sentCount, matches));
+    recountParking();
+    return withdrawn;
   }
 
   /** Sends the next batch, unless it must wait for replies. The handshake must be valid. */
   void sendIfDue() {
-    if (inDoubt.needsResume(queue, sentCount)) {
+    if (resolver.needsResume(queue, sentCount)) {
       sendResumeIfDue();
     } else if ((hasUrgentRequest || window.maySend(sentCount, unsentCount()))
         && !numbering.awaitsRead(queue, sentCount)) {
@@ -196,8 +211,8 @@ final class UpstreamPipeline {
   }
 
   private void sendBatch() {
-    if (inDoubt.failIfVerdictLost(queue, sentCount)) {
-      core.markDirty(upstream);
+    if (resolver.failIfVerdictLost(queue, sentCount)) {
+      upstream.requestFlush();
       return;
     }
     int end = numbering.batchEnd(queue, sentCount);
@@ -208,8 +223,11 @@ final class UpstreamPipeline {
     if (numbers != null) {
       upstream.socket().write(numbers, 0, numbers.length);
     }
-    db = UpstreamWriter.write(queue, sentCount, end, db, upstream.socket(), shard);
-    queue.get(sentCount).skip += numbers == null ? 0 : 1;
+    db = UpstreamWriter.write(queue, sentCount, end, db, upstream.socket(), upstream.shard());
+    if (numbers != null) {
+      SendAttempt first = queue.get(sentCount).attempt();
+      first.expectReplies(first.repliesToSkip() + 1);
+    }
     window.onSent(end - sentCount, sentCount, core.nowNs());
     sentCount = end;
     hasUrgentRequest &= end < queue.size();
@@ -218,194 +236,230 @@ final class UpstreamPipeline {
   }
 
   private void sendResumeIfDue() {
-    if (sentCount == 0 && inDoubt.isResumeDue()) {
-      byte[] request = inDoubt.resumeRequest();
-      PendingCommand resume = core.pool().take(null, Kind.RESUME);
-      resendBuffer.store(resume, request, 0, request.length);
-      queue.addFirst(resume);
+    if (sentCount == 0 && resolver.isResumeDue()) {
+      byte[] request = resolver.resumeRequest();
+      queue.addFirst(createOwn(Kind.RESUME, request));
+      queue.get(0).onSent(0);
       sentCount = 1;
       upstream.socket().write(request, 0, request.length);
       upstream.flushSocket();
     }
   }
 
-  /** Answers the commands that are no longer in doubt, and reroutes those that waited for them. */
-  private void onInDoubtResolved(Runnable answers) {
-    queue = takeOutMisrouted(queue);
-    recountParking();
-    answers.run();
-    misrouted.send();
-    core.markDirty(upstream);
-  }
-
-  /** Commands in doubt count as in flight: no later command may reach another shard first. */
-  private PendingQueue takeOutMisrouted(PendingQueue all) {
-    return inDoubt.hasAny() ? all : misrouted.takeOut(all);
-  }
+  // ---- replies
 
   /** Handles the reply to the oldest sent command, which must exist. */
   void onReply(byte[] bytes, int from, int to) {
     window.onReply(core.nowNs());
     ShardError error = ShardError.of(bytes, from, to);
     boolean isUnconfirmed = numbering.takeUnconfirmedMark();
-    PendingCommand pending = queue.get(0);
-    if (pending.skip > 0) {
-      pending.skip--;
-      pending.refused |= error == ShardError.REFUSED;
+    PendingCommand command = queue.get(0);
+    if (command.attempt().trySkipReply(error == ShardError.REFUSED)) {
       return;
     }
-    if (isUnconfirmed && isWorthResolving(pending)) {
+    if (isUnconfirmed && isWorthResolving(command)) {
       upstream.abandonSocket();
       return;
     }
-    queue.removeFirst();
-    sentCount--;
-    long number = numbering.acknowledge(pending);
-    if (error == ShardError.REFUSED || error == ShardError.EXEC_ABORT && pending.refused) {
-      onRefused(pending);
-    } else if (error == ShardError.ELSEWHERE) {
-      misrouted.onUndeclaredKeys(pending, UndeclaredKeysError.in(bytes, from, to));
-      onRefused(pending);
-    } else if (error == ShardError.LOCKED) {
-      misrouted.locked(pending, lockedKeys(bytes, from, to));
-      onRefused(pending);
-    } else if (!tryPostpone(pending, to - from)) {
-      deliver(pending, number, bytes, from, to);
+    long number = removeAnswered();
+    if (error == ShardError.REFUSED
+        || error == ShardError.EXEC_ABORT && command.attempt().hasSkippedRefusal()) {
+      onRefused(command);
+    } else if (error == ShardError.ELSEWHERE || error == ShardError.LOCKED) {
+      onKeysRefused(command, error, bytes, from, to);
+    } else if (!tryReturnRead(command, error, to - from)) {
+      deliver(command, number, bytes, from, to);
     }
     upstream.advanceIfAllAnswered();
   }
 
   /** Delivers a large reply without copying it; returns false if the reply must be inspected. */
   boolean tryDeliver(PagedBytes reply) {
-    PendingCommand pending = sentCount == 0 ? null : queue.get(0);
-    if (pending == null || !pending.isPlain()) {
+    PendingCommand command = sentCount == 0 ? null : queue.get(0);
+    if (command == null || !command.isPlain()) {
       return false;
     }
     window.onReply(core.nowNs());
-    queue.removeFirst();
-    sentCount--;
-    numbering.acknowledge(pending);
-    if (!tryPostpone(pending, reply.length())) {
-      resendBuffer.release(pending);
-      pending.client.onReply(pending, reply);
+    removeAnswered();
+    if (!tryReturnRead(command, ShardError.NONE, reply.length())) {
+      command.answer(reply);
     }
     upstream.advanceIfAllAnswered();
     return true;
   }
 
-  /**
-   * Drops a reply that has to wait for memory, because the shared socket cannot wait. The read is
-   * repeated later.
-   */
-  private boolean tryPostpone(PendingCommand pending, int replyBytes) {
-    return pending.kind == Kind.READ
-        && pending.isPlain()
-        && !pending.callsScript
-        && !pending.client.hasRoomFor(pending, replyBytes)
-        && !pending.publishes()
-        && pending.client.tryPostpone(pending, replyBytes, () -> repeat(pending));
+  /** Removes the oldest sent command, and returns its exactly-once number. */
+  private long removeAnswered() {
+    sentCount--;
+    return numbering.acknowledge(queue.removeFirst());
   }
 
-  private void repeat(PendingCommand pending) {
-    if (upstream.ownsKeysOf(pending.commands())) {
-      requeue(pending);
-    } else {
-      upstream.reroute(pending);
+  /** Drops a reply that is of no use or has no memory, and returns the read to its queue. */
+  private boolean tryReturnRead(PendingCommand command, ShardError error, int replyBytes) {
+    if (command.kind() != Kind.READ) {
+      return false;
     }
-  }
-
-  /** Returns the keys in a {@link ShardError#LOCKED} error; none if the whole shard is locked. */
-  private static List<byte[]> lockedKeys(byte[] bytes, int from, int to) {
-    boolean hasKeys = bytes[from + 1 + ProxyCommands.LOCKED.length()] == ' ';
-    return hasKeys ? UndeclaredKeysError.in(bytes, from, to) : List.of();
+    if (upstream.isBypass() && (error == ShardError.BEHIND || !command.route().mayBypass())) {
+      command.queue().onBypassFailed(command);
+      return true;
+    }
+    return command.isPlain() && command.client().tryPostpone(command, replyBytes);
   }
 
   /** Whether this or the next master may know the outcome of an unconfirmed command. */
-  private boolean isWorthResolving(PendingCommand pending) {
+  private boolean isWorthResolving(PendingCommand command) {
     return numbering.isResumed()
-        && (pending.number != 0 || !pending.isWrite())
-        && core.nowMs() - pending.sinceMs < core.bufferLimit().timeoutMs();
+        && (command.attempt().number() != 0 || !command.isWrite())
+        && !isOverdue(command);
   }
 
-  private void deliver(PendingCommand pending, long number, byte[] bytes, int from, int to) {
-    switch (pending.kind) {
+  private void deliver(PendingCommand command, long number, byte[] bytes, int from, int to) {
+    switch (command.kind()) {
       case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
-        if (waits.tryRegisterWait(pending, number, bytes, from, to)) {
+        if (waits.tryRegisterWait(command, number, bytes, from, to)) {
           return;
         }
       }
-      case RESUME -> onInDoubtResolved(inDoubt.onResumeReply(queue, bytes, from, to));
+      case RESUME -> onInDoubtResolved(resolver.onResumeReply(queue, bytes, from, to));
       case WATCH -> upstream.watch().onWatchReply(bytes[from] != '-');
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
-    resendBuffer.release(pending);
-    core.answer(pending, bytes, from, to);
+    command.answer(bytes, from, to);
   }
 
-  private void onRefused(PendingCommand pending) {
-    inFlightCommands.refused(pending);
+  // ---- other outcomes
+
+  private void onKeysRefused(
+      PendingCommand command, ShardError error, byte[] bytes, int from, int to) {
+    isRefusedForKeys = true;
+    onRefused(command);
+    if (command.isOwn()) {
+      return;
+    }
+    if (error == ShardError.ELSEWHERE) {
+      command.queue().onUndeclaredKeys(command, UndeclaredKeysError.in(bytes, from, to));
+    } else {
+      boolean hasKeys = bytes[from + 1 + ProxyCommands.LOCKED.length()] == ' ';
+      command
+          .queue()
+          .onLocked(command, hasKeys ? UndeclaredKeysError.in(bytes, from, to) : List.of());
+    }
+  }
+
+  private void onRefused(PendingCommand command) {
+    command.onRefused();
+    refused.add(command);
     upstream.onRefused();
   }
 
-  /**
-   * Puts refused commands back at the head of the queue. Call {@link #finishRequeue} next.
-   *
-   * @return whether they were refused because of their keys, so that no backoff is needed
-   */
-  boolean requeueRefused() {
-    boolean isMasterHealthy = misrouted.areFromHealthyMaster();
-    queue = takeOutMisrouted(inFlightCommands.takeForRetry(queue));
-    return isMasterHealthy;
+  /** Whether commands were refused because of their keys, so that no backoff is needed. */
+  boolean isRefusedForKeys() {
+    return isRefusedForKeys;
   }
 
-  /** Decides for each command whether it is retried or fails. */
-  void onDisconnected(boolean wasEstablished) {
-    queue = inFlightCommands.decide(queue, sentCount);
-    if (waits.requeueResumable(queue)) {
-      misrouted.onWaitsRequeued();
-    }
-    inDoubt.onSocketLost(queue);
-    queue = takeOutMisrouted(queue);
-    sentCount = 0;
-    window.onDisconnected();
-    if (wasEstablished) {
-      waits.onConnectionLost();
-      if (hasTrackedKeys) {
-        hasTrackedKeys = queue.size() > 0 && upstream.isExactlyOnce();
-        core.onUpstreamLost();
+  /** Puts the refused commands back at the head of the queue. Nothing may be in flight. */
+  void requeueRefused() {
+    for (PendingCommand command : refused.reversed()) {
+      if (command.kind() == Kind.PROBE || command.kind() == Kind.RESUME) {
+        command.discard();
+        continue;
       }
+      if (command.isOwn()) {
+        command.onRequeued();
+      } else {
+        command.queue().onRefusalEnded(command);
+      }
+      if (!command.isHeld()) {
+        queue.addFirst(command);
+      }
+    }
+    endRefusal();
+    review();
+  }
+
+  private void endRefusal() {
+    refused.clear();
+    isRefusedForKeys = false;
+    if (busyScript != null) {
+      busyScript = null;
+      clientCommands().forEach(command -> command.queue().onOwnScriptEnded(command));
+    }
+  }
+
+  void onDisconnected(boolean wasEstablished) {
+    refused.reversed().forEach(queue::addFirst);
+    endRefusal();
+    sentCount = 0;
+    waits.requeueResumable(queue);
+    queue.removeIf(0, command -> !reportLostSocket(command));
+    resolver.onSocketLost(queue);
+    window.onDisconnected();
+    boolean hadTrackedKeys = hasTrackedKeys;
+    if (wasEstablished) {
+      hasTrackedKeys &= clientCommands().anyMatch(command -> command.request().hasPreface());
       upstream.watch().onSocketLost();
     }
-    recountParking();
-    finishRequeue();
-  }
-
-  /** Answers the commands that cannot be retried, and reroutes the misrouted ones. */
-  void finishRequeue() {
-    inFlightCommands.failNonResumable();
-    misrouted.send();
-  }
-
-  /** Pauses the clients of all commands, so that their later commands cannot overtake. */
-  void onSlotsLeft() {
-    misrouted.onSlotsLeft();
-    inDoubt.onSlotsLeft();
-    waits.onSlotsLeft();
-    inFlightCommands.holdClients();
-    for (int i = 0; i < queue.size(); i++) {
-      MisroutedCommands.holdClient(queue.get(i));
+    review();
+    if (wasEstablished) {
+      waits.onConnectionLost();
+      if (hadTrackedKeys) {
+        core.onUpstreamLost();
+      }
     }
   }
 
-  /** No command may be in flight. */
-  void rerouteMisrouted() {
-    queue = takeOutMisrouted(queue);
+  /** Returns whether the command stays in the queue for the next socket. */
+  private boolean reportLostSocket(PendingCommand command) {
+    if (command.kind() == Kind.SCRIPT) {
+      command.onRequeued();
+      return true;
+    }
+    if (command.isOwn()) {
+      command.discard();
+      return false;
+    }
+    command.queue().onSocketLost(command);
+    if (command.isInDoubt() && command.attempt().number() == 0) {
+      unresolvable.add(command);
+      return false;
+    }
+    return !command.isHeld();
+  }
+
+  private void onInDoubtResolved(Runnable answers) {
+    review();
+    answers.run();
+    upstream.requestFlush();
+  }
+
+  /**
+   * Lets the queues take back commands. Nothing may be in flight, and commands in doubt postpone
+   * it.
+   */
+  void review() {
+    if (!resolver.hasInDoubt()) {
+      clientCommands()
+          .map(PendingCommand::queue)
+          .distinct()
+          .forEach(owner -> owner.review(upstream));
+      queue.removeIf(0, PendingCommand::isHeld);
+    }
     recountParking();
-    misrouted.send();
+    if (hasLostSlots) {
+      // This shard no longer reports changes to the keys that have moved.
+      hasLostSlots = false;
+      invalidateClientCaches();
+    }
+  }
+
+  void onSlotsLeft() {
+    hasLostSlots = true;
+    resolver.onSlotsLeft();
+    waits.onSlotsLeft();
   }
 
   void onMasterChanged() {
-    inDoubt.onMasterChanged();
+    resolver.onMasterChanged();
   }
 
   void onHandshakeAccepted() {
@@ -413,51 +467,59 @@ final class UpstreamPipeline {
   }
 
   void onScriptBusy(byte[] bytes, int from, int to) {
-    commandsBehindScript.begin(queue, sentCount, bytes, from, to);
+    busyScript = new LongScript(queue, bytes, from, to);
+    rejectBehindScript(busyScript.position() + 1);
   }
 
-  void rejectUnsent() {
-    commandsBehindScript.rejectUnsent(queue, sentCount);
+  /** Gives other clients' commands from an index on the error of the busy master. */
+  void rejectBehindScript(int from) {
+    LongScript script = busyScript;
+    withdraw(from, script::rejects).forEach(command -> command.fail(script.errorFor(command)));
+  }
+
+  /** Drops all commands. Nothing may be in flight. */
+  void dropAll(CommandFailure cause) {
+    dropUnresolvable();
+    if (resolver.hasInDoubt()) {
+      onInDoubtResolved(resolver.giveUp(queue));
+    }
+    while (!isEmpty()) {
+      drop(queue.removeFirst(), cause);
+    }
     recountParking();
   }
 
-  void failAll(String error) {
-    inFlightCommands.resolveUnknown();
-    if (inDoubt.hasAny()) {
-      onInDoubtResolved(inDoubt.giveUp(queue));
+  void dropUnresolvable() {
+    while (!unresolvable.isEmpty()) {
+      drop(unresolvable.removeFirst(), CommandFailure.UNKNOWN_OUTCOME);
     }
-    while (queue.size() > 0) {
-      fail(queue.removeFirst(), error);
+  }
+
+  /**
+   * Drops the commands that have waited too long for a master. A client's own script does not
+   * count.
+   */
+  void dropOverdue() {
+    while (upstream.isParking()
+        && busyScript == null
+        && bufferQuota.takeFirstIf(queue, sentCount, this::isOverdue)
+            instanceof PendingCommand overdue) {
+      drop(overdue, CommandFailure.NO_MASTER);
     }
-    recountParking();
-  }
-
-  /** Fails the writes with an unknown outcome. */
-  void resolveUnknown() {
-    inFlightCommands.resolveUnknown();
-  }
-
-  /** Fails the commands that have waited too long for a master. */
-  void failExpired() {
-    long timeoutMs = core.bufferLimit().timeoutMs();
-    for (PendingCommand expired = takeExpired(); expired != null; expired = takeExpired()) {
-      fail(expired, UpstreamErrors.parkedTooLong(shard.name(), timeoutMs));
+    if (!unresolvable.isEmpty() && isOverdue(unresolvable.getLast())) {
+      dropUnresolvable();
     }
-    inFlightCommands.expireUnknown(timeoutMs);
   }
 
-  private PendingCommand takeExpired() {
-    return upstream.isParking() && commandsBehindScript.allowsTimeouts()
-        ? bufferQuota.takeExpired(queue, sentCount, core.nowMs())
-        : null;
+  private boolean isOverdue(PendingCommand command) {
+    return core.bufferLimit().remainingMs(command.sinceMs(), core.nowMs()) <= 0;
   }
 
-  private void fail(PendingCommand pending, String error) {
-    if (pending.number != 0 && pending.isWrite()) {
-      inDoubt.failUnknown(pending);
+  private static void drop(PendingCommand command, CommandFailure cause) {
+    if (command.isOwn()) {
+      command.discard();
     } else {
-      resendBuffer.release(pending);
-      core.fail(pending, error);
+      command.queue().fail(command, cause);
     }
   }
 

@@ -4,7 +4,7 @@ import io.vedette.node.proxy.upstream.codec.SelectRequest;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingQueue;
-import io.vedette.node.proxy.upstream.queue.ResendBuffer;
+import io.vedette.node.proxy.upstream.queue.StoredRequest;
 
 /** Writes the queued commands of an upstream connection to its socket, adding SELECT as needed. */
 final class UpstreamWriter {
@@ -20,38 +20,38 @@ final class UpstreamWriter {
   static int write(
       PendingQueue queue, int sent, int end, int db, UpstreamSocket socket, ShardState shard) {
     int selected = db;
-    ResendBuffer.Chunk chunk = null;
+    byte[] array = null;
     int from = 0;
     int to = 0;
     for (int i = sent; i < end; i++) {
-      PendingCommand pending = queue.get(i);
-      pending.skip = pending.blockReplies;
-      boolean selects = pending.db != selected;
-      if (selects || pending.chunk != chunk || pending.offset != to) {
-        if (chunk != null) {
-          socket.write(chunk.bytes, from, to);
+      PendingCommand command = queue.get(i);
+      StoredRequest request = command.request();
+      boolean selects = request.db() != selected;
+      command.onSent(request.leadingReplies() + (selects ? 1 : 0));
+      if (selects || request.array() != array || request.offset() != to) {
+        if (array != null) {
+          socket.write(array, from, to);
         }
-        chunk = pending.chunk;
-        from = pending.offset;
+        array = request.array();
+        from = request.offset();
       }
       if (selects) {
-        byte[] select = SelectRequest.of(pending.db);
+        selected = request.db();
+        byte[] select = SelectRequest.of(selected);
         socket.write(select, 0, select.length);
-        selected = pending.db;
-        pending.skip++;
       }
-      if (pending.pages != null) {
-        int at = pending.offset + pending.pagesAt;
-        socket.write(chunk.bytes, from, at);
-        socket.write(pending.pages);
+      if (request.pages() != null) {
+        int at = request.offset() + request.pagesAt();
+        socket.write(array, from, at);
+        socket.write(request.pages());
         from = at;
       }
-      to = pending.offset + pending.length;
-      if (pending.isWrite()) {
-        pending.client.written().sent(shard);
+      to = request.offset() + request.length();
+      if (command.isWrite()) {
+        command.client().written().sent(shard);
       }
     }
-    socket.write(chunk.bytes, from, to);
+    socket.write(array, from, to);
     return selected;
   }
 }

@@ -272,6 +272,11 @@ class MultiShardPopSimTest {
     }
 
     @Override
+    public boolean hasMaster(int shard) {
+      return shard % 2 == 0;
+    }
+
+    @Override
     public boolean isSilent(int shard) {
       return false;
     }

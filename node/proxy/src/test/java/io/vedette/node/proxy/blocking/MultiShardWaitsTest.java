@@ -113,7 +113,7 @@ class MultiShardWaitsTest {
     proxy.accept();
     proxy.link(1).received();
     proxy.link(1).reply(":1");
-    proxy.advance(MultiShardPop.WAIT_TIMEOUT_MS - 5);
+    proxy.advance(MultiShardPop.SLOW_MASTER_TIMEOUT_MS - 5);
     assertThat(proxy.link(1).received()).isEmpty();
     proxy.advance(10);
     assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");
@@ -122,6 +122,16 @@ class MultiShardWaitsTest {
     client.send("BLPOP bar foo 0");
     proxy.link(1).received();
     proxy.link(1).reply(":1");
+    assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");
+  }
+
+  @Test
+  void aShardWithoutAMasterIsSkippedSooner() {
+    client.send("BLPOP bar foo 0");
+    proxy.link(1).accept();
+    proxy.link(1).received();
+    proxy.link(1).reply(":1");
+    proxy.advance(MultiShardPop.WAIT_TIMEOUT_MS + 5);
     assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");
   }
 

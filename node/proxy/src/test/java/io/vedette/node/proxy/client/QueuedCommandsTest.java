@@ -4,7 +4,6 @@ import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.local.ProxyHarness;
-import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.resp.CommandText;
@@ -108,7 +107,7 @@ class QueuedCommandsTest {
     exec("CLIENT SETNAME a", "COMMAND COUNT");
     ReplyBuffer frame = new ReplyBuffer();
     frame.simple("now");
-    client.session.push(frame.bytes(), 0, frame.size());
+    client.session.output.push(frame.bytes(), 0, frame.size());
     frame.clear();
     frame.simple("behind");
     client.session.output.pushAfterReplies(frame);
@@ -230,7 +229,7 @@ class QueuedCommandsTest {
     client.send("SELECT 1");
     exec("SELECT 3", "SET foo 1");
     coordinator.assertRequests("SELECT 3", "SET foo 1");
-    assertThat(coordinator.part.db).isEqualTo(1);
+    assertThat(coordinator.part.request().db()).isEqualTo(1);
     assertThat(client.session.db()).isEqualTo(1);
     coordinator.answer(reply);
     assertThat(client.replies()).isEqualTo(reply);
@@ -295,8 +294,7 @@ class QueuedCommandsTest {
     }
 
     void answer(String reply) {
-      proxy.core.answer(
-          part, (reply.replace("|", "\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
+      part.answer((reply.replace("|", "\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
       proxy.iterate();
     }
 
@@ -309,17 +307,14 @@ class QueuedCommandsTest {
 
     @Override
     public void run(ProxySession session, PendingCommand pending, CrossShardCommands joint) {
-      assertThat(session.isNext(pending.gather == null ? pending : pending.whole)).isTrue();
+      assertThat(proxy.core.shards().all())
+          .allMatch(
+              shard ->
+                  session.sharedUpstream(shard).inFlightCount()
+                          + session.sharedUpstream(shard).unsentCount()
+                      == 0);
       part = pending;
       commands = joint;
-    }
-
-    @Override
-    public boolean takeOver(
-        PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
-      from.release(stray);
-      run((ProxySession) stray.client, stray, joint);
-      return true;
     }
   }
 }

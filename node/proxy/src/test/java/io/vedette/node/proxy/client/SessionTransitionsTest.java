@@ -97,7 +97,7 @@ class SessionTransitionsTest {
   @Test
   void aProtocolErrorFollowsTheRepliesOfPausedCommands() {
     sendPaused("GET a");
-    session.onProtocolError("Protocol error: invalid bulk length");
+    session.input.onProtocolError("Protocol error: invalid bulk length");
     unpause();
     assertThat(client.closed).isFalse();
     upstream.reply("$-1");
@@ -119,7 +119,7 @@ class SessionTransitionsTest {
   private void sendPaused(String... commands) {
     client.writable = false;
     client.send(commands);
-    assertThat(session.isPaused()).isTrue();
+    assertThat(session.input.isPaused()).isTrue();
   }
 
   private void unpause() {

@@ -115,7 +115,10 @@ class LocalCommandsTest {
   @Test
   void subscribersAreKilledByTheirType() {
     ProxyHarness.FakeClient subscriber = proxy.client();
-    subscriber.session.info().channels = 1;
+    proxy.topology(ProxyHarness.topology(1, 9, 1));
+    subscriber.send("SUBSCRIBE a");
+    proxy.accept();
+    proxy.messages(0).reply(">3|$9|subscribe|$1|a|:1");
     client.send("CLIENT KILL TYPE normal", "CLIENT KILL TYPE pubsub");
     assertThat(client.replies()).isEqualTo(":0|:1");
     assertThat(subscriber.closed).isTrue();

@@ -15,6 +15,7 @@ import io.vedette.node.proxy.routing.CommandRouter;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.link.SocketOwner;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
+import io.vedette.node.proxy.upstream.queue.Carrier;
 import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.command.CommandTable;
@@ -235,10 +236,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
     return new FakeClient();
   }
 
-  /** The newest connection to the shard of that index. */
+  /** The newest connection to the shard of that index, except for bypasses. */
   public FakeLink link(int shard) {
     return links.stream()
         .filter(link -> link.upstream.shard().index() == shard)
+        .filter(link -> !(link.upstream instanceof Carrier carrier && carrier.isBypass()))
         .reduce((first, second) -> second)
         .orElseThrow();
   }
@@ -443,6 +445,8 @@ public final class ProxyHarness implements ProxyCore.Shell {
     /** Whether the socket holds an end of input that the proxy has not read. */
     public boolean hasUnreadClose;
 
+    public boolean isReset;
+
     public final ProxySession session;
     public boolean writable = true;
 
@@ -473,7 +477,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
           resp.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
         }
       }
-      reading &= session.run(parse(resp.toString()));
+      reading &= session.input.run(parse(resp.toString()));
       iterate();
       return this;
     }
@@ -498,6 +502,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public boolean hasClientClosed() {
       return hasUnreadClose;
+    }
+
+    @Override
+    public boolean isReset() {
+      return isReset;
     }
 
     @Override

@@ -57,7 +57,7 @@ class UpstreamConnectionTest {
     proxy.exchange(client, "GET a", 0, "$-1");
     assertThat(client.replies()).isEqualTo("$-1");
     proxy.advance(UpstreamHeartbeat.AFTER_MS);
-    proxy.core.probe();
+    proxy.core.shards().probe();
     proxy.iterate();
     assertThat(proxy.link(0).received()).isEqualTo("GET a, PING");
     proxy.advance(UpstreamConnection.STALL_MS + 5);
@@ -75,13 +75,13 @@ class UpstreamConnectionTest {
     proxy.exchange(client, "GET a", 0, "$-1");
     client.replies();
     proxy.advance(UpstreamHeartbeat.AFTER_MS);
-    proxy.core.probe();
+    proxy.core.shards().probe();
     proxy.iterate();
     client.send("SET a 1");
     proxy.link(0).reply("+PONG");
     proxy.link(0).reply("+OK");
     assertThat(client.replies()).isEqualTo("+OK");
-    proxy.core.probe();
+    proxy.core.shards().probe();
     proxy.iterate();
     assertThat(proxy.link(0).received()).as("it has just answered").endsWith("SET a 1");
   }
@@ -89,17 +89,17 @@ class UpstreamConnectionTest {
   @Test
   void anIdleProxyProbesRarely() {
     proxy.exchange(client, "GET a", 0, "$-1");
-    assertThat(proxy.core.probe()).isEqualTo(UpstreamHeartbeat.AFTER_MS);
+    assertThat(proxy.core.shards().probe()).isEqualTo(UpstreamHeartbeat.AFTER_MS);
     proxy.advance(60_000);
-    assertThat(proxy.core.probe()).isEqualTo(500);
+    assertThat(proxy.core.shards().probe()).isEqualTo(500);
     proxy.iterate();
     proxy.link(0).reply("+PONG");
     proxy.advance(UpstreamHeartbeat.AFTER_MS);
-    proxy.core.probe();
+    proxy.core.shards().probe();
     proxy.iterate();
     assertThat(proxy.link(0).received()).isEqualTo("GET a, PING");
     client.send("GET a");
-    assertThat(proxy.core.probe()).isEqualTo(UpstreamHeartbeat.AFTER_MS);
+    assertThat(proxy.core.shards().probe()).isEqualTo(UpstreamHeartbeat.AFTER_MS);
   }
 
   @Test

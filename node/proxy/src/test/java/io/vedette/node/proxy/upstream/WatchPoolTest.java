@@ -51,7 +51,7 @@ class WatchPoolTest {
     }
     assertThat(proxy.links).hasSize(300).noneMatch(link -> link.closed);
     proxy.advance(ShardState.WATCH_IDLE_MS);
-    proxy.core.probe();
+    proxy.core.shards().probe();
     assertThat(proxy.links).allMatch(link -> link.closed);
   }
 

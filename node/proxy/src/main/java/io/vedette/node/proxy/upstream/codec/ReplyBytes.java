@@ -6,7 +6,15 @@ import java.util.Arrays;
 
 /** Helpers for reading the elements of a complete RESP reply in place. */
 public final class ReplyBytes {
+  private static final byte[] NULL_ARRAY_2 = ascii("*-1\r\n");
+  private static final byte[] NULL_3 = ascii("_\r\n");
+
   private ReplyBytes() {}
+
+  /** Returns the null that stands for an array. The bytes are shared and must not be changed. */
+  public static byte[] nullArray(int protocol) {
+    return protocol == 3 ? NULL_3 : NULL_ARRAY_2;
+  }
 
   public static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);

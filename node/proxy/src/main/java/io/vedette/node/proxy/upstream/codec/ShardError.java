@@ -22,7 +22,7 @@ public enum ShardError {
   BUSY(Retry.FOR_THE_PROXY, "BUSY "),
   NO_REPLICAS(Retry.FOR_THE_PROXY, "NOREPLICAS "),
 
-  /** A replica has not reached the required offset. */
+  /** A replica has not reached the required offset, or a master would have to hold the reply. */
   BEHIND(Retry.AS_INSTRUCTED, ProxyCommands.BEHIND + " "),
   /** A script needs keys of other shards. */
   ELSEWHERE(Retry.AS_INSTRUCTED, ProxyCommands.ELSEWHERE + " "),
@@ -57,7 +57,9 @@ public enum ShardError {
   private static final ShardError[] ALL = values();
 
   /** The prefix of the error for an EXEC that was itself refused. The reason follows it. */
-  private static final byte[] EXEC_REFUSED = ReplyBytes.ascii("-" + UpstreamErrors.execRefused(""));
+  public static final String EXEC_REFUSED_PREFIX = "EXECABORT Transaction discarded because of: ";
+
+  private static final byte[] EXEC_REFUSED = ReplyBytes.ascii("-" + EXEC_REFUSED_PREFIX);
 
   private final Retry retry;
   private final List<byte[]> prefixes;

@@ -11,13 +11,21 @@ public class KnownMaster {
    * Incremented when the master changes or a connection is lost. WAIT cannot confirm writes of an
    * earlier generation, unless {@link HandoverCheck} covers them.
    */
-  public long generation = 1;
+  private long generation = 1;
 
   public final HandoverCheck handovers = new HandoverCheck();
 
   protected KnownMaster(String name, int index) {
     this.name = name;
     this.index = index;
+  }
+
+  public final long generation() {
+    return generation;
+  }
+
+  public final void startGeneration() {
+    generation++;
   }
 
   public final String name() {

@@ -14,7 +14,7 @@ import io.vedette.store.reply.NumberedCommands;
  * reads that the same client has followed with a write. Such a read cannot simply be repeated after
  * a failover, because it might then see that write.
  *
- * <p>A command has a number from when it is sent until its reply arrives or {@link InDoubtCommands}
+ * <p>A command has a number from when it is sent until its reply arrives or {@link InDoubtResolver}
  * learns its outcome. See "Exactly-once writes" in {@link ProxyCommands}.
  */
 public final class WriteNumbering {
@@ -121,9 +121,9 @@ public final class WriteNumbering {
     if (isActive()) {
       for (int i = 0; i < sent; i++) {
         PendingCommand pending = queue.get(i);
-        if (pending.number == 0
+        if (pending.attempt().number() == 0
             ? isReadBeforeWrite(pending)
-            : pending.isRepeatable && isBeforeWrite(pending)) {
+            : pending.attempt().isRepeatable() && isBeforeWrite(pending)) {
           return true;
         }
       }
@@ -132,11 +132,11 @@ public final class WriteNumbering {
   }
 
   private static boolean isReadBeforeWrite(PendingCommand pending) {
-    return pending.kind == Kind.READ && isBeforeWrite(pending);
+    return pending.kind() == Kind.READ && isBeforeWrite(pending);
   }
 
   private static boolean isBeforeWrite(PendingCommand pending) {
-    return pending.client.written().count() > pending.writesBefore;
+    return pending.client().written().count() > pending.attempt().writesBefore();
   }
 
   /**
@@ -156,13 +156,15 @@ public final class WriteNumbering {
   }
 
   private static boolean isOversizedWrite(PendingCommand pending) {
-    return Math.max(pending.longBytes, pending.length) > MAX_VALUE_BYTES && pending.isWrite();
+    return Math.max(pending.request().largeValueBytes(), pending.request().length())
+            > MAX_VALUE_BYTES
+        && pending.isWrite();
   }
 
   private static boolean followsOwnClient(PendingQueue queue, int index) {
-    UnconfirmedWrites client = queue.get(index).client.written();
+    UnconfirmedWrites client = queue.get(index).client().written();
     for (int i = 0; i < index; i++) {
-      if (!queue.get(i).isOwn() && queue.get(i).client.written() == client) {
+      if (!queue.get(i).isOwn() && queue.get(i).client().written() == client) {
         return true;
       }
     }
@@ -187,14 +189,17 @@ public final class WriteNumbering {
       PendingCommand pending = queue.get(i);
       boolean isNumbered =
           pending.isWrite() ? !isOversizedWrite(pending) : isReadBeforeWrite(pending);
-      pending.number = isNumbered ? ++lastNumber : 0;
-      mask.repeat('0', pending.blockReplies + (pending.db == selected ? 0 : 1));
-      pending.isRepeatable = isNumbered && pending.callsScript && !isBeforeWrite(pending);
-      if (pending.isRepeatable) {
+
+      mask.repeat(
+          '0', pending.request().leadingReplies() + (pending.request().db() == selected ? 0 : 1));
+      boolean isRepeatable =
+          isNumbered && pending.request().callsScript() && !isBeforeWrite(pending);
+      pending.attempt().setNumber(isNumbered ? ++lastNumber : 0, isRepeatable);
+      if (isRepeatable) {
         hints.repeat('-', mask.length() - hints.length()).append(NumberedCommands.REPEATABLE);
       }
       mask.append(isNumbered ? '1' : '0');
-      selected = pending.db;
+      selected = pending.request().db();
     }
     if (!hints.isEmpty()) {
       mask.append(NumberedCommands.HINTS).append(hints);
@@ -211,10 +216,9 @@ public final class WriteNumbering {
 
   /** Takes the number from a command whose reply has arrived, and returns it; 0 for none. */
   public long acknowledge(PendingCommand pending) {
-    long number = pending.number;
+    long number = pending.attempt().takeNumber();
     if (number != 0) {
       acknowledged = number;
-      pending.number = 0;
     }
     return number;
   }

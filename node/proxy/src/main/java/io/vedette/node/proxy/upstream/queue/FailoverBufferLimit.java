@@ -40,4 +40,9 @@ public final class FailoverBufferLimit {
   public long timeoutMs() {
     return timeoutMs;
   }
+
+  /** Returns how much of the timeout is left of a wait; zero or less if it has timed out. */
+  public long remainingMs(long sinceMs, long nowMs) {
+    return timeoutMs - (nowMs - sinceMs);
+  }
 }

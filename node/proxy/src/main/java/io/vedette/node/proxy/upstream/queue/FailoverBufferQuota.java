@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.runtime.memory.MemoryBudgets;
+import java.util.function.Predicate;
 
 /** Accounts for one upstream connection's share of the {@link FailoverBufferLimit}. */
 public final class FailoverBufferQuota {
@@ -29,20 +30,23 @@ public final class FailoverBufferQuota {
   }
 
   /**
-   * Removes the first command that has timed out; null if there is none. Unblock requests never
-   * expire, or the shard would serve a disconnected client.
+   * Removes and returns the first unsent command if it has timed out; otherwise null. Unblock
+   * requests never expire, or the shard would serve a disconnected client.
    */
-  public PendingCommand takeExpired(PendingQueue queue, int firstUnsent, long nowMs) {
+  public PendingCommand takeFirstIf(
+      PendingQueue queue, int firstUnsent, Predicate<PendingCommand> isOverdue) {
     int first = firstUnsent;
-    while (first < queue.size() && queue.get(first).kind == PendingCommand.Kind.UNBLOCK) {
+    while (first < queue.size() && queue.get(first).kind() == PendingCommand.Kind.UNBLOCK) {
       first++;
     }
-    if (first == queue.size() || nowMs - queue.get(first).sinceMs < parking.timeoutMs()) {
+    if (first == queue.size() || !isOverdue.test(queue.get(first))) {
       return null;
     }
     PendingCommand expired = queue.remove(first);
-    bytes -= counted(expired.requestBytes());
-    parking.leave(counted(expired.requestBytes()));
+    // A heartbeat may not have been counted.
+    long freed = Math.min(bytes, counted(expired.request().totalBytes()));
+    bytes -= freed;
+    parking.leave(freed);
     return expired;
   }
 
@@ -58,7 +62,7 @@ public final class FailoverBufferQuota {
   public void recount(PendingQueue queue, int firstUnsent) {
     clear();
     for (int i = firstUnsent; i < queue.size(); i++) {
-      bytes += counted(queue.get(i).requestBytes());
+      bytes += counted(queue.get(i).request().totalBytes());
     }
     parking.park(bytes);
   }

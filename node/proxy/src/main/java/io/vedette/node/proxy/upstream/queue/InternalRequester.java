@@ -9,15 +9,15 @@ import io.vedette.offheap.PagedBytes;
  * @param protocol the RESP version of the replies
  * @param written records the writes for WAIT
  */
-public record InternalRequester(int protocol, UnconfirmedWrites written) implements Requester {
-  @Override
-  public byte[] preface() {
-    return null;
+public record InternalRequester(int protocol, UnconfirmedWrites written, CommandQueue queue)
+    implements Requester {
+  public InternalRequester(QueueContext loop, int protocol, UnconfirmedWrites written) {
+    this(protocol, written, new CommandQueue(loop));
   }
 
   @Override
-  public void pauseUntilAnswered() {
-    // Nothing to do: the client for which the request is sent is already waiting.
+  public byte[] preface() {
+    return null;
   }
 
   @Override

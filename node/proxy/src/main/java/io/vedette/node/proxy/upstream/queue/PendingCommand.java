@@ -1,20 +1,16 @@
 package io.vedette.node.proxy.upstream.queue;
 
-import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.codec.PopSource;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.offheap.PagedBytes;
-import io.vedette.protocol.resp.CommandBatch;
-import java.util.Arrays;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 
 /**
- * A command that has been received and not yet answered. It is an entry in the client's reply
- * order, in the queue of an upstream connection, or in both. Instances are pooled and confined to
- * one event loop.
+ * A command that has been received and not yet answered. From {@link #submit} on, its client's
+ * {@link CommandQueue} owns it. Instances are pooled and confined to one event loop.
  *
- * <p>A single-shard command is one instance in both. A multi-shard command is one instance in the
- * client's reply order, plus one per shard whose {@link #gather} collects the reply.
+ * <p>A single-shard command is one instance. A multi-shard command is one instance in the client's
+ * reply order, plus one subrequest for each shard, whose reply goes to a {@link ReplyCollector}.
  */
 public final class PendingCommand {
   /** How an upstream connection treats a command. */
@@ -41,181 +37,285 @@ public final class PendingCommand {
     PROBE,
     /** The proxy's request to end a wait. It is only needed while the connection stays open. */
     UNBLOCK,
-    /** A {@code VEDETTE RESUME}; see {@code InDoubtCommands}. */
+    /** A {@code VEDETTE RESUME}; see {@code InDoubtResolver}. */
     RESUME,
     /** A script that was sent to another shard. It is retried until this shard has it too. */
     SCRIPT
   }
 
-  public Requester client;
-  public Kind kind;
+  private final CommandPool pool;
+  private final StoredRequest request = new StoredRequest();
+  private final CommandRoute route = new CommandRoute();
+  private final SendAttempt attempt = new SendAttempt();
+  private final ReplySlot slot = new ReplySlot();
+  private final CommandList.Entry entry = new CommandList.Entry();
 
-  /** The next command in the client's reply order. */
-  public PendingCommand next;
+  private CommandState state = CommandState.ANSWERED;
+  private HoldReason holdReason;
+  private Requester client;
+  private Kind kind;
+  private long sinceMs;
 
-  /** Whether the reply has arrived and is stored in {@link #reply}. */
-  public boolean answered;
+  private ReplyCollector collector;
+  private int part;
+  private boolean isWhole;
 
-  /** Whether the reply must not reach the client; see CLIENT REPLY. */
-  public boolean muted;
+  private long waitId;
+  private boolean waitsForReplicas;
+  private PopSource popSource;
+  private boolean hasBlocked;
 
-  public byte[] reply;
+  PendingCommand(CommandPool pool) {
+    this.pool = pool;
+  }
 
-  /** The collector of this subrequest's reply, or null if this is not a subrequest. */
-  public ReplyCollector gather;
+  void accept(Requester newClient, Kind newKind) {
+    transitionTo(CommandState.ACCEPTED, null);
+    client = newClient;
+    kind = newKind;
+    isWhole = true;
+    route.reset(isWrite() ? CommandEffect.WRITE : CommandEffect.READ);
+  }
 
-  public int part;
-
-  /** The ID by which the shard knows this command's wait. */
-  public long waitId;
-
-  /** For a client's blocking pop, where its elements come from; otherwise null. */
-  public PopSource popSource;
-
-  /** Whether the command has blocked. It stays set while the command is resent. */
-  public boolean hasBlocked;
-
-  /** The chunk that holds the request's bytes. */
-  public ResendBuffer.Chunk chunk;
-
-  public int offset;
-  public int length;
-
-  /**
-   * A large value that belongs between the request's bytes, or null. It is kept until the reply.
-   */
-  public PagedBytes pages;
-
-  /** The number of request bytes before the large value. */
-  public int pagesAt;
-
-  /** The length of the large value, which stays set after the value is released. */
-  public int longBytes;
-
-  /** The database that the request is for. */
-  public int db;
-
-  /** For a block of commands, the number of replies before the last; 0 for a single command. */
-  public int blockReplies;
-
-  /** The number of replies to skip before this command's own, as of the latest send. */
-  public int skip;
-
-  /** Whether one of the skipped replies was a temporary refusal. */
-  public boolean refused;
-
-  /** Undeclared keys on other shards that the command's scripts need; null if none are known. */
-  public List<byte[]> missingKeys;
+  void clear() {
+    client = null;
+    collector = null;
+    waitsForReplicas = false;
+    popSource = null;
+    hasBlocked = false;
+    request.reset();
+    attempt.reset();
+    slot.reset();
+  }
 
   /**
-   * The locked keys for which the shard refused the command; empty if all keys are locked, null if
-   * it was not refused for a lock.
+   * Changes the state.
+   *
+   * @param reason null unless the command is held
    */
-  public List<byte[]> lockedKeys;
+  void transitionTo(CommandState next, HoldReason reason) {
+    state = state.transitionTo(next);
+    holdReason = reason;
+  }
 
-  /**
-   * Sends the client's later commands on the same upstream connection, which are held back until
-   * this one completes; null if none are held back.
-   */
-  public Runnable behind;
+  CommandState state() {
+    return state;
+  }
 
-  /**
-   * The command of which this is the only subrequest; null if this is a whole command or one of
-   * several subrequests.
-   */
-  public PendingCommand whole;
+  HoldReason holdReason() {
+    return holdReason;
+  }
 
-  /**
-   * The command's exactly-once number while it is in flight or in doubt, otherwise 0; see {@code
-   * WriteNumbering}.
-   */
-  public long number;
+  CommandList.Entry entry() {
+    return entry;
+  }
 
-  /** For a read, the number of writes that its client had sent before it. */
-  public long writesBefore;
+  public StoredRequest request() {
+    return request;
+  }
 
-  /** Whether the command calls a script, which counts as a write but may only read. */
-  public boolean callsScript;
+  public CommandRoute route() {
+    return route;
+  }
 
-  /** Whether the command must keep its position among its client's commands on other keys. */
-  public boolean isBarrier;
+  public SendAttempt attempt() {
+    return attempt;
+  }
+
+  public ReplySlot slot() {
+    return slot;
+  }
+
+  /** Returns the requester; null if the command {@linkplain #isOwn belongs to a connection}. */
+  public Requester client() {
+    return client;
+  }
+
+  /** Returns the owner of a command that has a client. */
+  public CommandQueue queue() {
+    return client.queue();
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns the start of the time that counts against the command's timeout. */
+  public long sinceMs() {
+    return sinceMs;
+  }
+
+  void restartTimeout(long nowMs) {
+    sinceMs = nowMs;
+  }
+
+  /** Makes this one of several subrequests. */
+  public void replyTo(ReplyCollector newCollector, int index) {
+    collector = newCollector;
+    part = index;
+    isWhole = false;
+  }
+
+  /** Passes the reply to a collector instead of the client. */
+  public void replyTo(ReplyCollector newCollector) {
+    collector = newCollector;
+  }
+
+  public boolean hasCollector() {
+    return collector != null;
+  }
+
+  /** Returns false for one of several subrequests. */
+  public boolean isWhole() {
+    return isWhole;
+  }
+
+  /** Returns the ID by which the shard knows this command's wait. */
+  public long waitId() {
+    return waitId;
+  }
+
+  public void setWaitId(long id) {
+    waitId = id;
+  }
 
   /** Whether this is a client's WAIT or WAITAOF, and not another kind of wait. */
-  public boolean waitsForReplicas;
+  public boolean waitsForReplicas() {
+    return waitsForReplicas;
+  }
 
-  /** Whether the master was told not to record the reply if the command changes nothing. */
-  public boolean isRepeatable;
+  public void markWaitForReplicas() {
+    waitsForReplicas = true;
+  }
 
-  /** The generation in which a master reported that this write was not executed; 0 for none. */
-  public long clearedIn;
+  /** For a client's blocking pop, returns where its elements come from; otherwise null. */
+  public PopSource popSource() {
+    return popSource;
+  }
 
-  /** The client's commands in a cross-shard transaction, whose request encodes them; else null. */
-  public CommandBatch carried;
+  public void setPopSource(PopSource source) {
+    popSource = source;
+  }
 
-  /** When the command was accepted. */
-  public long sinceMs;
+  /** Whether the command has blocked, on one shard or on several, even if it is being resent. */
+  public boolean hasBlocked() {
+    return hasBlocked;
+  }
 
-  /** When the command was read from its client, if its latency is measured; otherwise 0. */
-  private long startedNs;
+  /** Gives the command to its client's queue, with the connection that leads to its keys now. */
+  public void submit(Carrier carrier, byte[] bytes, int offset, int length) {
+    submit(carrier, client.preface(), bytes, offset, length);
+  }
 
-  /** The command's name, if its latency is measured. */
-  private String command;
+  /**
+   * Submits the command with an explicit preface.
+   *
+   * @param preface the key tracking request to send directly before the command, or null
+   */
+  public void submit(Carrier carrier, byte[] preface, byte[] bytes, int offset, int length) {
+    request.store(carrier.resendBuffer(), preface, bytes, offset, length);
+    route.choose(carrier);
+    queue().submit(this);
+  }
 
-  /** The number of commands that the latency sample represents. */
-  private int sampleWeight;
+  /** Prepares a request that belongs to a connection, which queues it itself. */
+  public void prepareOwn(Carrier carrier, byte[] bytes, long nowMs) {
+    request.store(carrier.resendBuffer(), null, bytes, 0, bytes.length);
+    sinceMs = nowMs;
+    transitionTo(CommandState.QUEUED, null);
+  }
+
+  /** Records that the request is written, and that this many replies precede its own. */
+  public void onSent(int repliesToSkip) {
+    transitionTo(CommandState.SENT, null);
+    attempt.expectReplies(repliesToSkip);
+  }
+
+  public void onRefused() {
+    transitionTo(CommandState.REFUSED, null);
+  }
+
+  /** Records that the command, or its subrequests, have blocked. */
+  public void onBlocked() {
+    hasBlocked = true;
+    if (state == CommandState.SENT) {
+      transitionTo(CommandState.BLOCKED, null);
+    }
+  }
+
+  /** Records that the command may be sent again from its position on its connection. */
+  public void onRequeued() {
+    if (state != CommandState.QUEUED) {
+      transitionTo(CommandState.QUEUED, null);
+    }
+  }
+
+  /**
+   * Completes the command. This runs client code, which may submit commands or close connections.
+   */
+  public void answer(byte[] bytes, int from, int to) {
+    markAnswered();
+    if (collector instanceof ReplyCollector receiver) {
+      int index = part;
+      pool.give(this);
+      receiver.onPart(index, bytes, from, to);
+    } else if (isOwn()) {
+      pool.give(this);
+    } else {
+      client.onReply(this, bytes, from, to);
+    }
+  }
+
+  public void answer(byte[] reply) {
+    answer(reply, 0, reply.length);
+  }
+
+  /** Completes a command without a collector. The client shares the large reply. */
+  public void answer(PagedBytes reply) {
+    markAnswered();
+    client.onReply(this, reply);
+  }
+
+  /** Answers the command with an error, whose text starts with the error prefix. */
+  public void fail(String error) {
+    answer(("-" + error + "\r\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Drops a request that belongs to a connection. */
+  public void discard() {
+    markAnswered();
+    pool.give(this);
+  }
+
+  /** Ends the command without delivering a reply. */
+  public void markAnswered() {
+    if (entry.isLinked()) {
+      queue().remove(this);
+    }
+    transitionTo(CommandState.ANSWERED, null);
+    request.release();
+  }
+
+  /** Whether the client's queue has taken the command, so that no connection may keep it. */
+  public boolean isHeld() {
+    return state == CommandState.HELD;
+  }
+
+  /** Whether a submitted command is on its connection. */
+  boolean isCarried() {
+    return state != CommandState.HELD && state != CommandState.DELEGATED;
+  }
+
+  /** Whether the command may have been executed on a socket that is lost. */
+  public boolean isInDoubt() {
+    return state == CommandState.IN_DOUBT;
+  }
 
   /** Whether the next reply for this command goes to the client unchanged. */
   public boolean isPlain() {
-    return skip == 0 && gather == null && (kind == Kind.READ || kind == Kind.WRITE);
-  }
-
-  /** Returns the size of the whole request, in bytes. */
-  public long requestBytes() {
-    return (long) length + longBytes;
-  }
-
-  /**
-   * Parses the request that is queued on an upstream connection. A large value appears as empty.
-   */
-  public CommandBatch commands() {
-    int gap = pages == null ? -1 : offset + pagesAt;
-    return BufferedRequest.parse(chunk.bytes, offset, offset + length, gap);
-  }
-
-  /** Like {@link #commands}, but includes the large value. */
-  public CommandBatch wholeCommands() {
-    if (pages == null) {
-      return commands();
-    }
-    byte[] all = new byte[length + longBytes];
-    System.arraycopy(chunk.bytes, offset, all, 0, pagesAt);
-    pages.copyTo(0, all, pagesAt, longBytes);
-    System.arraycopy(chunk.bytes, offset + pagesAt, all, pagesAt + longBytes, length - pagesAt);
-    return BufferedRequest.parse(all, 0, all.length, -1);
-  }
-
-  /** Returns a copy of the request's bytes. Valid only while an upstream connection stores them. */
-  public byte[] requestCopy() {
-    return Arrays.copyOfRange(chunk.bytes, offset, offset + length);
-  }
-
-  /** Inserts a shared large value after the first {@code at} bytes of the request. */
-  public void share(PagedBytes value, int at) {
-    pages = value.retain();
-    pagesAt = at;
-    longBytes = value.length();
-  }
-
-  public void releasePages() {
-    if (pages != null) {
-      pages.release();
-      pages = null;
-    }
-  }
-
-  /** The command that holds the position in the client's reply order; see {@link #whole}. */
-  public PendingCommand outermost() {
-    return whole == null ? this : whole.outermost();
+    return attempt.repliesToSkip() == 0
+        && collector == null
+        && (kind == Kind.READ || kind == Kind.WRITE);
   }
 
   public boolean isWrite() {
@@ -225,14 +325,14 @@ public final class PendingCommand {
         || kind == Kind.TRANSACTION;
   }
 
-  /** Whether the request contains a PUBLISH or SPUBLISH. Parses it, so it is for rare paths. */
-  public boolean publishes() {
-    return BufferedRequest.publishes(carried == null ? commands() : carried);
+  /** Whether the request belongs to a connection, and has no client and no queue. */
+  public boolean isOwn() {
+    return client == null;
   }
 
-  /** Whether this is a request from the proxy itself, whose reply no client awaits. */
-  public boolean isOwn() {
-    return kind == Kind.PROBE || kind == Kind.UNBLOCK || kind == Kind.RESUME || kind == Kind.SCRIPT;
+  /** Whether the command sets or needs the watches of its connection. */
+  boolean usesWatches() {
+    return kind == Kind.WATCH || kind == Kind.WATCHED_EXEC || kind == Kind.WATCHED_READS;
   }
 
   /** Whether this is a client's WAIT that continues on the next master after a lost socket. */
@@ -247,87 +347,5 @@ public final class PendingCommand {
   /** Whether this is a WAIT or a command that may block on keys. */
   public boolean mayWait() {
     return kind == Kind.WAIT || mayWaitForKeys();
-  }
-
-  /**
-   * Measures the latency of the reply as a sample for this many commands; a time of 0 stops that.
-   */
-  public void timed(String name, int commands, long nowNs) {
-    command = name;
-    sampleWeight = commands;
-    startedNs = nowNs;
-  }
-
-  public boolean isTimed() {
-    return startedNs != 0;
-  }
-
-  public long startedNs() {
-    return startedNs;
-  }
-
-  public String command() {
-    return command;
-  }
-
-  public int sampleWeight() {
-    return sampleWeight;
-  }
-
-  /** The maximum number of entries kept for reuse, per event loop. */
-  private static final int MAX_POOLED = 16 * 1024;
-
-  /** The unused entries of one event loop. */
-  public static final class Pool {
-    private PendingCommand free;
-    private int count;
-
-    public PendingCommand take(Requester client, Kind kind) {
-      PendingCommand pending = free;
-      if (pending == null) {
-        pending = new PendingCommand();
-      } else {
-        free = pending.next;
-        pending.next = null;
-        count--;
-      }
-      pending.client = client;
-      pending.kind = kind;
-      return pending;
-    }
-
-    public void give(PendingCommand pending) {
-      pending.releasePages();
-      pending.longBytes = 0;
-      pending.client = null;
-      pending.answered = false;
-      pending.muted = false;
-      pending.reply = null;
-      pending.gather = null;
-      pending.chunk = null;
-      pending.blockReplies = 0;
-      pending.skip = 0;
-      pending.refused = false;
-      pending.number = 0;
-      pending.writesBefore = 0;
-      pending.callsScript = false;
-      pending.isBarrier = false;
-      pending.waitsForReplicas = false;
-      pending.isRepeatable = false;
-      pending.clearedIn = 0;
-      pending.carried = null;
-      pending.popSource = null;
-      pending.hasBlocked = false;
-      pending.missingKeys = null;
-      pending.lockedKeys = null;
-      pending.behind = null;
-      pending.whole = null;
-      pending.next = null;
-      if (count < MAX_POOLED) {
-        pending.next = free;
-        free = pending;
-        count++;
-      }
-    }
   }
 }

@@ -20,24 +20,21 @@ public interface Requester {
     return false;
   }
 
-  /** Delays further commands until all earlier ones are answered. */
-  void pauseUntilAnswered();
+  /** Returns the owner of the requester's submitted commands. */
+  CommandQueue queue();
 
   /**
-   * Pauses like {@link #pauseUntilAnswered}, because the last command may block at the given
-   * location.
+   * Called when a command continues on another connection than the one that it was submitted to.
    */
+  default void onRerouted() {}
+
+  /** Delays further commands, because the last one may block at the given location. */
   void mayWaitAt(WaitLocation at);
 
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);
 
-  /** Whether the reply to a read can be delivered now. */
-  default boolean hasRoomFor(PendingCommand read, long replyBytes) {
-    return true;
-  }
-
-  /** Returns true if the reply is dropped. The requester runs {@code repeat} when it has room. */
-  default boolean tryPostpone(PendingCommand read, long replyBytes, Runnable repeat) {
+  /** Returns true if the reply is dropped for lack of memory, and the read is repeated later. */
+  default boolean tryPostpone(PendingCommand read, long replyBytes) {
     return false;
   }
 

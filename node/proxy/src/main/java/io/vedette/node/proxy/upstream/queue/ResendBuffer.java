@@ -1,85 +1,68 @@
 package io.vedette.node.proxy.upstream.queue;
 
-import java.util.Arrays;
-
 /**
- * Stores the bytes of an upstream connection's unanswered commands, so that they can be sent and
- * retried. Commands are stored consecutively in chunks. A chunk is reused when all of its commands
- * are answered, so the steady state allocates nothing.
+ * Stores requests consecutively in chunks, so that they can be sent and retried. A chunk is reused
+ * when all of its requests are released, so the steady state allocates nothing.
  */
 public final class ResendBuffer {
   private static final int CHUNK_BYTES = 64 * 1024;
 
-  public static final class Chunk {
-    public final byte[] bytes;
+  /** An array of requests. */
+  final class Chunk {
+    private final byte[] bytes;
     private int limit;
-    private int live;
+    private int requests;
 
     private Chunk(byte[] bytes) {
       this.bytes = bytes;
+    }
+
+    byte[] bytes() {
+      return bytes;
+    }
+
+    /** Returns the end of the newest request. */
+    int limit() {
+      return limit;
+    }
+
+    private Chunk retain(int length) {
+      limit += length;
+      requests++;
+      return this;
+    }
+
+    /** Frees one request. */
+    void release() {
+      if (--requests > 0) {
+        return;
+      }
+      limit = 0;
+      if (bytes.length > CHUNK_BYTES) {
+        current = current == this ? null : current;
+      } else if (current != this) {
+        spare = this;
+      }
     }
   }
 
   private Chunk current;
   private Chunk spare;
 
-  /** Stores a command after its preface, which gets a reply of its own. */
-  public void store(PendingCommand pending, byte[] preface, byte[] source, int offset, int length) {
-    byte[] both = Arrays.copyOf(preface, preface.length + length);
-    System.arraycopy(source, offset, both, preface.length, length);
-    pending.pagesAt += preface.length;
-    store(pending, both, 0, both.length);
-    pending.blockReplies++;
-  }
-
-  /** Copies a command's bytes and notes in {@code pending} where they are. */
-  public void store(PendingCommand pending, byte[] source, int offset, int length) {
-    Chunk chunk;
-    if (length > CHUNK_BYTES
-        && length == source.length
-        && pending.kind == PendingCommand.Kind.TRANSACTION) {
-      // Its array has no other user.
-      chunk = new Chunk(source);
-    } else {
-      if (current == null || current.bytes.length - current.limit < length) {
-        startChunk(length);
-      }
-      chunk = current;
-      System.arraycopy(source, offset, chunk.bytes, chunk.limit, length);
+  /** Copies a request, and returns the chunk that ends with it. */
+  Chunk append(byte[] source, int offset, int length) {
+    if (current == null || current.bytes.length - current.limit < length) {
+      startChunk(length);
     }
-    pending.chunk = chunk;
-    pending.offset = chunk.limit;
-    pending.length = length;
-    chunk.limit += length;
-    chunk.live++;
+    System.arraycopy(source, offset, current.bytes, current.limit, length);
+    return current.retain(length);
   }
 
-  /** Frees the command's stored bytes. */
-  public void release(PendingCommand pending) {
-    Chunk chunk = pending.chunk;
-    pending.chunk = null;
-    pending.releasePages();
-    forgetOne(chunk);
-  }
-
-  /** Moves a command's bytes to another buffer. */
-  public void move(PendingCommand pending, ResendBuffer to) {
-    Chunk chunk = pending.chunk;
-    to.store(pending, chunk.bytes, pending.offset, pending.length);
-    forgetOne(chunk);
-  }
-
-  private void forgetOne(Chunk chunk) {
-    if (--chunk.live == 0) {
-      chunk.limit = 0;
-      if (chunk.bytes.length > CHUNK_BYTES) {
-        if (chunk == current) {
-          current = null;
-        }
-      } else if (chunk != current) {
-        spare = chunk;
-      }
-    }
+  /** Stores a request whose array has no other user, so that a large one needs no copy. */
+  Chunk adopt(byte[] request) {
+    return request.length > CHUNK_BYTES
+        ? new Chunk(request).retain(request.length)
+        : append(request, 0, request.length);
   }
 
   private void startChunk(int length) {

@@ -35,7 +35,7 @@ public final class UnconfirmedWrites {
   /** Records that a write has been sent to the shard. */
   public void sent(KnownMaster shard) {
     if (oldest[shard.index()] == CONFIRMED) {
-      oldest[shard.index()] = shard.generation;
+      oldest[shard.index()] = shard.generation();
     }
   }
 
@@ -52,7 +52,7 @@ public final class UnconfirmedWrites {
    */
   public void inherit(KnownMaster shard, boolean lost) {
     add(shard);
-    oldest[shard.index()] = lost ? FORMER : shard.generation;
+    oldest[shard.index()] = lost ? FORMER : shard.generation();
   }
 
   /** Number of writes so far. */
@@ -71,8 +71,8 @@ public final class UnconfirmedWrites {
    */
   public boolean hasLost(KnownMaster shard) {
     return hasUnconfirmed(shard)
-        && oldest[shard.index()] != shard.generation
-        && !shard.handovers.covers(oldest[shard.index()], shard.generation);
+        && oldest[shard.index()] != shard.generation()
+        && !shard.handovers.covers(oldest[shard.index()], shard.generation());
   }
 
   /**
@@ -81,7 +81,7 @@ public final class UnconfirmedWrites {
    */
   boolean followsHandover(KnownMaster shard) {
     return shard.isHandingOver()
-        || hasUnconfirmed(shard) && oldest[shard.index()] != shard.generation && !hasLost(shard);
+        || hasUnconfirmed(shard) && oldest[shard.index()] != shard.generation() && !hasLost(shard);
   }
 
   /** Whether anything was ever written to the shard. */

@@ -10,7 +10,6 @@ final class MovableWait {
   /** The request with its pinned arguments, including its preface. */
   final byte[] request;
 
-  final int blockReplies;
   private final long sinceMs;
 
   /** Whether the wait was interrupted because its keys moved to another shard. */
@@ -21,9 +20,9 @@ final class MovableWait {
 
   private boolean endsByError;
 
-  MovableWait(byte[] request, int blockReplies, long nowMs) {
+  MovableWait(byte[] request, long nowMs) {
     this.request = request;
-    this.blockReplies = blockReplies;
+
     this.sinceMs = nowMs;
   }
 

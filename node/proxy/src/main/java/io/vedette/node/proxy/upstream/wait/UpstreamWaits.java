@@ -2,14 +2,13 @@ package io.vedette.node.proxy.upstream.wait;
 
 import io.vedette.node.proxy.upstream.codec.BufferedRequest;
 import io.vedette.node.proxy.upstream.codec.ShardError;
-import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
-import io.vedette.node.proxy.upstream.queue.CommandOwner;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.CommandFailure;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.PendingQueue;
 import io.vedette.node.proxy.upstream.queue.QueueContext;
 import io.vedette.node.proxy.upstream.queue.Requester;
-import io.vedette.node.proxy.upstream.queue.ResendBuffer;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -39,8 +38,8 @@ public final class UpstreamWaits {
           .getBytes(StandardCharsets.US_ASCII);
 
   private final QueueContext core;
-  private final CommandOwner upstream;
-  private final ResendBuffer resendBuffer;
+  private final Carrier upstream;
+
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
   /** The waits that can continue on another master, by ID. */
@@ -55,10 +54,9 @@ public final class UpstreamWaits {
   /** Whether the master has reported any handover on this socket, even of an earlier epoch. */
   private boolean hasHandoverReport;
 
-  public UpstreamWaits(QueueContext core, CommandOwner upstream, ResendBuffer resendBuffer) {
+  public UpstreamWaits(QueueContext core, Carrier upstream) {
     this.core = core;
     this.upstream = upstream;
-    this.resendBuffer = resendBuffer;
   }
 
   /** Encodes a request that assigns a wait ID to the next command or cancels that wait. */
@@ -103,24 +101,24 @@ public final class UpstreamWaits {
     if (reply[from] != '+') {
       return false;
     }
-    begun.put(wait.waitId, wait);
-    wait.hasBlocked = true;
-    if (wait.mayWaitForKeys() || wait.waitsForReplicas) {
+    begun.put(wait.waitId(), wait);
+    wait.onBlocked();
+    if (wait.mayWaitForKeys() || wait.waitsForReplicas()) {
       Map<Integer, String> pinned = WaitingStatus.pinnedArguments(reply, from, to);
       byte[] request =
           pinned.isEmpty()
-              ? wait.requestCopy()
-              : BufferedRequest.replaceArguments(wait.commands(), pinned);
-      movable.put(wait.waitId, new MovableWait(request, wait.blockReplies, core.nowMs()));
-      wait.client.onArgumentsPinned(wait, pinned);
+              ? wait.request().copy()
+              : BufferedRequest.replaceArguments(wait.request().commands(), pinned);
+      movable.put(wait.waitId(), new MovableWait(request, core.nowMs()));
+      wait.client().onArgumentsPinned(wait, pinned);
     }
     if (number != 0) {
-      numbers.put(wait.waitId, number);
+      numbers.put(wait.waitId(), number);
     }
     if (!keepsRequest(wait)) {
-      upstream.release(wait);
+      wait.request().release();
     }
-    wait.client.onBlocked(wait, upstream);
+    wait.client().onBlocked(wait, upstream);
     return true;
   }
 
@@ -129,40 +127,31 @@ public final class UpstreamWaits {
    * wait is short.
    */
   private boolean keepsRequest(PendingCommand wait) {
-    return wait.kind == Kind.TRANSACTION && numbers.containsKey(wait.waitId);
-  }
-
-  private void dropNumber(PendingCommand wait) {
-    if (!numbers.isEmpty()) {
-      if (keepsRequest(wait)) {
-        upstream.release(wait);
-      }
-      numbers.remove(wait.waitId);
-    }
+    return wait.kind() == Kind.TRANSACTION && numbers.containsKey(wait.waitId());
   }
 
   /** Cancels the waits of a disconnected client, which might otherwise never end. */
   public void forget(Requester gone) {
     if (!begun.isEmpty()) {
-      List<PendingCommand> waits = begun.values().stream().filter(w -> w.client == gone).toList();
+      List<PendingCommand> waits = begun.values().stream().filter(w -> w.client() == gone).toList();
       waits.forEach(this::cancel);
     }
   }
 
   private void cancel(PendingCommand wait) {
-    if (wait.outermost().popSource != null) {
+    if (wait.popSource() != null) {
       // The result is still needed: an element that is already in transit must be put back.
-      interrupt(wait.waitId, false);
+      interrupt(wait.waitId(), false);
       return;
     }
-    if (begun.remove(wait.waitId) == null) {
+    if (begun.remove(wait.waitId()) == null) {
       return;
     }
-    movable.remove(wait.waitId);
-    dropNumber(wait);
-    wait.client.onUnblocked(wait);
-    upstream.addInternal(Kind.UNBLOCK, request(ProxyCommands.UNBLOCK, wait.waitId));
-    core.answer(wait, NONE);
+    movable.remove(wait.waitId());
+    numbers.remove(wait.waitId());
+    wait.client().onUnblocked(wait);
+    upstream.addInternal(Kind.UNBLOCK, request(ProxyCommands.UNBLOCK, wait.waitId()));
+    wait.answer(NONE);
   }
 
   /** Unblocks a command, unless it has already finished. */
@@ -182,7 +171,8 @@ public final class UpstreamWaits {
         (id, wait) -> {
           byte[] request = wait.request;
           if (begun.get(id).mayWaitForKeys()
-              && !upstream.ownsKeysOf(BufferedRequest.parse(request, 0, request.length, -1))) {
+              && !core.commandRouting()
+                  .leadsToKeys(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
             upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
@@ -210,75 +200,51 @@ public final class UpstreamWaits {
     PendingCommand wait = begun.remove(id);
     MovableWait request = movable.remove(id);
     if (wait != null) {
-      dropNumber(wait);
-      wait.client.onUnblocked(wait);
+      numbers.remove(id);
+      wait.client().onUnblocked(wait);
     }
     if (request != null
         && wait.mayWaitForKeys()
         && !isAbandonedPop(wait)
         && request.shouldContinue(
             bytes, countFrom, to, upstream.isExactlyOnce() || hasHandoverReport)) {
-      resend(wait, request);
+      wait.queue().prepareResend(wait, request.remainingRequest(core.nowMs()));
+      wait.queue().onWaitInterrupted(wait);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
     if (wait != null && (isReply || wait.mayWaitForKeys())) {
-      core.answer(wait, bytes, countFrom, to);
+      wait.answer(bytes, countFrom, to);
     } else if (wait != null) {
-      core.answer(wait, NONE);
+      wait.answer(NONE);
     }
   }
 
   /** Whether a resent command could only pop elements that would have to be put back. */
   private static boolean isAbandonedPop(PendingCommand wait) {
-    return wait.outermost().popSource != null && wait.client.hasAbandoned(wait);
-  }
-
-  /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
-  private void resend(PendingCommand blocked, MovableWait wait) {
-    PendingCommand resent = repetitionOf(blocked, wait);
-    if (upstream.ownsKeysOf(resent.commands())) {
-      upstream.requeue(resent);
-    } else {
-      upstream.reroute(resent);
-    }
-  }
-
-  private PendingCommand repetitionOf(PendingCommand blocked, MovableWait wait) {
-    byte[] request = wait.remainingRequest(core.nowMs());
-    PendingCommand resent = core.pool().take(blocked.client, blocked.kind);
-    resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
-    resent.whole = blocked;
-    resent.waitId = blocked.waitId;
-    resent.waitsForReplicas = blocked.waitsForReplicas;
-    resent.db = blocked.db;
-    resent.sinceMs = core.nowMs();
-    resendBuffer.store(resent, request, 0, request.length);
-    resent.blockReplies = wait.blockReplies;
-    return resent;
+    return wait.popSource() != null && wait.client().hasAbandoned(wait);
   }
 
   /**
    * Returns the waits that can continue after a lost socket to the head of the queue, oldest first.
-   *
-   * @return whether there are any
    */
-  public boolean requeueResumable(PendingQueue queue) {
+  public void requeueResumable(PendingQueue queue) {
     List<PendingCommand> resumable =
         begun.values().stream()
             .filter(this::isResumable)
-            .sorted(Comparator.comparingLong(wait -> -wait.waitId))
+            .sorted(Comparator.comparingLong(wait -> -wait.waitId()))
             .toList();
     for (PendingCommand wait : resumable) {
-      begun.remove(wait.waitId);
-      MovableWait request = movable.remove(wait.waitId);
-      PendingCommand again = request == null ? wait : repetitionOf(wait, request);
-      again.number = numbers.getOrDefault(wait.waitId, 0L);
-      queue.addFirst(again);
-      wait.client.onUnblocked(wait);
+      begun.remove(wait.waitId());
+      MovableWait request = movable.remove(wait.waitId());
+      if (request != null) {
+        wait.queue().prepareResend(wait, request.remainingRequest(core.nowMs()));
+      }
+      wait.attempt().setNumber(numbers.getOrDefault(wait.waitId(), 0L), false);
+      queue.addFirst(wait);
+      wait.client().onUnblocked(wait);
     }
     numbers.clear();
-    return !resumable.isEmpty();
   }
 
   /** Whether all waits can continue after a lost socket. */
@@ -287,10 +253,10 @@ public final class UpstreamWaits {
   }
 
   private boolean isResumable(PendingCommand wait) {
-    return numbers.containsKey(wait.waitId)
+    return numbers.containsKey(wait.waitId())
         || wait.followsHandover(upstream.shard())
         || isMasterFenced && wait.mayWaitForKeys()
-        || wait.kind == Kind.BLOCKING_READ && upstream.isExactlyOnce();
+        || wait.kind() == Kind.BLOCKING_READ && upstream.isExactlyOnce();
   }
 
   public void onConnectionLost() {
@@ -299,13 +265,11 @@ public final class UpstreamWaits {
     begun.clear();
     movable.clear();
     for (PendingCommand wait : all) {
-      wait.client.onUnblocked(wait);
-      if (wait.mayWaitForKeys()) {
-        core.fail(wait, UpstreamErrors.lostWhileWaiting(upstream.shard().name()));
-      } else if (wait.kind == Kind.TRANSACTION) {
-        core.fail(wait, UpstreamErrors.unknownOutcome(upstream.shard().name()));
+      wait.client().onUnblocked(wait);
+      if (wait.kind() != Kind.WAIT) {
+        wait.queue().fail(wait, CommandFailure.unknownOutcomeOf(wait));
       } else {
-        core.answer(wait, NONE);
+        wait.answer(NONE);
       }
     }
   }

@@ -83,10 +83,8 @@ class MovedSlotsTest {
     assertThat(proxy.link(0).received()).isEmpty();
     proxy.link(1).reply(STALE);
     proxy.accept();
-    assertThat(proxy.link(0).received()).isEqualTo("SET foo 1");
-    proxy.link(0).reply("+OK");
-    assertThat(proxy.link(0).received()).isEqualTo("SET foo 2, GET foo");
-    proxy.link(0).reply("+OK", "$1|2");
+    assertThat(proxy.link(0).received()).isEqualTo("SET foo 1, SET foo 2, GET foo");
+    proxy.link(0).reply("+OK", "+OK", "$1|2");
     assertThat(client.replies()).isEqualTo("+OK|+OK|$1|2");
   }
 

@@ -213,8 +213,8 @@ class ExactlyOnceTest {
     client.send("INCR b");
     failOver(2);
     int attempts = 0;
-    for (long waitedMs = 0; waitedMs < InDoubtCommands.RETRY_MS + 100; waitedMs += 5) {
-      if (waitedMs < InDoubtCommands.RETRY_MS) {
+    for (long waitedMs = 0; waitedMs < InDoubtResolver.RETRY_MS + 100; waitedMs += 5) {
+      if (waitedMs < InDoubtResolver.RETRY_MS) {
         assertThat(client.replies()).isEmpty();
       }
       if (link().received().startsWith(RESUME)) {
@@ -246,15 +246,15 @@ class ExactlyOnceTest {
   void anOversizedWriteWaitsForTheEarlierCommandsOfItsClient() {
     proxy.client().send("GET b");
     client.send("DEL b");
-    byte[] request = CommandText.of("SET", "b", "large");
+    String value = "x".repeat(WriteNumbering.MAX_VALUE_BYTES + 1);
+    byte[] request = CommandText.of("SET", "b", value);
     PendingCommand large = client.session.begin(PendingCommand.Kind.WRITE, request.length);
-    large.longBytes = WriteNumbering.MAX_VALUE_BYTES + 1;
-    ((UpstreamConnection) link().upstream).add(large, request, 0, request.length);
+    large.submit((UpstreamConnection) link().upstream, request, 0, request.length);
     link().received();
     link().reply("$-1");
     assertThat(link().received()).isEqualTo("VEDETTE NUMBER 1 2 1, DEL b");
     link().reply("+OK", ":0");
-    assertThat(link().received()).isEqualTo("SET b large");
+    assertThat(link().received()).isEqualTo("SET b " + value);
   }
 
   @Test

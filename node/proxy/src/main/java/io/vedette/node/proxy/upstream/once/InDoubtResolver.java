@@ -1,8 +1,9 @@
 package io.vedette.node.proxy.upstream.once;
 
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.codec.ShardError;
-import io.vedette.node.proxy.upstream.codec.UpstreamErrors;
-import io.vedette.node.proxy.upstream.queue.CommandOwner;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.CommandFailure;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.PendingQueue;
@@ -20,10 +21,9 @@ import java.util.Map;
 /**
  * Resolves the numbered commands that were in flight when a socket was lost. They keep their place
  * in the queue, and nothing is sent or rerouted until the master has answered {@code VEDETTE
- * RESUME}. Each is then answered with its recorded reply, or resent if it was certainly not
- * executed. In every other case it fails with {@code -UNKNOWN}.
+ * RESUME}. The outcome of each is then its recorded reply, "not executed" or unknown.
  */
-public final class InDoubtCommands {
+public final class InDoubtResolver {
   /**
    * How long a master is asked again after a transient error. It exceeds the default {@code
    * confirm-timeout-ms}, after which a master that is cut off has lost its lease.
@@ -43,7 +43,7 @@ public final class InDoubtCommands {
   }
 
   private final QueueContext core;
-  private final CommandOwner upstream;
+  private final Carrier upstream;
   private final WriteNumbering numbering;
 
   /** The random ID of this connection's write sequence; 0 until it is first needed. */
@@ -60,7 +60,7 @@ public final class InDoubtCommands {
    */
   private long trustedSince;
 
-  private boolean hasAny;
+  private boolean hasInDoubt;
   private boolean hasMasterChanged;
   private long slotsLeftAtMs = Long.MIN_VALUE;
   private boolean isResumeSkipped;
@@ -69,22 +69,22 @@ public final class InDoubtCommands {
 
   private long nextRetryAtMs = Long.MIN_VALUE;
 
-  public InDoubtCommands(QueueContext core, CommandOwner upstream, WriteNumbering numbering) {
+  public InDoubtResolver(QueueContext core, Carrier upstream, WriteNumbering numbering) {
     this.core = core;
     this.upstream = upstream;
     this.numbering = numbering;
   }
 
   /** Whether the queue may hold commands in doubt. */
-  public boolean hasAny() {
-    return hasAny;
+  public boolean hasInDoubt() {
+    return hasInDoubt;
   }
 
   public void onSocketLost(PendingQueue queue) {
     numbering.onSocketLost();
-    hasAny = false;
+    hasInDoubt = false;
     for (int i = 0; i < queue.size(); i++) {
-      hasAny |= queue.get(i).number != 0;
+      hasInDoubt |= queue.get(i).isInDoubt();
     }
     isResumeSkipped = false;
     failingSinceMs = NEVER;
@@ -100,7 +100,7 @@ public final class InDoubtCommands {
 
   /** Whether the unsent commands must wait for {@link #resumeRequest}. */
   public boolean needsResume(PendingQueue queue, int sent) {
-    return hasAny || !isResumeSkipped && numbering.needsResume(queue, sent);
+    return hasInDoubt || !isResumeSkipped && numbering.needsResume(queue, sent);
   }
 
   public boolean isResumeDue() {
@@ -132,7 +132,11 @@ public final class InDoubtCommands {
       return false;
     }
     List<PendingCommand> lost =
-        queue.removeIf(sent, each -> each.clearedIn != 0 && each.clearedIn < oldestValid);
+        queue.removeIf(
+            sent,
+            each ->
+                each.attempt().notExecutedIn() != 0
+                    && each.attempt().notExecutedIn() < oldestValid);
     lost.forEach(this::failUnknown);
     return !lost.isEmpty();
   }
@@ -174,7 +178,7 @@ public final class InDoubtCommands {
    * commands are in doubt; otherwise clients get them without delay.
    */
   private boolean isTransient(ShardError error) {
-    return error.isRetryable(false) || hasAny && error.isUnavailable();
+    return error.isRetryable(false) || hasInDoubt && error.isUnavailable();
   }
 
   /** Removes the writes in doubt from the queue and returns the action that fails them. */
@@ -194,12 +198,12 @@ public final class InDoubtCommands {
   }
 
   private Runnable resolve(PendingQueue queue, Outcomes outcomes) {
-    hasAny = false;
+    hasInDoubt = false;
     Map<UnconfirmedWrites, Long> lastUnknown = lastUnknownWrites(queue, outcomes);
     List<Runnable> answers = new ArrayList<>();
     for (int left = queue.size(); left > 0; left--) {
       PendingCommand pending = queue.removeFirst();
-      Runnable answer = pending.number == 0 ? null : resolve(pending, outcomes, lastUnknown);
+      Runnable answer = pending.isInDoubt() ? resolve(pending, outcomes, lastUnknown) : null;
       if (answer == null) {
         queue.addLast(pending);
       } else {
@@ -223,11 +227,11 @@ public final class InDoubtCommands {
     Map<UnconfirmedWrites, Long> last = new IdentityHashMap<>();
     for (int i = 0; i < queue.size(); i++) {
       PendingCommand pending = queue.get(i);
-      if (pending.number != 0
+      if (pending.attempt().number() != 0
           && pending.isWrite()
-          && !outcomes.replies().containsKey(pending.number)
+          && !outcomes.replies().containsKey(pending.attempt().number())
           && (!outcomes.isComplete() || mayHaveMigrated(pending))) {
-        last.merge(pending.client.written(), pending.number, Math::max);
+        last.merge(pending.client().written(), pending.attempt().number(), Math::max);
       }
     }
     return last;
@@ -236,33 +240,39 @@ public final class InDoubtCommands {
   /** Returns the action that answers a command, or null if the command must be resent. */
   private Runnable resolve(
       PendingCommand pending, Outcomes outcomes, Map<UnconfirmedWrites, Long> lastUnknown) {
-    long number = pending.number;
-    pending.number = 0;
+    long number = pending.attempt().takeNumber();
     byte[] reply = outcomes.replies().get(number);
     if (reply != null && reply.length > 0) {
-      return () -> answer(pending, reply);
+      return () -> pending.answer(reply);
     }
     // Subscribers get a message before it is replicated, so a missing record proves nothing.
     if (reply != null
         || number <= outcomes.evictedNumber()
-        || pending.isWrite() && (!outcomes.isComplete() || pending.publishes())) {
+        || pending.isWrite() && (!outcomes.isComplete() || pending.request().publishes())) {
       return () -> failUnknown(pending);
     }
-    String shard = upstream.shard().name();
+
     if (pending.isWrite() && mayHaveMigrated(pending)) {
-      return () -> fail(pending, UpstreamErrors.unknownAfterMigration(shard));
+      return () -> pending.queue().fail(pending, CommandFailure.UNKNOWN_AFTER_MIGRATION);
     }
-    if (!pending.isWrite() && number < lastUnknown.getOrDefault(pending.client.written(), 0L)) {
+    if (!pending.isWrite() && number < lastUnknown.getOrDefault(pending.client().written(), 0L)) {
       return () ->
-          fail(pending, UpstreamErrors.readBeforeUnknownWrite(shard, outcomes.isComplete()));
+          pending
+              .queue()
+              .fail(
+                  pending,
+                  outcomes.isComplete()
+                      ? CommandFailure.READ_BEFORE_MIGRATED_WRITE
+                      : CommandFailure.READ_BEFORE_UNKNOWN_WRITE);
     }
-    if (pending.kind == Kind.WATCHED_EXEC) {
-      return () -> answer(pending, core.nullArray(upstream.protocol()));
+    if (pending.kind() == Kind.WATCHED_EXEC) {
+      return () -> pending.answer(ReplyBytes.nullArray(upstream.protocol()));
     }
-    if (pending.client.hasAbandoned(pending)) {
-      return () -> fail(pending, UpstreamErrors.ABANDONED);
+    if (pending.client().hasAbandoned(pending)) {
+      return () -> pending.queue().fail(pending, CommandFailure.ABANDONED);
     }
-    pending.clearedIn = pending.isWrite() ? generation : 0;
+    pending.attempt().markNotExecuted(pending.isWrite() ? generation : 0);
+    pending.onRequeued();
     return null;
   }
 
@@ -272,28 +282,12 @@ public final class InDoubtCommands {
    */
   private boolean mayHaveMigrated(PendingCommand pending) {
     return hasMasterChanged
-        && (pending.kind == Kind.TRANSACTION
-            ? pending.sinceMs <= slotsLeftAtMs
-            : !upstream.ownsKeysOf(pending.commands()));
+        && (pending.kind() == Kind.TRANSACTION
+            ? pending.sinceMs() <= slotsLeftAtMs
+            : !core.commandRouting().leadsToKeys(upstream, pending.request().commands()));
   }
 
-  private void fail(PendingCommand pending, String error) {
-    upstream.release(pending);
-    core.fail(pending, error);
-  }
-
-  private void answer(PendingCommand pending, byte[] reply) {
-    upstream.release(pending);
-    core.answer(pending, reply);
-  }
-
-  /** Fails a command that may or may not have been executed. */
-  public void failUnknown(PendingCommand pending) {
-    String shard = upstream.shard().name();
-    fail(
-        pending,
-        pending.mayWaitForKeys()
-            ? UpstreamErrors.lostWhileWaiting(shard)
-            : UpstreamErrors.unknownOutcome(shard));
+  private void failUnknown(PendingCommand pending) {
+    pending.queue().fail(pending, CommandFailure.unknownOutcomeOf(pending));
   }
 }

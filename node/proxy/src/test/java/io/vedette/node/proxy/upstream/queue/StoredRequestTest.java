@@ -7,7 +7,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class PendingCommandTest {
+class StoredRequestTest {
   /** A rerouted command must keep its large value. */
   @Test
   void wholeCommandsIncludesALargeValueThatIsStoredSeparately() {
@@ -15,11 +15,11 @@ class PendingCommandTest {
     String rest = "\r\n$1\r\nb\r\n$1\r\ny\r\n";
     byte[] request = (head + rest).getBytes(StandardCharsets.US_ASCII);
     PagedBytes value = PagedBytes.copyOf("xyz".getBytes(StandardCharsets.US_ASCII), 0, 3);
-    PendingCommand pending = new PendingCommand.Pool().take(null, PendingCommand.Kind.WRITE);
-    pending.share(value, head.length());
-    new ResendBuffer().store(pending, request, 0, request.length);
-    assertThat(words(pending.commands())).isEqualTo("MSET a  b y");
-    assertThat(words(pending.wholeCommands())).isEqualTo("MSET a xyz b y");
+    StoredRequest stored = new StoredRequest();
+    stored.share(value, head.length());
+    stored.store(new ResendBuffer(), null, request, 0, request.length);
+    assertThat(words(stored.commands())).isEqualTo("MSET a  b y");
+    assertThat(words(stored.wholeCommands())).isEqualTo("MSET a xyz b y");
   }
 
   private static String words(CommandBatch batch) {

@@ -1,4 +1,4 @@
-package io.vedette.node.proxy.upstream;
+package io.vedette.node.proxy.upstream.queue;
 
 /** Tracks whether the master still watches the keys of the client that holds a connection. */
 public final class WatchStatus {
@@ -10,24 +10,24 @@ public final class WatchStatus {
     return isBroken;
   }
 
-  void onWatchReply(boolean isAccepted) {
+  public void onWatchReply(boolean isAccepted) {
     isAcknowledged |= isAccepted;
   }
 
   /**
    * Marks acknowledged watches as broken. An unacknowledged WATCH is sent again, so it is not lost.
    */
-  void onSocketLost() {
+  public void onSocketLost() {
     isBroken |= isAcknowledged;
   }
 
   /** Records that the watched keys may have moved to another shard. */
-  void markBroken() {
+  public void markBroken() {
     isBroken = true;
   }
 
   /** Clears the status when the client returns the connection. */
-  void reset() {
+  public void reset() {
     isAcknowledged = false;
     isBroken = false;
   }
