@@ -331,11 +331,15 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   }
 
   private void onAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
+    boolean isFirst = !replicas.hasAcknowledged(ack.sessionId());
     if (!replicas.recordAck(ack, nowMs)) {
       return;
     }
     guards.countGoodReplicas(nowMs);
     waits.onAck(ack.offset(), nowMs);
+    if (isFirst) {
+      waits.onReplicaOnline();
+    }
   }
 
   private MasterEpoch masterEpoch() {

@@ -7,9 +7,10 @@ import io.vedette.node.engine.wait.OffsetCondition;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.Waits;
+import io.vedette.protocol.resp.CommandText;
 import org.junit.jupiter.api.Test;
 
-/** Tests that replicas acknowledge without being asked while clients keep waiting for them. */
+/** Tests when a master asks for acknowledgments while clients keep waiting for its replicas. */
 class SteadyWaitsTest {
   private final ReplicationSimulation world = new ReplicationSimulation(1);
   private final SimCopy master = world.addCopy(1);
@@ -17,6 +18,10 @@ class SteadyWaitsTest {
   private int confirmed;
 
   private void writeAndWait() {
+    writeAndWait(new OffsetCondition.Applied(1));
+  }
+
+  private void writeAndWait(OffsetCondition condition) {
     master.write(0, "key", "value");
     Waits waits = master.replication.waits();
     waits.register(
@@ -24,14 +29,24 @@ class SteadyWaitsTest {
         result -> confirmed += result.outcome() == WaitResult.Outcome.MET ? 1 : 0);
     WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.CLIENT, 0);
     long offset = master.replication.writtenOffset();
-    waits.await(
-        AwaitOffset.withTimeout(waiter, offset, new OffsetCondition.Applied(1), 0, world.nowMs),
-        world.nowMs);
+    waits.await(AwaitOffset.withTimeout(waiter, offset, condition, 0, world.nowMs), world.nowMs);
     master.replication.afterBatch();
   }
 
   private long reached() {
     return master.replication.log().offset();
+  }
+
+  @Test
+  void aNewReplicaGetsTheFsyncRequestThatPrecedesItsSnapshot() {
+    replica.replication.follow(master.endpoint, 0, world.nowMs);
+    world.run(1000);
+    writeAndWait(new OffsetCondition.Fsynced(0, 2));
+    world.run(1000);
+    long before = reached();
+    world.addCopy(3).replication.follow(master.endpoint, 0, world.nowMs);
+    world.run(3000);
+    assertThat(reached() - before).isEqualTo(CommandText.of("REPLCONF", "GETACK", "FSYNC").length);
   }
 
   @Test

@@ -234,6 +234,12 @@ public final class ConnectedReplicas implements Downstream {
     }
   }
 
+  /** Whether the replica of a session has sent an acknowledgment on its current link. */
+  public boolean hasAcknowledged(long sessionId) {
+    ConnectedReplica member = members.get(sessionId);
+    return member != null && member.progress.hasAcknowledged();
+  }
+
   /** Records an acknowledgment. Returns false if its link is closed or belongs to a backup. */
   public boolean recordAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
     ConnectedReplica member = members.get(ack.sessionId());

@@ -150,6 +150,16 @@ public final class OffsetWaits implements Waits {
     ackListeners.forEach(Runnable::run);
   }
 
+  /**
+   * Repeats the request for an fsync, because a new link starts after the earlier requests in the
+   * stream. A replica reports its applied offset without a request.
+   */
+  public void onReplicaOnline() {
+    if (isNeeded(AckRequests.Kind.FSYNCED)) {
+      ackRequests[AckRequests.Kind.FSYNCED.ordinal()].setWanted(true);
+    }
+  }
+
   /** Ends the waits that are met or overdue. */
   public void recheck(long nowMs) {
     AwaitOffset unmet = null;
