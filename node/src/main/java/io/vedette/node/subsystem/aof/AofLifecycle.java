@@ -176,7 +176,7 @@ final class AofLifecycle {
   }
 
   private void beginRewrite(long nowNs) {
-    if (rewrite.isDue(settings, chain, nowNs) && trySyncBeforeRewrite()) {
+    if (isRewriteDue(nowNs) && trySyncBeforeRewrite() && !bases.isBusy()) {
       listener.logInfo("Starting automatic rewriting of AOF at " + chain.size() + " bytes");
       rewrite.schedule();
     }
@@ -203,7 +203,20 @@ final class AofLifecycle {
 
   /** Whether {@link #reconcile} has a rewrite to begin. */
   boolean wantsRewrite(long nowNs) {
-    return isOn() && (rewrite.isScheduled() || rewrite.isDue(settings, chain, nowNs));
+    return isOn() && (rewrite.isScheduled() || isRewriteDue(nowNs));
+  }
+
+  /** An automatic rewrite must not take the space that was released for executed writes. */
+  private boolean isRewriteDue(long nowNs) {
+    return !errorState.lacksSpace() && rewrite.isDue(settings, chain, nowNs);
+  }
+
+  /** Stops a rewrite that would take the released space. Its partial base file frees more. */
+  void onSpaceShortage(String reason) {
+    if (isOn() && rewrite.isWritingBase()) {
+      bases.cancel();
+      rewriteFailed(reason);
+    }
   }
 
   private boolean beginBase() {

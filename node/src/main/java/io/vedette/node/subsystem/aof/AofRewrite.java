@@ -103,6 +103,10 @@ final class AofRewrite {
     phase = phase.transitionTo(next);
   }
 
+  boolean isWritingBase() {
+    return phase == Phase.STARTED || phase == Phase.SWITCHED;
+  }
+
   /** Whether both steps are done, so that the new manifest can be installed. */
   boolean isComplete() {
     return phase == Phase.COMPLETE;

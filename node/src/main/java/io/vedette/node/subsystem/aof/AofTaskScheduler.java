@@ -137,6 +137,7 @@ final class AofTaskScheduler {
     lifecycle.errorState().setSpaceShortage(shortage);
     if (shortage != null && !lackedSpace) {
       listener.warn("Writes are refused until space can be reserved for the AOF: " + shortage);
+      lifecycle.onSpaceShortage(shortage);
     } else if (shortage == null && lackedSpace) {
       listener.logInfo("Writes are no longer refused for lack of disk space.");
     }

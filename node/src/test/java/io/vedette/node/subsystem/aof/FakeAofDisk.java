@@ -39,6 +39,12 @@ final class FakeAofDisk {
   private final Map<String, Long> bases = new HashMap<>();
   private AofManifest activeManifest = AofManifest.empty();
   private Increment open;
+  private String spaceShortage;
+
+  /** Sets whether successful tasks report that the space reserve is released. */
+  void setReserveReleased(boolean isReleased) {
+    spaceShortage = isReleased ? "No space left on device" : null;
+  }
 
   void baseWritten(String name, long offset) {
     bases.put(name, offset);
@@ -61,7 +67,7 @@ final class FakeAofDisk {
           chain, task, "Input/output error", true, 0, size(), activeManifest, null);
     }
     succeed(task);
-    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest, null);
+    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest, spaceShortage);
   }
 
   private long size() {

@@ -188,6 +188,49 @@ class FullDiskTest {
     assertThat(aof.isRewriting()).isTrue();
   }
 
+  @Test
+  void anAutomaticRewriteWaitsUntilTheReserveIsRestored() {
+    begin(FsyncPolicy.EVERYSEC);
+    releaseReserve();
+    settings.rewriteMinBytes = 1;
+    write();
+    run(2000);
+    assertThat(aof.rewrite().completed()).isZero();
+    assertThat(aof.durableOffset()).isEqualTo(log.offset());
+    disk.setReserveReleased(false);
+    run(1000);
+    assertThat(aof.rewrite().completed()).isOne();
+  }
+
+  @Test
+  void aRunningRewriteFailsWhenTheReserveIsReleased() {
+    begin(FsyncPolicy.EVERYSEC);
+    around.isSnapshotSlow = true;
+    aof.requestRewrite();
+    run(500);
+    assertThat(around.isBusy()).isTrue();
+    releaseReserve();
+    assertThat(around.isBusy()).as("the base file is still being written").isFalse();
+    assertThat(aof.rewrite().lastFailed()).isTrue();
+    assertThat(disk.writtenOffset()).isEqualTo(log.offset());
+  }
+
+  @Test
+  void anOperatorCanRewriteTheFileToFreeAFullDisk() {
+    begin(FsyncPolicy.EVERYSEC);
+    releaseReserve();
+    aof.requestRewrite();
+    run(1000);
+    assertThat(aof.rewrite().completed()).isOne();
+  }
+
+  private void releaseReserve() {
+    disk.setReserveReleased(true);
+    write();
+    run(500);
+    assertThat(aof.writeRefusal()).isNotNull();
+  }
+
   private void write() {
     log.appendRaw(new byte[100], 0, 100);
     aof.afterBatch();
@@ -211,6 +254,7 @@ class FullDiskTest {
     private long nowNs = 1_000_000_000;
     private int losses;
     private long fsyncs;
+    private boolean isSnapshotSlow;
     private boolean isReplica;
 
     void answerNext() {
@@ -226,7 +270,7 @@ class FullDiskTest {
       while (!submitted.isEmpty()) {
         answerNext();
       }
-      if (snapshot != null) {
+      if (snapshot != null && !isSnapshotSlow) {
         Runnable done = snapshot;
         snapshot = null;
         done.run();
