@@ -27,16 +27,11 @@ class CopyRoleControllerTest {
   private static final List<CopyLocation> COPIES = List.of(copy(1), copy(2), copy(3));
 
   private final List<String> told = new ArrayList<>();
+  private final HeartbeatResponder responder = new HeartbeatResponder();
   private final CopyRoleController copy =
       new CopyRoleController(
-          CONTROL,
-          "shard-0",
-          "node-1",
-          INCARNATION,
-          "r".repeat(40),
-          3,
-          new HeartbeatResponder(),
-          new Told());
+          CONTROL, "shard-0", "node-1", INCARNATION, "r".repeat(40), 3, responder, new Told());
+  private boolean isLinkUp = true;
   private long dataEpoch;
   private long seq;
 
@@ -99,6 +94,27 @@ class CopyRoleControllerTest {
     assertThat(copy.masterIn(appointing("node-2", 5))).contains(copy(2).endpoint());
     assertThat(copy.masterIn(appointing("node-1", 5))).isEmpty();
     assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aReplicasMasterIsCurrentWhileAMajorityKnowsNoNewerEpoch() {
+    copy.onTopology(appointing("node-2", 5), 0);
+    heartbeat(1, 5);
+    assertThat(copy.followsCurrentMaster()).as("one sentinel of three").isFalse();
+    heartbeat(2, 5);
+    assertThat(copy.followsCurrentMaster()).isTrue();
+    heartbeat(2, 6);
+    heartbeat(3, 6);
+    assertThat(copy.followsCurrentMaster()).as("the master is replaced").isFalse();
+    copy.onTopology(appointing("node-3", 6), 0);
+    assertThat(copy.followsCurrentMaster()).isTrue();
+    isLinkUp = false;
+    assertThat(copy.followsCurrentMaster()).as("the data may be the old master's").isFalse();
+  }
+
+  private void heartbeat(int from, long epoch) {
+    responder.onHeartbeat(
+        new HealthCheck(sentinel(from), "shard-0", ++seq, epoch, -1, LEASE_MS), 0);
   }
 
   @Test
@@ -318,7 +334,7 @@ class CopyRoleControllerTest {
 
     @Override
     public boolean isLinkUp() {
-      return true;
+      return isLinkUp;
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,23 @@ class DamagedFilesSimTest {
     for (Path file : damaged.keySet()) {
       assertThat(Files.readAllBytes(file)).isEqualTo(damaged.get(file));
     }
+  }
+
+  @Test
+  void theFilesStayInPlaceUntilAMajorityOfTheSentinelsConfirmsTheMaster() throws IOException {
+    start(3);
+    SimNode node = cluster.node(shard().replicas().getFirst().node());
+    Path file = crashAndDamage(node, "incr.aof");
+    byte[] damaged = Files.readAllBytes(file);
+    cluster.sentinels().stream().skip(1).forEach(sentinel -> network.block(sentinel, node));
+    cluster.startAll();
+    scheduler.runFor(5_000);
+    assertThat(node.lists("shard-0", List.of("list")).get("list")).containsExactly("a", "b");
+    assertThat(file).hasBinaryContent(damaged);
+    network.heal();
+    heal();
+    Path kept = node.disk().directory("node/shard-0/damaged/appendonlydir");
+    assertThat(kept.resolve(file.getFileName())).hasBinaryContent(damaged);
   }
 
   private static Path crashAndDamage(SimNode node, String suffix) throws IOException {
