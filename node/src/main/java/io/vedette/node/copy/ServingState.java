@@ -195,6 +195,11 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   @Override
+  public Refusal logRefusal() {
+    return aof.failure();
+  }
+
+  @Override
   public Refusal writeRefusal(Session client) {
     return writeRefusal(client, false);
   }

@@ -37,6 +37,9 @@ public final class CommandPreconditions {
   /** PING is refused after a disk error too, so that monitoring notices the failure. */
   private static final String PING = "ping";
 
+  /** Resolves a proxy's writes in doubt, so its small record may use the reserve of a full disk. */
+  private static final String RESUME = "vedette|resume";
+
   private static final Refusal PROTECTED =
       Refusal.of(
           ErrorCode.ERR,
@@ -164,7 +167,7 @@ public final class CommandPreconditions {
       return Refusals.OUT_OF_MEMORY;
     }
     boolean writes = spec.isWrite() || executed != null && executed.writes();
-    Refusal diskRefusal = copy.diskRefusal();
+    Refusal diskRefusal = diskRefusal(spec);
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
@@ -208,6 +211,11 @@ public final class CommandPreconditions {
         spec.has(CommandFlag.LOADING)
             && (executed == null || executed.allCommandsHave(CommandFlag.LOADING));
     return allowed ? null : LOADING;
+  }
+
+  private Refusal diskRefusal(CommandSpec spec) {
+    Refusal refusal = copy.diskRefusal();
+    return refusal != null && spec.name().equals(RESUME) ? copy.logRefusal() : refusal;
   }
 
   /** Whether a command that is not a write may change data: a script, or PFCOUNT with its cache. */

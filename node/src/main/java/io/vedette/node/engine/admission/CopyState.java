@@ -59,6 +59,14 @@ public interface CopyState {
     return null;
   }
 
+  /**
+   * Like {@link #diskRefusal}, but null while the copy can still store its replication log, as in
+   * its reserved space.
+   */
+  default Refusal logRefusal() {
+    return diskRefusal();
+  }
+
   /** Whether commands that allocate memory must be refused. */
   default boolean lacksMemory() {
     return false;

@@ -8,6 +8,7 @@ import io.vedette.node.engine.execution.ReplyRecorder;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -84,6 +85,12 @@ public final class ExactlyOnceSubsystem implements Subsystem {
     WriteSequence known = table.get(id);
     if (known != null && known.generation() >= generation) {
       throw new CommandError("ERR a later connection has resumed this write sequence");
+    }
+    // On a full disk, new sequences would use up the reserve. Retries of an unconfirmed attempt
+    // would do so too, and would delay the proxy's reads.
+    Refusal diskRefusal = copy.state().diskRefusal();
+    if (diskRefusal != null && (known == null || known.generation() > previous)) {
+      throw new CommandError(diskRefusal);
     }
     if (known == null && table.ids().size() >= MAX_SEQUENCES) {
       throw new CommandError("ERR this shard already has " + MAX_SEQUENCES + " write sequences");

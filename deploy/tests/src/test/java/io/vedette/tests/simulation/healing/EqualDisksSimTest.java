@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class EqualDisksSimTest {
   private static final int SEEDS = 10;
+  private static final int FEW_SEEDS = 3;
 
   @Test
   void slowDisksOnlyDelayWritesAndFailovers() {
@@ -53,6 +54,41 @@ class EqualDisksSimTest {
   }
 
   @Test
+  void writesInFlightAtAFailoverOnFullDisksAreRefused() {
+    run(
+        FEW_SEEDS,
+        cluster -> {
+          cluster.fillDisks();
+          cluster.runFor(1_000);
+          cluster.replaceMasterDuringWrites();
+          cluster.runFor(3_000);
+          assertThat(cluster.takeErrors())
+              .isNotEmpty()
+              .allMatch(error -> error.startsWith("MISCONF"));
+          assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
+        });
+  }
+
+  @Test
+  void readsOfKeysContinueAfterAReconnectThatTheReplicasCannotRecord() {
+    run(
+        FEW_SEEDS,
+        cluster -> {
+          cluster.fillDisks();
+          cluster.runFor(1_000);
+          cluster.reconnectProxiesWithoutReplicaReserves();
+          cluster.runFor(2_000);
+          for (int i = 0; i < 10; i++) {
+            List<Reply> replies = cluster.readAllKeys();
+            // DBSIZE, the last command, depends on the whole log.
+            assertThat(replies.subList(0, replies.size() - 1))
+                .noneMatch(Reply.Failure.class::isInstance);
+            cluster.runFor(200);
+          }
+        });
+  }
+
+  @Test
   void withoutReservedSpaceOnlyReadsOfUnstoredWritesFail() {
     run(
         cluster -> {
@@ -68,9 +104,13 @@ class EqualDisksSimTest {
   }
 
   private static void run(Consumer<EqualDisksSimulation> scenario) {
+    run(SEEDS, scenario);
+  }
+
+  private static void run(int seeds, Consumer<EqualDisksSimulation> scenario) {
     SimSeeds.run(
         "EqualDisksSimTest",
-        SEEDS,
+        seeds,
         (scheduler, log) -> {
           EqualDisksSimulation cluster = new EqualDisksSimulation(scheduler, log);
           cluster.start();

@@ -30,6 +30,7 @@ final class EqualDisksSimulation {
 
   private final Scheduler scheduler;
   private final List<String> log;
+  private final SimNetwork network;
   private final SimCluster cluster;
   private final SimProcess clients;
   private final NumberedWrites writes;
@@ -40,7 +41,7 @@ final class EqualDisksSimulation {
   EqualDisksSimulation(Scheduler scheduler, List<String> log) {
     this.scheduler = scheduler;
     this.log = log;
-    SimNetwork network = new SimNetwork(scheduler, 1_000);
+    network = new SimNetwork(scheduler, 1_000);
     int shards = scheduler.random().nextInt(1, 4);
     note("start " + shards + " shards");
     cluster =
@@ -136,8 +137,31 @@ final class EqualDisksSimulation {
     writes.burst();
   }
 
+  void reconnectProxiesWithoutReplicaReserves() {
+    Shard shard = cluster.shardOf(scheduler.pick(writes.keys()));
+    note("fail the disk writes of the replicas of " + shard.name() + ", and reconnect");
+    shard.replicas().forEach(copy -> cluster.node(copy.node()).setDiskFull(true));
+    network.reset(
+        socket ->
+            cluster.proxies().contains(socket.owner())
+                && cluster.nodes().contains(socket.remote()));
+    writes.burst();
+  }
+
   void replaceMaster() {
-    String master = scheduler.pick(cluster.topology().shards()).master();
+    replace(scheduler.pick(cluster.topology().shards()).master());
+  }
+
+  void replaceMasterDuringWrites() {
+    String master = cluster.shardOf(scheduler.pick(writes.keys())).master();
+    cluster.proxies().forEach(proxy -> network.block(cluster.node(master), proxy));
+    writes.burst();
+    runFor(20);
+    replace(master);
+    network.heal();
+  }
+
+  private void replace(String master) {
     note("kill " + master);
     cluster.node(master).kill();
     assertThat(
