@@ -46,7 +46,7 @@ class ClientMemorySimTest {
       List.of(MemoryKind.INPUT, MemoryKind.READ_AHEAD, MemoryKind.REPLIES, MemoryKind.MESSAGES);
 
   private final MemoryBudgets budgets =
-      new MemoryBudgets(new HeapCapacity(40L << 20), 3L << 20, false);
+      new MemoryBudgets(new HeapCapacity(40L << 20), 18L << 20, false);
   private final MemoryLedger ledger = new MemoryLedger(budgets);
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> inbox = new ArrayDeque<>();

@@ -5,10 +5,10 @@ package io.vedette.runtime.memory;
  * HeapCapacity} keeps free of data. Output is direct memory, of which the JVM allows as much as
  * heap.
  *
- * @param replyBytes the unsent replies at which further large replies wait
+ * @param outsideBytes what the memory limit leaves beside the heap
  * @param isProxy whether the heap stores no data, and so has more room for input
  */
-public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy) {
+public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProxy) {
   /** The system property in which the launcher passes the process's memory limit, in bytes. */
   public static final String LIMIT_PROPERTY = "vedette.memory.limit";
 
@@ -31,14 +31,10 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy)
   private static final long MAX_PIPELINE_BYTES = 1L << 30;
   private static final long PROGRAM_BYTES = 32L << 20;
 
-  public MemoryBudgets {
-    replyBytes = Math.min(replyBytes, MAX_REPLY_BYTES);
-  }
-
   public static MemoryBudgets ofThisProcess() {
     HeapCapacity heap = HeapCapacity.OF_THIS_PROCESS;
     return Boolean.getBoolean(PROXY_PROPERTY)
-        ? new MemoryBudgets(heap, heap.heapBytes() / 4, true)
+        ? new MemoryBudgets(heap, Long.MAX_VALUE, true)
         : of(heap, Long.getLong(LIMIT_PROPERTY, 0));
   }
 
@@ -46,7 +42,12 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy)
   public static MemoryBudgets of(HeapCapacity heap, long limitBytes) {
     long outsideBytes =
         limitBytes > heap.heapBytes() ? limitBytes - heap.heapBytes() : Long.MAX_VALUE;
-    return new MemoryBudgets(heap, Math.min(heap.heapBytes(), outsideBytes) / 6, false);
+    return new MemoryBudgets(heap, outsideBytes, false);
+  }
+
+  /** Returns the unsent replies at which further large replies wait. */
+  public long replyBytes() {
+    return Math.min(MAX_REPLY_BYTES, Math.min(heap.heapBytes(), outsideBytes) / (isProxy ? 4 : 6));
   }
 
   /** Returns the unexecuted input at which further large commands wait. */
@@ -69,12 +70,12 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy)
    * disconnected.
    */
   public long outputBytes() {
-    return 2 * replyBytes;
+    return 2 * replyBytes();
   }
 
   /** Returns the unsent output at which even a client that reads is disconnected. */
   public long peakOutputBytes() {
-    return 3 * replyBytes;
+    return 3 * replyBytes();
   }
 
   /**
@@ -88,6 +89,10 @@ public record MemoryBudgets(HeapCapacity heap, long replyBytes, boolean isProxy)
   long commandBytes(long storedBytes) {
     // A proxy holds the input of its other clients twice while it forwards it.
     long usedBytes = PROGRAM_BYTES + storedBytes + (isProxy ? 2 * inputBytes() : 0);
-    return Math.max(heap.heapBytes() / 16, heap.heapBytes() - usedBytes);
+    // A reply or a replicated write is copied out of the heap, into what the memory limit leaves.
+    return Math.clamp(
+        heap.heapBytes() - usedBytes,
+        heap.heapBytes() / 16,
+        Math.max(heap.heapBytes() / 16, outsideBytes));
   }
 }

@@ -11,7 +11,7 @@ class MemoryLedgerTest {
   private static final long MIB = 1 << 20;
 
   private final MemoryBudgets budgets =
-      new MemoryBudgets(new HeapCapacity(192 * MIB), 48 * MIB, true);
+      new MemoryBudgets(new HeapCapacity(192 * MIB), Long.MAX_VALUE, true);
   private final MemoryLedger ledger = new MemoryLedger(budgets);
 
   private static final class Client implements Reservation.Holder {
@@ -81,5 +81,13 @@ class MemoryLedgerTest {
       }
     }
     return clients;
+  }
+
+  @Test
+  void aCommandGetsNoMoreHeapThanItsCopiesHaveOutsideTheHeap() {
+    MemoryLedger limited =
+        new MemoryLedger(MemoryBudgets.of(new HeapCapacity(368 * MIB), 512 * MIB));
+    assertThat(limited.hasHeapFor(144 * MIB)).isTrue();
+    assertThat(limited.hasHeapFor(144 * MIB + 1)).isFalse();
   }
 }
