@@ -1,7 +1,5 @@
 package io.vedette.tests.simulation.bystander;
 
-import io.vedette.tests.simulation.SimSeeds;
-import java.util.List;
 
 /** The ways in which a fault can touch a shard. Each suspends the checks of the shard's writer. */
 enum Impairment {
@@ -15,15 +13,15 @@ enum Impairment {
   /** A replica is stopped, slow, cut off or not in sync, or its disk is faulty. */
   REPLICA(Reads.CHECKED),
   /** So many replicas are impaired that the master cannot confirm writes promptly. */
-  NO_QUORUM(Reads.KNOWN_GAP),
+  NO_QUORUM(Reads.CHECKED),
   /**
    * The disk of a copy is filling up or full, and has only the space that the copies have reserved.
    */
   FULL_DISK(Reads.CHECKED),
 
   /** The master's disk is slow or hung, or fails every write. */
-  MASTER_DISK(Reads.KNOWN_GAP),
-  PAUSED_WRITES(Reads.KNOWN_GAP),
+  MASTER_DISK(Reads.CHECKED),
+  PAUSED_WRITES(Reads.CHECKED),
   REFUSED_WRITES(Reads.CHECKED),
   /** A connection between the proxy and the master is reset. */
   CONNECTION_RESET(Reads.CHECKED),
@@ -31,10 +29,7 @@ enum Impairment {
 
   private enum Reads {
     CHECKED,
-    /**
-     * Reads should continue, but can wait behind other clients' writes on the proxy's connection.
-     */
-    KNOWN_GAP,
+
     NOT_PROMISED
   }
 
@@ -44,12 +39,7 @@ enum Impairment {
     this.reads = reads;
   }
 
-  /** {@code -Dsim.gaps=A,B} also checks the reader in these known gaps. */
   boolean excusesReads() {
-    return switch (reads) {
-      case CHECKED -> false;
-      case KNOWN_GAP -> !SimSeeds.choices("sim.gaps", List.of()).contains(name());
-      case NOT_PROMISED -> true;
-    };
+    return reads == Reads.NOT_PROMISED;
   }
 }
