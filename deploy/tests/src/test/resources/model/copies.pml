@@ -109,6 +109,7 @@ inline restartCopy() {
       history[i].isMasterRunning = history[i].isMasterRunning && history[i].master != copy
     }
     intact = intact & ~ONLY(copy);
+    successor = successor & ~ONLY(copy);
     fsynced = fsynced & ~ONLY(copy) | ((data[copy] == WRITTEN) << copy);
     promised[copy] = dataEpoch[copy]
   }

@@ -5,13 +5,15 @@
  * The model has no clocks and no messages. A process that is stopped or unreachable takes no step:
  * any two sentinels may decide, any set of copies may answer a fence, and a topology reaches a node
  * late or never. A restart, a resync and a confirmed write are one step each. So is an election,
- * from its fence to its commit. The assertions are in judge() and checkSafety().
+ * unless it is interrupted between its fence and its commit. The assertions are in judge() and
+ * checkSafety().
  *
  * These events each use up one of the FAULTS:
  *   - a copy restarts after a shutdown or crash, after a power failure, or with an empty directory;
  *   - one of three equal sentinels starts to miss commits;
  *   - a sentinel restarts with an empty directory (at most once);
  *   - the copy that an election selects has priority 0;
+ *   - a leader is interrupted after it has selected the successor of a running master;
  *   - the sentinels replace a running master, or exclude replicas that are in sync.
  *
  * These switches restore a faulty rule:
@@ -19,6 +21,7 @@
  *   WAIT_FOR_ALL_COPIES  an election without half of the voters trusted needs every copy
  *   NO_JOINT_STEP        the voters change in one commit
  *   NO_DISTRUST          replicas stay trusted after a recovery from the nodes
+ *   VOTES_EXPIRE         voters resume their lease grants without a commit
  *
  * SORT_COPIES makes the search faster, but renumbers the copies between the steps of a trail.
  *
@@ -66,6 +69,10 @@ byte journal[3] = 1;
 bool hasSentinelFailed;
 byte offered; /* the newest version that all nodes have reported to the empty sentinel */
 
+/* An interrupted failover, which any later leader may complete until something else commits. */
+bool isVoteUnsettled;
+byte successor; /* a set: the selected copy, until it restarts */
+
 /* A copy has no data, the initial data, or also the one write that the model follows. */
 #define EMPTY 0
 #define INITIAL 1
@@ -94,7 +101,12 @@ bool keepsAcknowledgedWrites, electsWithMajority;
 #define IS_MASTER(c) (VIEW(c).master == (c) && VIEW(c).isMasterRunning)
 #define IS_UNFENCED(c) (promised[c] == VIEW(c).epoch)
 #define GRANTS(s, c) (history[journal[s]].epoch == VIEW(c).epoch)
-#define HAS_LEASE(c) (GRANTS(0, c) + GRANTS(1, c) + GRANTS(2, c) >= 2)
+#ifdef VOTES_EXPIRE
+#define IS_SUSPENDED false
+#else
+#define IS_SUSPENDED isVoteUnsettled /* FailoverVotes */
+#endif
+#define HAS_LEASE(c) (!IS_SUSPENDED && GRANTS(0, c) + GRANTS(1, c) + GRANTS(2, c) >= 2)
 #define SERVES(c) (IS_MASTER(c) && IS_UNFENCED(c) && HAS_LEASE(c))
 
 #define POSITION(c) (3 * dataEpoch[c] + data[c])
@@ -273,15 +285,18 @@ inline checkSafety() {
   assert(keepsAcknowledgedWrites)
 }
 
-/* Selected.appoint */
-inline appoint() {
-  acknowledged = (HAS_ACKNOWLEDGED(copy) -> acknowledged : data[copy]);
-
+/* CopyRoleController.onFence */
+inline fence() {
   faults = faults + draft.isMasterRunning;
   lastEpoch++;
   for (i : 0 .. COPIES - 1) {
     promised[i] = (HAS(chosen, i) -> lastEpoch : promised[i])
   }
+}
+
+/* Selected.appoint */
+inline appoint() {
+  acknowledged = (HAS_ACKNOWLEDGED(copy) -> acknowledged : data[copy]);
   draft.epoch = lastEpoch;
   draft.master = copy;
   draft.isMasterRunning = true;
@@ -296,6 +311,30 @@ inline appoint() {
   :: verdict == TRUSTED_HALF
   :: else -> distrustReplicas()
   fi
+}
+
+/* Only a running master can write behind a fence, and only if a fault is left for a restart. */
+inline interruptFailover() {
+  draft.isMasterRunning && verdict == TRUSTED_HALF && faults + 2 < FAULTS && journal[0] == newest;
+  d_step {
+    printf("the leader is interrupted\n");
+    fence();
+    faults++;
+    isVoteUnsettled = true;
+    successor = ONLY(copy);
+    normalize()
+  }
+}
+
+/* Leader.advance adopts the proposal without another fence. */
+inline completeFailover() {
+  chooseCopy(successor);
+  d_step {
+    verdict = TRUSTED_HALF;
+    checkSafety();
+    lastEpoch++;
+    appoint()
+  }
 }
 
 /* A failover fences every copy but the appointed process. */
@@ -316,7 +355,11 @@ inline elect() {
   /* The commit is skipped if the state after it would be IS_SETTLED. */
   if
   :: faults + draft.isMasterRunning == FAULTS && journal[0] == journal[2] -> goto done
-  :: else -> d_step { appoint() }
+  :: else
+  fi;
+  if
+  :: interruptFailover(); goto done
+  :: d_step { fence(); appoint() }
   fi
 }
 
@@ -395,6 +438,8 @@ inline chooseBystander() {
 }
 
 inline commit() {
+  isVoteUnsettled = false;
+  successor = 0;
   newest++;
   assert(newest + 1 < MAX_VERSIONS);
   assign(history[newest], draft);
@@ -414,7 +459,8 @@ inline clearWorkingVariables() {
 }
 
 /* The faults are used up and the master runs, so no election can follow. */
-#define IS_SETTLED (faults == FAULTS && journal[1] == newest && history[newest].isMasterRunning)
+#define IS_SETTLED \
+  (faults == FAULTS && journal[1] == newest && history[newest].isMasterRunning && successor == 0)
 
 init {
   d_step {
@@ -443,6 +489,8 @@ end:
           if
           :: SERVES(draft.master) && VIEW(draft.master).epoch == draft.epoch -> changeVoters()
           :: elect()
+          :: completeFailover()
+          :: isVoteUnsettled /* a commit that changes nothing */
           fi
         :: recoverFromNodes()
         fi;

@@ -92,7 +92,7 @@ inline sortCopies() {
   :: copy == COPIES - 1 -> break
   :: copy < COPIES - 1 && RANK(copy) < RANK(copy + 1) ->
     SWAP(data); SWAP(dataEpoch); SWAP(promised); SWAP(known);
-    SWAP_BITS(intact); SWAP_BITS(fsynced);
+    SWAP_BITS(intact); SWAP_BITS(fsynced); SWAP_BITS(successor);
     for (i : 1 .. newest) {
       SWAP_BITS(history[i].voters); SWAP_BITS(history[i].next); SWAP_BITS(history[i].trusted);
       j = history[i].master;

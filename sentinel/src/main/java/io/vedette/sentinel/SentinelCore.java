@@ -100,7 +100,7 @@ public final class SentinelCore {
     tickScheduler = new TickScheduler(config.checkIntervalMs(), nowMs);
     LeaseGrants promises = new LeaseGrants(nowMs, config.downAfterMs());
     monitor = new HealthMonitor(config, ledger, promises, nowMs);
-    election = new Election(config, ledger, monitor, promises, random);
+    election = new Election(config, ledger, monitor, random);
     acceptor = new TopologyAcceptor(config, ledger, monitor, promises);
     reconciler = new Reconciler(config, ledger, monitor, nowMs);
     recovery = reconciler.topologyRecovery();
@@ -233,6 +233,9 @@ public final class SentinelCore {
 
   private void trackDiskWaits(long nowMs) {
     writeAhead.tick(nowMs);
+    if (writeAhead.isStalled()) {
+      monitor.failoverVotes().withdrawUnsent();
+    }
     boolean isWriting =
         writeAhead.pendingMs(nowMs) >= JournalLatency.NEGLIGIBLE_MS && !writeAhead.isStalled();
     if (isWriting) {
@@ -241,7 +244,7 @@ public final class SentinelCore {
     }
     boolean awaitsPeers =
         election.awaitsDisks(nowMs) || leader.filter(it -> it.awaitsDisks(nowMs)).isPresent();
-    monitor.journalLatency().tick(isWriting || awaitsPeers, nowMs);
+    monitor.journalLatency().tick(isWriting || awaitsPeers || election.awaitsLeader(nowMs), nowMs);
   }
 
   /** Returns when {@link #tick} must be called next. Any input can make that time earlier. */
@@ -428,7 +431,7 @@ public final class SentinelCore {
     if (election.leading().isEmpty()) {
       endLeadership();
     } else {
-      lead(election.leading().getAsLong(), plan, nowMs);
+      lead(election.leading().orElseThrow(), plan, nowMs);
     }
   }
 
@@ -448,10 +451,20 @@ public final class SentinelCore {
     }
   }
 
-  private void lead(long epoch, LeaderPlan plan, long nowMs) {
-    if (leader.isEmpty() || leader.get().epoch() != epoch) {
+  private void lead(ElectionState.Leading elected, LeaderPlan plan, long nowMs) {
+    if (leader.isEmpty() || leader.get().epoch() != elected.epoch()) {
       endLeadership();
-      leader = Optional.of(new Leader(config, ledger, monitor, acceptor, reconciler, epoch, nowMs));
+      leader =
+          Optional.of(
+              new Leader(
+                  config,
+                  ledger,
+                  monitor,
+                  acceptor,
+                  reconciler,
+                  elected.epoch(),
+                  elected.shards(),
+                  nowMs));
     }
     Leader leading = leader.get();
     LeaderPlan current = plan;
@@ -462,7 +475,10 @@ public final class SentinelCore {
       current = reconciler.assess(nowMs);
       committed = isRemoved ? Optional.empty() : leading.advance(current, nowMs, out);
     }
-    if (leading.hasFailed() || leading.isIdle(current)) {
+    if (leading.needsNewVotes(current, nowMs)) {
+      endLeadership();
+      election.stepDown(nowMs, 0);
+    } else if (leading.hasFailed() || leading.isIdle(current)) {
       endLeadership();
       boolean workLeft = leading.hasFailed() || !current.isEmpty();
       election.stepDown(nowMs, workLeft ? FAILED_LEADER_PAUSE_MS : 0);

@@ -24,7 +24,9 @@ import java.util.Map;
  * out and retries.
  */
 public final class WriteAhead {
-  /** How long a message may wait for the disk. After that, the sentinel also stops voting. */
+  /**
+   * How long a message may wait for the disk, and how long one fsync may take before voting stops.
+   */
   public static final int WAIT_TIMEOUT_MS = 10_000;
 
   /** Replaces {@link #WAIT_TIMEOUT_MS} as the limit for voting while writes fail with an error. */
@@ -127,7 +129,13 @@ public final class WriteAhead {
    * messages in the mailbox have been processed, including write completions.
    */
   public void tick(long nowMs) {
-    stalled = pendingMs(nowMs) >= (problemReason.isEmpty() ? WAIT_TIMEOUT_MS : ERROR_TIMEOUT_MS);
+    // The journal fsyncs each event separately.
+    long slowTimeoutMs = (long) WAIT_TIMEOUT_MS * Math.max(1, inFlight.size());
+    stalled = pendingMs(nowMs) >= (problemReason.isEmpty() ? slowTimeoutMs : ERROR_TIMEOUT_MS);
+    if (stalled) {
+      // A stalled sentinel withdraws its unsent votes, and resumes its lease grants.
+      held.clear();
+    }
   }
 
   /** Returns how long the write in flight has taken so far; 0 if there is none. */

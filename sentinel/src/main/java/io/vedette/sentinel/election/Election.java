@@ -20,14 +20,12 @@ import io.vedette.sentinel.election.ElectionState.Following;
 import io.vedette.sentinel.election.ElectionState.Leading;
 import io.vedette.sentinel.election.ElectionState.Waiting;
 import io.vedette.sentinel.monitor.HealthMonitor;
-import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -78,21 +76,12 @@ public final class Election {
   /** How long a sentinel defers to a rival with a lower address after a contested epoch. */
   private static final int CONTESTED_BACKOFF_MS = 300;
 
-  /**
-   * How long a voter suspends lease grants to the masters that are to be replaced, so that they
-   * acknowledge no writes behind the leader's fences. Each vote request restarts this time, and
-   * grants stop for good when the proposal arrives. It therefore includes no disk write of that
-   * failover.
-   */
-  private static final int HOLD_OFF_MS = 3_000;
-
   /** How many writes to allow for a rival's vote: one in flight, the vote, and a margin. */
   private static final int RIVAL_WRITES = 3;
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final LeaseGrants leaseGrants;
   private final RandomGenerator random;
   private final RejectionLog rejections = new RejectionLog();
   private ElectionState state = new Following(Long.MIN_VALUE);
@@ -105,24 +94,22 @@ public final class Election {
   /** When this sentinel last voted for another sentinel. */
   private long votedMs = Long.MIN_VALUE / 2;
 
+  private long keepaliveMs = Long.MIN_VALUE / 2;
+
   public Election(
-      SentinelConfig config,
-      VoteLedger ledger,
-      HealthMonitor monitor,
-      LeaseGrants leaseGrants,
-      RandomGenerator random) {
+      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, RandomGenerator random) {
+
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.leaseGrants = leaseGrants;
     this.random = random;
   }
 
-  /** Returns the epoch that this sentinel leads; empty if none, or if it has seen a higher one. */
-  public OptionalLong leading() {
-    return state instanceof Leading(long epoch) && epoch == ledger.epoch()
-        ? OptionalLong.of(epoch)
-        : OptionalLong.empty();
+  /** Returns this sentinel's leadership; empty if it has none, or has seen a higher epoch. */
+  public Optional<Leading> leading() {
+    return state instanceof Leading leading && leading.epoch() == ledger.epoch()
+        ? Optional.of(leading)
+        : Optional.empty();
   }
 
   public ElectionState state() {
@@ -165,7 +152,7 @@ public final class Election {
           retryVoteRequests(candidate, needed, shards, nowMs, out);
         }
       }
-      case Leading(long epoch) -> {
+      case Leading(long epoch, _) -> {
         if (epoch < ledger.epoch()) {
           transitionTo(new Following(nowMs + random.nextInt(RETRY_MS)));
         }
@@ -305,7 +292,7 @@ public final class Election {
           .shard(name)
           .ifPresent(shard -> out.emit("+try-failover", MemberNames.master(shard)));
     }
-    holdOff(shards, epoch, nowMs);
+    monitor.failoverVotes().record(shards, epoch);
     out.emit("+vote-for-leader", config.id() + " " + epoch);
     Candidate candidate =
         new Candidate(
@@ -317,18 +304,10 @@ public final class Election {
     transitionTo(candidate);
   }
 
-  private void holdOff(List<String> shards, long epoch, long nowMs) {
-    for (String name : shards) {
-      leaseGrants.suspendAfterVote(
-          name, ledger.committed().shard(name), epoch, nowMs + HOLD_OFF_MS);
-    }
-  }
-
   private void ask(Candidate candidate, long nowMs, Outbox out) {
     VoteTally tally = candidate.candidacy().tally();
     // During a wait for slow disks, the request also renews the hold-off of those that have voted.
     boolean isProlonged = candidate.candidacy().hasTimedOut(nowMs);
-    holdOff(candidate.shards(), candidate.epoch(), nowMs);
     for (Endpoint peer :
         isProlonged ? tally.others(config.control()) : tally.missing(config.control())) {
       out.toSentinel(peer, candidate.candidacy().request());
@@ -353,7 +332,7 @@ public final class Election {
         shard.ifPresent(s -> out.emit("+elected-leader", MemberNames.master(s)));
       }
       failedCandidacies = 0;
-      transitionTo(new Leading(candidate.epoch()));
+      transitionTo(new Leading(candidate.epoch(), candidate.shards()));
     }
   }
 
@@ -373,13 +352,19 @@ public final class Election {
     if (rejection.isEmpty()) {
       boolean isNewEpoch = request.epoch() > ledger.state().votedEpoch();
       out.persist(ledger.vote(request.epoch(), request.from(), request.accepted()));
-      holdOff(request.shards(), request.epoch(), nowMs);
       votedMs = nowMs;
       if (isNewEpoch) {
         out.emit("+new-epoch", Long.toString(request.epoch()));
         out.emit("+vote-for-leader", idOf(request) + " " + request.epoch());
       }
       transitionTo(new Following(nowMs + YIELD_MS + random.nextInt(YIELD_MS / 2)));
+      monitor.failoverVotes().record(request.shards(), request.epoch());
+    }
+    if (isKeepalive(request, nowMs)) {
+      keepaliveMs = nowMs;
+      if (rejection.isPresent()) {
+        onLeaderActive(request.epoch(), nowMs);
+      }
     }
     if (rejection.equals(Optional.of(VoteRejection.VOTED))
         && state instanceof Following(long holdUntilMs)
@@ -394,6 +379,21 @@ public final class Election {
             rejection.isEmpty(),
             ledger.epoch(),
             positions(request)));
+  }
+
+  /** Returns whether the request comes from the elected leader of the current epoch. */
+  private boolean isKeepalive(RequestVote request, long nowMs) {
+    VoteTally tally = new VoteTally(monitor.electorate().voters());
+    monitor.sentinels().votingFor(request.from(), request.epoch(), nowMs).forEach(tally::grant);
+    if (ledger.hasVoted(request.epoch(), request.from())) {
+      tally.grant(config.control());
+    }
+    return request.shards().isEmpty() && request.epoch() == ledger.epoch() && tally.isMajority();
+  }
+
+  /** Returns whether another leader's keepalives hold back this sentinel's own requests. */
+  public boolean awaitsLeader(long nowMs) {
+    return nowMs - keepaliveMs < YIELD_MS;
   }
 
   private List<FsyncedPosition> positions(RequestVote request) {
@@ -461,7 +461,7 @@ public final class Election {
 
   /** Holds off from elections because a leader is active, unless this sentinel is that leader. */
   public void onLeaderActive(long epoch, long nowMs) {
-    boolean isOwnLeadership = state instanceof Leading(long own) && own >= epoch;
+    boolean isOwnLeadership = state instanceof Leading(long own, _) && own >= epoch;
     if (!isOwnLeadership) {
       transitionTo(new Following(nowMs + YIELD_MS + random.nextInt(YIELD_MS / 2)));
     }
@@ -473,6 +473,9 @@ public final class Election {
   }
 
   private void transitionTo(ElectionState next) {
+    if (state instanceof Candidate candidate && next instanceof Following) {
+      monitor.failoverVotes().withdrawCandidacy(candidate.epoch());
+    }
     state = state.transitionTo(next);
   }
 }

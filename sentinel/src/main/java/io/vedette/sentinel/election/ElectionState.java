@@ -42,6 +42,10 @@ public sealed interface ElectionState extends ProtocolState<ElectionState> {
     }
   }
 
-  /** Elected by a majority. */
-  record Leading(long epoch) implements ElectionState {}
+  /**
+   * Elected by a majority.
+   *
+   * @param shards the shards whose masters that majority has voted to replace
+   */
+  record Leading(long epoch, List<String> shards) implements ElectionState {}
 }

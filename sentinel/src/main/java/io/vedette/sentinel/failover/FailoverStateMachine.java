@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  *   <tr><td>Selected</td><td>master is back and holds a lease</td><td>Selected: the same
  *     master</td></tr>
  *   <tr><td>Selected</td><td>topology committed</td><td>Promoted</td></tr>
- *   <tr><td>Selected</td><td>leadership lost, or another commit was slow</td><td>Aborted</td></tr>
+ *   <tr><td>Selected</td><td>leadership lost, or votes settled</td><td>Aborted</td></tr>
  * </table>
  */
 public final class FailoverStateMachine {
@@ -76,6 +76,7 @@ public final class FailoverStateMachine {
   private final Shard shard;
   private final long epoch;
   private final Reason reason;
+  private final boolean reliesOnVotes;
   private final Optional<CopyLocation> successor;
   private Optional<OperatorRequest.Promote> promotion = Optional.empty();
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
@@ -99,6 +100,7 @@ public final class FailoverStateMachine {
     this.shard = shard;
     this.epoch = epoch;
     this.reason = reason;
+    this.reliesOnVotes = reason == Reason.FAILOVER && !monitor.isMasterDead(shard);
     this.successor = successor;
     this.state = new Fencing(nowMs, nowMs, -1, Map.of());
     out.emit("+failover-state-select-slave", MemberNames.master(shard));
@@ -209,11 +211,11 @@ public final class FailoverStateMachine {
   }
 
   /**
-   * Ends a failover that has waited for the slow commit of another change. The voters may have
-   * resumed their lease grants, so the old master may have acknowledged writes behind the fences.
+   * Ends a failover whose old master may be running. The commit lets the voters resume their lease
+   * grants, so that master could confirm writes with a replica that has forgotten its fence.
    */
-  void onOtherCommitDelayed(Outbox out) {
-    if (reason == Reason.FAILOVER) {
+  void onOtherCommit(Outbox out) {
+    if (reliesOnVotes) {
       abort("the fences are outdated", out);
     }
   }

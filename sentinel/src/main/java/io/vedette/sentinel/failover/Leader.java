@@ -54,6 +54,7 @@ public final class Leader {
   private final TopologyAcceptor acceptor;
   private final Reconciler reconciler;
   private final long epoch;
+  private final List<String> votedShards;
   private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
   private final List<SlotHandover> slotHandovers = new ArrayList<>();
 
@@ -73,6 +74,7 @@ public final class Leader {
       TopologyAcceptor acceptor,
       Reconciler reconciler,
       long epoch,
+      List<String> votedShards,
       long nowMs) {
     this.workedMs = nowMs;
     this.keepaliveMs = nowMs;
@@ -82,6 +84,7 @@ public final class Leader {
     this.acceptor = acceptor;
     this.reconciler = reconciler;
     this.epoch = epoch;
+    this.votedShards = votedShards;
   }
 
   public long epoch() {
@@ -102,6 +105,24 @@ public final class Leader {
     return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
         && hasNoPendingRequests()
         && !hasStartable(plan);
+  }
+
+  /** Returns whether to end this epoch now, because its votes do not cover a pending failover. */
+  public boolean needsNewVotes(LeaderPlan plan, long nowMs) {
+    return !failed
+        && proposal.isEmpty()
+        && !isCollectingFailovers(nowMs)
+        && plan.failovers().stream()
+            .anyMatch(
+                shard -> !isMasterStopped(shard) && (isStartable(shard) || hasNoPendingRequests()));
+  }
+
+  /**
+   * Returns whether the shard's master is dead, or the voters grant it no lease. They resume their
+   * grants at this epoch's first commit.
+   */
+  private boolean isMasterStopped(Shard shard) {
+    return monitor.isMasterDead(shard) || revision == 0 && votedShards.contains(shard.name());
   }
 
   private boolean hasNoPendingRequests() {
@@ -203,7 +224,9 @@ public final class Leader {
           identify(changed.get()), ReshardRequests.gone(base, changed.get()), nowMs, out);
     }
     for (Shard shard : plan.failovers()) {
-      start(shard, Reason.FAILOVER, Optional.empty(), nowMs, out);
+      if (isMasterStopped(shard) && !monitor.isPromised(shard, nowMs)) {
+        start(shard, Reason.FAILOVER, Optional.empty(), nowMs, out);
+      }
     }
     for (Shard shard : plan.handovers()) {
       start(shard, Reason.HANDOVER, reconciler.successor(shard), nowMs, out);
@@ -331,9 +354,16 @@ public final class Leader {
     // This comes last, because a reshard can change a setting of the group.
     next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
-    return next.equals(base) && plan.sentinels().isEmpty()
+    return next.equals(base) && plan.sentinels().isEmpty() && !needsSettlement()
         ? Optional.empty()
         : propose(identify(next), released, nowMs, out);
+  }
+
+  /** Returns whether a running master needs a commit, even one without changes, for its lease. */
+  private boolean needsSettlement() {
+    return ledger.committed().shards().stream()
+        .filter(monitor::awaitsSettlement)
+        .anyMatch(shard -> machine(shard.name()).filter(FailoverStateMachine::isActive).isEmpty());
   }
 
   /**
@@ -507,9 +537,7 @@ public final class Leader {
           reconciler.clearHandoverRequest(machine.shard().name());
         }
       }
-      if (pending.ageMs(nowMs) >= GIVE_UP_MS) {
-        machines.values().forEach(machine -> machine.onOtherCommitDelayed(out));
-      }
+      machines.values().forEach(machine -> machine.onOtherCommit(out));
       slotHandovers.forEach(handover -> handover.onCommitted(committed));
 
       reconciler.reshardRequests().committed(committed);

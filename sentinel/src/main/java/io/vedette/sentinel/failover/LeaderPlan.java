@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param reappointments shards whose copies are fenced although their master is alive, because a
  *     leader failed midway
  * @param placement whether there is no topology yet, and one can be created or recovered
- * @param adoption whether a topology was accepted here but is not known to be committed
+ * @param adoption whether a topology was accepted here but is not known to be committed, or a
+ *     running master waits for a commit to settle a vote
  * @param reshaping whether shards or slot migrations must be added or removed; see {@link
  *     io.vedette.sentinel.placement.Resharding}
  * @param ready slot migrations that are ready for the ownership transfer

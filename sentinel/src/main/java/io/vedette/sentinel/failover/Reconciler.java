@@ -31,6 +31,9 @@ public final class Reconciler {
   /** How long an unfinished change is left to the leader that began it. */
   private static final int UNFINISHED_MS = 1_000;
 
+  /** The time for a commit to arrive from a peer, before an unsettled vote causes an election. */
+  private static final int UNSETTLED_MS = 200;
+
   /** How often to look for changes of copies and voters. */
   private static final int PLACEMENT_INTERVAL_MS = 200;
 
@@ -71,6 +74,7 @@ public final class Reconciler {
   private Optional<CopyPlacement.HandOver> placementHandover = Optional.empty();
 
   private long uncommittedSinceMs = -1;
+  private long unsettledSinceMs = -1;
   private List<LeaderPlan.Update> updates = List.of();
   private Optional<SentinelGroup> nextGroup = Optional.empty();
   private Topology placedIn;
@@ -169,7 +173,8 @@ public final class Reconciler {
 
   public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
-    boolean adoption = isUnfinished(nowMs) || topologyRecovery.isUnfinished();
+    boolean isSettlementDue = checkSettlementDue(nowMs);
+    boolean adoption = isUnfinished(nowMs) || isSettlementDue || topologyRecovery.isUnfinished();
     handovers
         .values()
         .removeIf(request -> monitor.journalLatency().requestClockMs(nowMs) >= request.untilMs());
@@ -326,6 +331,15 @@ public final class Reconciler {
       uncommittedSinceMs = nowMs;
     }
     return nowMs - uncommittedSinceMs >= UNFINISHED_MS;
+  }
+
+  private boolean checkSettlementDue(long nowMs) {
+    if (ledger.committed().shards().stream().noneMatch(monitor::awaitsSettlement)) {
+      unsettledSinceMs = -1;
+    } else if (unsettledSinceMs < 0) {
+      unsettledSinceMs = nowMs;
+    }
+    return unsettledSinceMs >= 0 && nowMs - unsettledSinceMs >= UNSETTLED_MS;
   }
 
   private boolean canPlace(long nowMs) {

@@ -13,6 +13,7 @@ import io.vedette.sentinel.consensus.Electorate;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.FailoverVotes;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.SentinelPeers;
@@ -52,6 +53,7 @@ public final class TopologyRecovery {
   private final Members members;
   private final Electorate electorate;
   private final SentinelPeers peers;
+  private final FailoverVotes failoverVotes;
   private long firstOfferMs;
   private Topology offered = Topology.none();
 
@@ -70,6 +72,7 @@ public final class TopologyRecovery {
     this.members = monitor.members();
     this.electorate = monitor.electorate();
     this.peers = monitor.sentinels();
+    this.failoverVotes = monitor.failoverVotes();
   }
 
   /** Requests a node's topology if it is newer, by sending the node this sentinel's own. */
@@ -116,6 +119,7 @@ public final class TopologyRecovery {
       if (epoch > ledger.state().epoch()) {
         out.persist(ledger.vote(epoch, config.control(), TopologyVersion.NONE));
       }
+      failoverVotes.onVoteRecovered();
     }
     return Optional.of(fromPeers).filter(topology -> isNewest(topology.version()));
   }

@@ -43,15 +43,21 @@ final class HealthCheckSender {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final LeaseGrants leaseGrants;
+  private final FailoverVotes failoverVotes;
   private final DownVoteSender downVotes;
   private final Set<String> nodesWithMasters = new HashSet<>();
   private long lastPairOfRounds = Long.MIN_VALUE;
 
   HealthCheckSender(
-      SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, DownVoteSender downVotes) {
+      SentinelConfig config,
+      VoteLedger ledger,
+      LeaseGrants leaseGrants,
+      FailoverVotes failoverVotes,
+      DownVoteSender downVotes) {
     this.config = config;
     this.ledger = ledger;
     this.leaseGrants = leaseGrants;
+    this.failoverVotes = failoverVotes;
     this.downVotes = downVotes;
   }
 
@@ -138,7 +144,8 @@ final class HealthCheckSender {
   private boolean mayGrant(Shard shard, CopyFailureDetector copy, long nowMs) {
     if (copy.report().isEmpty()
         || !shard.isMaster(copy.copy().node(), copy.report().get().incarnation())
-        || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
+        || failoverVotes.isUnsettled(shard.name())
+        || !leaseGrants.mayGrant(shard, nowMs)) {
       return false;
     }
     // A master that does not know the current sentinel group counts grants from any sentinel, so

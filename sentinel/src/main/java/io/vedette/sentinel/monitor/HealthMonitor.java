@@ -48,6 +48,7 @@ public final class HealthMonitor {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final LeaseGrants leaseGrants;
+  private final FailoverVotes failoverVotes;
   private final AwakeClock awake;
   private final JournalLatency journalLatency;
   private final Members members = new Members();
@@ -76,6 +77,7 @@ public final class HealthMonitor {
     this.config = config;
     this.ledger = ledger;
     this.leaseGrants = leaseGrants;
+    this.failoverVotes = new FailoverVotes(ledger);
     this.awake = new AwakeClock(nowMs);
     this.journalLatency = new JournalLatency(nowMs);
     this.advertisedProxy = new AdvertisedProxy(config.database());
@@ -85,7 +87,7 @@ public final class HealthMonitor {
     this.notGrantingMs = nowMs;
     this.detector = new DownQuorum(electorate);
     this.downVoteSender = new DownVoteSender(config, ledger, releases);
-    this.checks = new HealthCheckSender(config, ledger, leaseGrants, downVoteSender);
+    this.checks = new HealthCheckSender(config, ledger, leaseGrants, failoverVotes, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
     this.desiredState = new DesiredState(config, ledger);
   }
@@ -200,6 +202,15 @@ public final class HealthMonitor {
     return leaseGrants.blocksFailover(shard, isMasterDead(shard), nowMs);
   }
 
+  public FailoverVotes failoverVotes() {
+    return failoverVotes;
+  }
+
+  /** Returns whether the shard's master is up, but gets no grants until a commit settles a vote. */
+  public boolean awaitsSettlement(Shard shard) {
+    return failoverVotes.isUnsettled(shard.name()) && liveReport(shard, shard.master()).isPresent();
+  }
+
   public void onAnnounce(Announce announce, long nowMs, Outbox out) {
     if (!announce.database().equals(config.database())) {
       return;
@@ -262,7 +273,6 @@ public final class HealthMonitor {
     if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
       return;
     }
-    leaseGrants.onCopyEpoch(shard.get(), report.epoch(), nowMs);
     statusSender.onReport(before, report, nowMs, out);
     CopyLocation place = copy.copy();
     boolean newProcess = before.isPresent() && before.get().incarnation() != report.incarnation();

@@ -38,7 +38,7 @@ public final class JournalLatency {
   }
 
   /**
-   * @param isWaiting whether a decision is waiting for the disk of this or another sentinel
+   * @param isWaiting whether a decision is waiting for a sentinel's disk or another leader
    */
   public void tick(boolean isWaiting, long nowMs) {
     if (isWaiting) {
@@ -47,7 +47,10 @@ public final class JournalLatency {
     tickedMs = nowMs;
   }
 
-  /** Reads the clock by which requests expire. It stops while a decision waits for a disk. */
+  /**
+   * Reads the clock by which requests expire. It stops while a decision waits for a disk or another
+   * leader.
+   */
   public long requestClockMs(long nowMs) {
     return nowMs - waitedMs;
   }

@@ -78,6 +78,23 @@ class WriteAheadTest {
   }
 
   @Test
+  void theTimeoutAllowsOneFsyncForEachEvent() {
+    writeAhead.pass(List.of(persist(cast(1), new TopologyAccepted(Topology.none()))), 0);
+    writeAhead.tick(2 * WriteAhead.WAIT_TIMEOUT_MS - 1);
+    assertThat(writeAhead.isStalled()).isFalse();
+    writeAhead.tick(2 * WriteAhead.WAIT_TIMEOUT_MS);
+    assertThat(writeAhead.isStalled()).isTrue();
+  }
+
+  @Test
+  void aVoteThatWaitedDuringAStallIsNeverSent() {
+    writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
+    writeAhead.setDiskError("No space left on device");
+    writeAhead.tick(WriteAhead.ERROR_TIMEOUT_MS);
+    assertThat(persisted(WriteAhead.ERROR_TIMEOUT_MS + 1)).isEmpty();
+  }
+
+  @Test
   void aFailingDiskSuspendsVotingSoonerThanASlowOne() {
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     writeAhead.tick(WriteAhead.ERROR_TIMEOUT_MS);

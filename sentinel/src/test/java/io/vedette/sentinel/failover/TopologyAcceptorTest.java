@@ -90,7 +90,7 @@ class TopologyAcceptorTest {
   void aGrantThatBlocksAProposalIsNotRenewed() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
-    assertThat(promises.mayGrant(BEFORE, 6, 10_499)).isFalse();
+    assertThat(promises.mayGrant(BEFORE, 10_499)).isFalse();
     assertThat(accepts(Optional.empty(), 10_500)).isTrue();
   }
 
@@ -98,25 +98,25 @@ class TopologyAcceptorTest {
   void grantsResumeAfterAProposalIsAbandoned() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
-    assertThat(promises.mayGrant(BEFORE, 6, 11_999)).isFalse();
-    assertThat(promises.mayGrant(BEFORE, 6, 12_000)).isTrue();
-    assertThat(promises.mayGrant(BEFORE.withMaster("a", 1, 9), 6, 10_001)).isTrue();
+    assertThat(promises.mayGrant(BEFORE, 11_999)).isFalse();
+    assertThat(promises.mayGrant(BEFORE, 12_000)).isTrue();
+    assertThat(promises.mayGrant(BEFORE.withMaster("a", 1, 9), 10_001)).isTrue();
   }
 
   @Test
   void theNextMasterGetsGrantsAtOnce() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_499)).isFalse();
-    assertThat(promises.mayGrant(AFTER, 6, 10_501)).isTrue();
+    assertThat(promises.mayGrant(AFTER, 10_501)).isTrue();
   }
 
   @Test
   void aRejectedProposalDoesNotSuspendLeaseGrants() {
     promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.of(VoteRejection.TILTED), 10_000)).isFalse();
-    assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();
+    assertThat(promises.mayGrant(BEFORE, 10_001)).isTrue();
     ledger.vote(9, OWN, new TopologyVersion(6, 1));
     assertThat(acceptor.onPropose(PROPOSAL, Optional.empty(), 10_000, out)).isFalse();
-    assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();
+    assertThat(promises.mayGrant(BEFORE, 10_001)).isTrue();
   }
 }

@@ -7,7 +7,6 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PromiseAndTiltTest {
@@ -39,19 +38,6 @@ class PromiseAndTiltTest {
     LeaseGrants promises = new LeaseGrants(10_000, 1_000);
     assertThat(promises.blocksFailover(SHARD, false, 10_999)).isTrue();
     assertThat(promises.blocksFailover(SHARD, false, 11_000)).isFalse();
-  }
-
-  @Test
-  void aVoteAgainstAMasterSuspendsItsGrantsUntilAnElectionOrTimeout() {
-    LeaseGrants promises = new LeaseGrants(0, 100);
-    promises.suspendAfterVote("shard-0", Optional.of(SHARD), 5, 2_000);
-    assertThat(promises.mayGrant(SHARD, 3, 1_999)).isFalse();
-    assertThat(promises.mayGrant(SHARD, 3, 2_000)).isTrue();
-    assertThat(promises.mayGrant(SHARD.withMaster("node-1", 7, 5), 5, 1_000)).isTrue();
-    assertThat(promises.mayGrant(SHARD, 5, 1_000)).as("another shard was settled").isFalse();
-    Shard adopted = SHARD.withMaster("node-1", 8, 4);
-    assertThat(promises.mayGrant(adopted, 4, 1_000)).as("it may yet be replaced").isFalse();
-    assertThat(promises.mayGrant(adopted, 5, 1_000)).as("an earlier leader chose it").isTrue();
   }
 
   @Test

@@ -63,6 +63,12 @@ final @Tag("full") class FailoverModelTest {
   }
 
   @Test
+  void aLeaseDuringAnInterruptedFailoverLosesAnAcknowledgedWrite() {
+    assertThat(search("-DCOPIES=3 -DFAULTS=3 -DSORT_COPIES -DVOTES_EXPIRE", SMALL_SEARCH))
+        .contains(SAFETY_VIOLATION);
+  }
+
+  @Test
   void aRuleThatWaitsForAllCopiesViolatesLiveness() {
     assertThat(searchWith("WAIT_FOR_ALL_COPIES")).contains(PROGRESS_VIOLATION);
   }
