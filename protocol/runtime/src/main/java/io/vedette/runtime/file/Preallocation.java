@@ -32,6 +32,13 @@ public final class Preallocation {
   private static final int EDQUOT = 122;
   private static final String ERRNO = "errno";
 
+  // Unlike that of stat, the layout of statx is the same on all architectures.
+  private static final int AT_EMPTY_PATH = 0x1000;
+  private static final int STATX_BLOCKS = 0x400;
+  private static final int STATX_BYTES = 256;
+  private static final int STATX_BLOCKS_OFFSET = 48;
+  private static final int BLOCK_BYTES = 512;
+
   private Preallocation() {}
 
   /** Allocates the first {@code bytes} of an existing file. Blocks. */
@@ -77,6 +84,26 @@ public final class Preallocation {
     }
     int error =
         state.get(JAVA_INT, layout.byteOffset(MemoryLayout.PathElement.groupElement(ERRNO)));
-    return error == ENOSPC || error == EDQUOT ? Result.NO_SPACE : Result.UNAVAILABLE;
+    if (error != ENOSPC && error != EDQUOT) {
+      return Result.UNAVAILABLE;
+    }
+    // A full XFS also rejects a range that is already allocated.
+    return allocatedBytes(descriptor, arena) >= bytes ? Result.ALLOCATED : Result.NO_SPACE;
+  }
+
+  /** Returns the disk space that the file occupies; 0 if it is unknown. */
+  private static long allocatedBytes(int descriptor, Arena arena) throws Throwable {
+    if (Linker.nativeLinker().defaultLookup().find("statx").isEmpty()) {
+      return 0;
+    }
+    MemorySegment attributes = arena.allocate(STATX_BYTES, Long.BYTES);
+    FunctionDescriptor type =
+        FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
+    int status =
+        (int)
+            DirectorySync.call("statx", type)
+                .invokeExact(
+                    descriptor, arena.allocateFrom(""), AT_EMPTY_PATH, STATX_BLOCKS, attributes);
+    return status == 0 ? attributes.get(JAVA_LONG, STATX_BLOCKS_OFFSET) * BLOCK_BYTES : 0;
   }
 }
