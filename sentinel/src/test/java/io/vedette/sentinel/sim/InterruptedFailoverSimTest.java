@@ -95,7 +95,7 @@ class InterruptedFailoverSimTest {
   @Test
   void aRequestOutlastsAnotherLeadersSlowHandover() {
     startSlowHandover();
-    requestHandover(sentinels.getLast());
+    requestHandover(sentinels.getFirst());
     await(9_000, () -> cluster.masterNode(SHARD) != master);
     SimNode successor = cluster.masterNode(SHARD);
     await(2_000, () -> cluster.masterNode(SHARD) != successor);
@@ -105,11 +105,13 @@ class InterruptedFailoverSimTest {
   void aSentinelThatVotedForARivalWaitsForASlowHandover() {
     Topology before = cluster.topology();
     long epoch = sentinels.getFirst().durable().epoch() + 1;
-    SimSentinel outvoted = sentinels.getLast();
+    SimSentinel outvoted = sentinels.getFirst();
     world.isolate(outvoted.control);
     outvoted.receive(new RequestVote(sentinels.get(1).control, epoch, before.version(), List.of()));
     startSlowHandover();
     world.healNetwork();
+    world.runFor(1_000);
+    requestHandover(outvoted);
     await(9_000, () -> !cluster.topology().equals(before));
     assertThat(cluster.topology().version().epoch()).isEqualTo(epoch);
     assertThat(cluster.masterNode(SHARD)).isNotSameAs(master);
@@ -119,7 +121,8 @@ class InterruptedFailoverSimTest {
     cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);
     world.runFor(500);
     master.beBusy(7_000);
-    requestHandover(sentinels.getFirst());
+    // Sentinels defer to a rival with a lower address even without keepalives.
+    requestHandover(sentinels.getLast());
     world.runFor(100);
   }
 
