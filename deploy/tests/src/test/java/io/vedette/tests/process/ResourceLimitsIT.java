@@ -58,17 +58,19 @@ class ResourceLimitsIT {
     }
   }
 
-  /** The free heap of this server is 336 MiB. */
+  /**
+   * The memory limit leaves 144 MiB beside the heap, so only that much of the heap counts as free.
+   */
   @Test
   void commandsAndTransactionsFitUpToTheirPartOfTheFreeHeap() throws IOException {
     try (TestServer server = startLimited("large-commands");
         RespClient client = server.connect()) {
-      assertThat(client.call("HSET", "h", "f", "v".repeat(114 * MIB)).text()).startsWith("OOM");
-      assertThat(client.call("HSET", "h", "f", "v".repeat(108 * MIB)))
+      assertThat(client.call("HSET", "h", "f", "v".repeat(50 * MIB)).text()).startsWith("OOM");
+      assertThat(client.call("HSET", "h", "f", "v".repeat(46 * MIB)))
           .isEqualTo(new Reply.Number(1));
       client.require("FLUSHALL");
-      assertThat(runTransaction(client, 86).text()).startsWith("EXECABORT");
-      assertThat(runTransaction(client, 80)).isInstanceOf(Reply.Many.class);
+      assertThat(runTransaction(client, 38).text()).startsWith("EXECABORT");
+      assertThat(runTransaction(client, 34)).isInstanceOf(Reply.Many.class);
       assertStayedWithinTheLimit(server);
     }
   }

@@ -1,6 +1,5 @@
 package io.vedette.tests.simulation.bystander;
 
-
 /** The ways in which a fault can touch a shard. Each suspends the checks of the shard's writer. */
 enum Impairment {
   /**
@@ -8,6 +7,11 @@ enum Impairment {
    * promptly.
    */
   NO_MASTER(Reads.NOT_PROMISED),
+  /**
+   * A new master has not been able to confirm the data that it has inherited, so any key may still
+   * be rolled back.
+   */
+  UNCONFIRMED_MASTER(Reads.NOT_PROMISED),
   /** A transaction locks all keys of the shard, including those of the bystanders. */
   WHOLE_SHARD_LOCK(Reads.NOT_PROMISED),
   /** A replica is stopped, slow, cut off or not in sync, or its disk is faulty. */

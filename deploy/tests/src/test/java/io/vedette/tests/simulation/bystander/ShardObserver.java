@@ -31,6 +31,12 @@ final class ShardObserver {
   private final Map<Impairment, Long> lastSeenMs = new EnumMap<>(Impairment.class);
   private Shard shard;
 
+  /**
+   * When the master was last without a lease or in a new epoch, or has since been unable to
+   * confirm.
+   */
+  private long unconfirmedAtMs = Long.MIN_VALUE;
+
   ShardObserver(SimCluster cluster, SimProxy proxy, String key) {
     this.cluster = cluster;
     this.proxy = proxy;
@@ -65,6 +71,7 @@ final class ShardObserver {
         || !master.holdsLease(shard)
         || !proxy.knowsMasterOf(shard)) {
       record(Impairment.NO_MASTER);
+      unconfirmedAtMs = network.scheduler().nowMs();
     } else if (master.hasWholeShardLock(shard)) {
       record(Impairment.WHOLE_SHARD_LOCK);
     }
@@ -77,6 +84,19 @@ final class ShardObserver {
       }
     }
     observeReplicas(master);
+    observeFirstConfirmation();
+  }
+
+  private void observeFirstConfirmation() {
+    long blockedAtMs =
+        Math.max(
+            lastSeenMs.getOrDefault(Impairment.NO_QUORUM, 0L),
+            lastSeenMs.get(Impairment.MASTER_DISK));
+    if (blockedAtMs > unconfirmedAtMs
+        && network.scheduler().nowMs() <= unconfirmedAtMs + Bystanders.RECOVERY_MS) {
+      unconfirmedAtMs = blockedAtMs;
+      record(Impairment.UNCONFIRMED_MASTER, blockedAtMs);
+    }
   }
 
   private void observeReplicas(SimNode master) {

@@ -111,7 +111,9 @@ public final class SessionOutput {
     onAnswered(pending);
     if (!session.state().deliversReplies()) {
       UndeliveredPops.onDiscarded(session, pending, bytes, from, to);
-    } else if (pending.popSource() != null && output.hasClientClosed()) {
+    } else if (pending.popSource() != null
+        && (pending.hasBlocked() || pending == replies.first())
+        && output.hasClientClosed()) {
       UndeliveredPops.onClientClosed(session, pending, bytes, from, to);
     }
     try {

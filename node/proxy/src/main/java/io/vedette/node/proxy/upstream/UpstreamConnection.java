@@ -145,6 +145,11 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     return isShardRemoved || wasClosed;
   }
 
+  @Override
+  public boolean isAbandoned() {
+    return wasClosed && !isShardRemoved;
+  }
+
   /** Whether other clients' commands may be delaying reads. */
   boolean isDelayed() {
     return use == Use.SHARED

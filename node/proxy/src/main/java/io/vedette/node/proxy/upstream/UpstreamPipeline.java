@@ -276,12 +276,15 @@ final class UpstreamPipeline {
   /** Delivers a large reply without copying it; returns false if the reply must be inspected. */
   boolean tryDeliver(PagedBytes reply) {
     PendingCommand command = sentCount == 0 ? null : queue.get(0);
-    if (command == null || !command.isPlain()) {
+    if (command == null || !command.isPlain() && !command.isOwn()) {
       return false;
     }
     window.onReply(core.nowNs());
     removeAnswered();
-    if (!tryReturnRead(command, ShardError.NONE, reply.length())) {
+    if (command.isOwn()) {
+      // This is the placeholder of a withdrawn read.
+      command.discard();
+    } else if (!tryReturnRead(command, ShardError.NONE, reply.length())) {
       command.answer(reply);
     }
     upstream.advanceIfAllAnswered();
@@ -382,7 +385,7 @@ final class UpstreamPipeline {
     isRefusedForKeys = false;
     if (busyScript != null) {
       busyScript = null;
-      clientCommands().forEach(command -> command.queue().onOwnScriptEnded(command));
+      commands().forEach(command -> command.onLongScriptEnded(core.nowMs()));
     }
   }
 

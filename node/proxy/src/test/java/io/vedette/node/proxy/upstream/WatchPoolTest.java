@@ -71,4 +71,18 @@ class WatchPoolTest {
     client.replies();
     return proxy.link(0);
   }
+
+  @Test
+  void theUnsentWritesOfAKilledClientDoNotMoveToTheSharedConnection() {
+    client.send("WATCH k");
+    proxy.accept();
+    ProxyHarness.FakeLink dedicated = proxy.link(0);
+    dedicated.reply("+OK");
+    client.send("SET a 1");
+    client.send("SET a 2");
+    client.session.onClosed();
+    proxy.iterate();
+    proxy.accept();
+    assertThat(proxy.links).noneMatch(link -> link.received().contains("SET a 2"));
+  }
 }

@@ -32,6 +32,9 @@ public interface Carrier extends WaitLocation {
    */
   boolean isRetired();
 
+  /** Whether the connection was closed by its only client, possibly with commands in flight. */
+  boolean isAbandoned();
+
   /**
    * Appends a command to the next batch. It answers no command.
    *

@@ -357,9 +357,4 @@ public final class CommandQueue {
         attempt);
     return true;
   }
-
-  /** Restarts the timeout of a command that has waited behind its client's long script. */
-  public void onOwnScriptEnded(PendingCommand command) {
-    command.restartTimeout(loop.nowMs());
-  }
 }

@@ -25,6 +25,9 @@ final class DispatchPass {
   /** The steps that can answer a command, and so change the list. They run after the walk. */
   private final List<Runnable> steps = new ArrayList<>();
 
+  /** The latest command whose failure is among the steps. No command waits for it. */
+  private PendingCommand lastFailed;
+
   DispatchPass(QueueContext loop, CommandQueue queue) {
     this.loop = loop;
     this.routing = loop.commandRouting();
@@ -36,7 +39,9 @@ final class DispatchPass {
       if (command.isHeld() && command.holdReason().isEndedByQueue()) {
         examine(command);
       }
-      earlier.add(command);
+      if (command != lastFailed) {
+        earlier.add(command);
+      }
     }
     steps.forEach(Runnable::run);
   }
@@ -45,7 +50,8 @@ final class DispatchPass {
     CommandRoute route = command.route();
     if (hasLostItsConnection(command)) {
       steps.add(() -> answerWithoutMaster(command));
-    } else if (route.lastUsed() != null && command.client().hasAbandoned(command)) {
+    } else if (route.carrier().isAbandoned()
+        || route.lastUsed() != null && command.client().hasAbandoned(command)) {
       fail(command, CommandFailure.ABANDONED);
     } else if (route.needsSeveralShards()) {
       delegate(command);
@@ -110,6 +116,7 @@ final class DispatchPass {
   private void dispatch(PendingCommand command) {
     if (earlier.mustDelay(command)) {
       command.transitionTo(CommandState.HELD, HoldReason.EARLIER_COMMAND);
+      command.request().isolate();
     } else if (!queue.tryDispatch(command)) {
       fail(command, CommandFailure.BUFFER_FULL);
     }
@@ -157,6 +164,7 @@ final class DispatchPass {
   }
 
   private void fail(PendingCommand command, CommandFailure cause) {
+    lastFailed = command;
     steps.add(() -> queue.fail(command, cause));
   }
 }

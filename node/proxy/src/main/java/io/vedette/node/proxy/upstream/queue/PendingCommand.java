@@ -231,6 +231,11 @@ public final class PendingCommand {
     attempt.expectReplies(repliesToSkip);
   }
 
+  /** Restarts the timeout: the master was not missing while the command waited behind a script. */
+  public void onLongScriptEnded(long nowMs) {
+    restartTimeout(nowMs);
+  }
+
   public void onRefused() {
     transitionTo(CommandState.REFUSED, null);
   }

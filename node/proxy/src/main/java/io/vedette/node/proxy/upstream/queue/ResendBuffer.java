@@ -32,13 +32,19 @@ public final class ResendBuffer {
       return this;
     }
 
+    /** Frees one request, and returns a chunk that holds only its copy. */
+    Chunk exchange(byte[] copy) {
+      release();
+      return new Chunk(copy).retain(copy.length);
+    }
+
     /** Frees one request. */
     void release() {
       if (--requests > 0) {
         return;
       }
       limit = 0;
-      if (bytes.length > CHUNK_BYTES) {
+      if (bytes.length != CHUNK_BYTES) {
         current = current == this ? null : current;
       } else if (current != this) {
         spare = this;

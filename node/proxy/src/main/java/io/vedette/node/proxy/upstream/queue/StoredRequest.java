@@ -63,6 +63,14 @@ public final class StoredRequest {
     pagesAt = at;
   }
 
+  /** Moves the bytes out of a shared chunk, all of which a long wait would keep in memory. */
+  void isolate() {
+    if (length < array().length / 2) {
+      chunk = chunk.exchange(copy());
+      offset = 0;
+    }
+  }
+
   /** Frees the bytes, if there are any. */
   public void release() {
     if (chunk != null) {
