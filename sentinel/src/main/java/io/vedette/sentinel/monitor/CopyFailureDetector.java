@@ -109,13 +109,16 @@ public final class CopyFailureDetector {
         || Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastRoundMs, intervalMs);
   }
 
-  /** Whether the copy is a master with a lease or a connected replica, and has missed no check. */
+  /**
+   * Whether the copy is a master with a lease and a working disk, or a connected replica, and has
+   * missed no check.
+   */
   boolean isHealthy(int intervalMs, long nowMs) {
     return !isDown()
         && nowMs - Math.max(reportedMs, skippedMs) < intervalMs + intervalMs / 2
         && report.isPresent()
         && (report.get().role() == CopyRole.MASTER
-            ? report.get().leaseHeld()
+            ? report.get().leaseHeld() && report.get().condition().disk().isWorking()
             : report.get().linkUp());
   }
 
