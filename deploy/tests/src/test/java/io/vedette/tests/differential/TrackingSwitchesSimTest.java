@@ -43,6 +43,51 @@ class TrackingSwitchesSimTest {
     run(application, application.cluster.proxies().getFirst().address(), 2 * SHARDS);
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aBroadcastClientMissesNoChangeWhileItSwitches(long seed) {
+    Scheduler scheduler = new Scheduler(seed);
+    SimApplication application = new SimApplication(scheduler, SHARDS, "appendonly no");
+    application.connectWriterToProxy();
+    SimByteConnection client =
+        new SimByteConnection(
+            application.clients, application.cluster.proxies().getFirst().address());
+    assertThat(send(scheduler, client, "HELLO 3|CLIENT TRACKING ON BCAST PREFIX key:")).isEmpty();
+    for (int round = 0; round < ROUNDS; round++) {
+      String key = "key:" + round;
+      List<String> switches =
+          List.of("HELLO 3", "CLIENT CONFIRM no", "CLIENT CONFIRM in-sync", "WATCH a|UNWATCH");
+      String update = "CLIENT TRACKING ON BCAST PREFIX " + round + ":";
+      String lines =
+          scheduler.pick(List.of("", update + "|"))
+              + scheduler.pick(switches)
+              + "|"
+              + scheduler.pick(switches);
+      application.writer.send("SET " + key + " 1");
+      assertThat(send(scheduler, client, lines))
+          .as(lines)
+          .isNotEmpty()
+          .extracting(push -> push.items().getLast())
+          .allMatch(keys -> !keys.isNull() && keys.items().getFirst().text().equals(key));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void prefixesStayRegisteredWhenABrokenWatchEnds(long seed) {
+    Scheduler scheduler = new Scheduler(seed);
+    SimApplication application = new SimApplication(scheduler, 1, "appendonly no");
+    SimByteConnection client =
+        new SimByteConnection(
+            application.clients, application.cluster.proxies().getFirst().address());
+    send(scheduler, client, "HELLO 3|CLIENT TRACKING ON BCAST|WATCH a");
+    application.cluster.node(application.cluster.shardOf("a").masterCopy().node()).kill();
+    scheduler.runFor(5_000);
+    assertThat(send(scheduler, client, "UNWATCH|GET a"))
+        .anyMatch(push -> push.items().getLast().isNull());
+    assertThat(send(scheduler, client, "SET a 1")).hasSize(1);
+  }
+
   private static void run(SimApplication application, Endpoint server, int maxPerFlush) {
     Scheduler scheduler = application.clients.scheduler();
     SimByteConnection client = new SimByteConnection(application.clients, server);
@@ -60,9 +105,8 @@ class TrackingSwitchesSimTest {
       }
       int protocol = scheduler.pick(List.of(2, 3));
       log.add(switches + "HELLO " + protocol + "|GET key:" + round);
-      send(scheduler, client, log.getLast());
-      // A change of the RESP version may invalidate the whole cache.
-      target.takeAll();
+      assertThat(send(scheduler, client, log.getLast())).as("pushes after %s", log).isEmpty();
+      assertThat(target.takeAll()).as("messages after %s", log).isEmpty();
 
       boolean isFlush = scheduler.random().nextBoolean();
       log.add(isFlush ? "MULTI|FLUSHDB|EXEC" : "SET key:" + round + " 1");

@@ -137,6 +137,10 @@ public final class CacheInvalidation implements ChangeListener {
     Map<Long, Tracker> clients = proxied.get(proxy);
     Tracker tracker = clients == null ? null : clients.remove(client);
     if (tracker != null) {
+      // The client may keep its cache, under other options or on another connection.
+      if (broadcasting) {
+        broadcast();
+      }
       stopTracking(tracker);
     }
   }

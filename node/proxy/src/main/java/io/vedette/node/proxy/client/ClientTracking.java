@@ -60,6 +60,11 @@ final class ClientTracking extends TrackingMode {
     return request.toByteArray();
   }
 
+  /** Returns the request that ends a client's tracking on a connection. */
+  static byte[] cancellation(long client) {
+    return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, Long.toString(client));
+  }
+
   /** Resets CLIENT CACHING, which applies to only one command or transaction. */
   void onCommandStarted(String command, boolean inTransaction) {
     if (!inTransaction && !command.startsWith("client|")) {

@@ -14,6 +14,7 @@ import io.vedette.store.command.TrackingMode.Mode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,7 @@ public final class LoopTrackers {
 
   private final ProxyCore core;
   private final Map<Long, ProxySession> byId = new HashMap<>();
+  private final Map<ProxySession, PrefixRegistrations> broadcastClients = new LinkedHashMap<>();
   private BroadcastPrefixes broadcastPrefixes;
 
   LoopTrackers(ProxyCore core) {
@@ -61,18 +63,11 @@ public final class LoopTrackers {
     byId.put(session.info().id(), session);
     int shards = core.routing().shards();
     boolean isAnswered = choice.mode != Mode.BCAST || shards == 0;
-    if (!isAnswered) {
-      PendingCommand place = session.begin(Kind.READ, 0);
-      Registration registration = new Registration(session, place, shards);
-      byte[] request = tracking.registration(false);
-      for (int i = 0; i < shards; i++) {
-        PendingCommand part = core.pool().take(session, Kind.READ);
-        part.replyTo(registration, i);
-        part.request().setDb(session.db());
-        UpstreamConnection upstream = session.sharedUpstream(core.shard(i));
-        upstream.markTracking();
-        part.submit(upstream, request, 0, request.length);
-      }
+    if (choice.mode == Mode.BCAST) {
+      PendingCommand place = isAnswered ? null : session.begin(Kind.READ, 0);
+      broadcastClients
+          .computeIfAbsent(session, _ -> new PrefixRegistrations(core, session))
+          .start(tracking, new Registration(session, place, shards));
     }
     setTracking(session.info(), tracking);
     return isAnswered;
@@ -115,60 +110,42 @@ public final class LoopTrackers {
     if (session.info().tracking != null) {
       setTracking(session.info(), null);
       byId.remove(session.info().id());
+      if (broadcastClients.remove(session) instanceof PrefixRegistrations prefixes) {
+        prefixes.removeAll();
+        return;
+      }
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).sendOnAllConnections(handoff(session));
+        core.shard(i).sendOnAllConnections(ClientTracking.cancellation(session.info().id()));
       }
     }
   }
 
-  private static byte[] handoff(ProxySession session) {
-    String id = Long.toString(session.info().id());
-    return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
-  }
-
-  /** Moves tracking to the upstream connections for the client's new RESP version. */
-  public void onUpstreamsChanged(ProxySession session, int oldProtocol) {
-    for (int i = 0; i < core.routing().shards(); i++) {
-      removeUpstream(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
-      addUpstream(session, session.sharedUpstream(core.shard(i)));
-    }
-  }
-
-  /** Registers BCAST tracking again when the previous upstream connections are unknown. */
+  /** Follows a possible change of the client's RESP version or confirmation policy. */
   void onUpstreamsChanged(ProxySession session) {
-    if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
+    if (broadcastClients.get(session) instanceof PrefixRegistrations prefixes) {
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).sendOnAllConnections(handoff(session));
-        addUpstream(session, session.sharedUpstream(core.shard(i)));
+        prefixes.add(session.sharedUpstream(core.shard(i)));
       }
     }
   }
 
   /** Called when the client starts to read through this upstream connection. */
   void addUpstream(ProxySession session, UpstreamConnection upstream) {
-    ClientTracking tracking = session.info().tracking;
-    if (tracking != null && tracking.mode == Mode.BCAST) {
-      upstream.markTracking();
-      upstream.addInternal(Kind.PROBE, tracking.registration(true));
+    if (broadcastClients.get(session) instanceof PrefixRegistrations prefixes) {
+      prefixes.add(upstream);
     }
   }
 
   /** Called when the client stops using this connection. Keys read on it stay tracked. */
   void removeUpstream(ProxySession session, UpstreamConnection upstream) {
-    ClientTracking tracking = session.info().tracking;
-    if (tracking != null && tracking.mode == Mode.BCAST) {
-      upstream.addInternalIfConnected(handoff(session));
+    if (broadcastClients.get(session) instanceof PrefixRegistrations prefixes) {
+      prefixes.remove(upstream);
     }
   }
 
-  /** Registers the tracking clients again on a new socket. */
+  /** Registers the tracking clients again after a handshake. */
   void onUpstreamConnected(UpstreamConnection upstream) {
-    for (ProxySession session : byId.values()) {
-      if (session.sharedUpstream(upstream.shard()) == upstream
-          || session.transaction.has(upstream)) {
-        addUpstream(session, upstream);
-      }
-    }
+    broadcastClients.values().forEach(prefixes -> prefixes.onConnected(upstream));
   }
 
   /** Invalidates all client caches after a connection with tracked keys is lost. */
