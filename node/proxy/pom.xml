@@ -40,11 +40,6 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
-      <artifactId>vedette-lua</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.vedette</groupId>
       <artifactId>vedette-store</artifactId>
       <version>${project.version}</version>
     </dependency>

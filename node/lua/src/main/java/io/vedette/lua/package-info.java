@@ -2,7 +2,7 @@
  * Lua 5.1 as used by Redis: a compiler to JVM bytecode, a runtime and the script libraries. It is
  * independent of commands and keys; the host provides everything that a script can reach outside
  * itself. Start with {@link io.vedette.lua.LuaEnvironment}. The subpackages are {@code syntax},
- * {@code compile}, {@code runtime} and {@code library}.
+ * {@code compile}, {@code runtime}, {@code library} and {@code proof}.
  *
  * <pre>{@code
  * LuaEnvironment lua = new LuaEnvironment(host);

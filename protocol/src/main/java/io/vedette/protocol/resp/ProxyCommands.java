@@ -186,6 +186,16 @@ public final class ProxyCommands {
   /** Subcommand that caches a script that EVAL has run on another shard. */
   public static final String SCRIPT = "SCRIPT";
 
+  /**
+   * Subcommand that asks a master for its proven functions. After a change has revoked a proof, the
+   * master rejects the connection's calls of functions that need more than their declared keys with
+   * {@link #STALE_PROXY}, until the next handshake.
+   */
+  public static final String FUNCTIONS = "FUNCTIONS";
+
+  /** First element of the push frame that reports a change of the proven functions. */
+  public static final String FUNCTIONS_PUSH = "functions";
+
   /** Subcommand that requests the per-user write confirmation policies. */
   public static final String CONFIRM = "CONFIRM";
 

@@ -24,11 +24,14 @@ final class FunctionCommands {
   private final ScriptRunner runner;
   private final FunctionRegistry functions;
   private final ScriptPort port;
+  private final FunctionReporter reporter;
 
-  FunctionCommands(ScriptRunner runner, FunctionRegistry functions, ScriptPort port) {
+  FunctionCommands(
+      ScriptRunner runner, FunctionRegistry functions, ScriptPort port, FunctionReporter reporter) {
     this.runner = runner;
     this.functions = functions;
     this.port = port;
+    this.reporter = reporter;
   }
 
   void register(Commands commands) {
@@ -49,6 +52,9 @@ final class FunctionCommands {
     FunctionLibrary.Function function = functions.find(x.bytes(), x.offset(1), x.length(1));
     if (function == null) {
       throw new CommandError("ERR Function not found");
+    }
+    if (x.mayBlock() && x.session().proxy() != null && !runner.isInTransaction()) {
+      reporter.checkCall(x.session().proxy(), function.name());
     }
     if (!Decimal.isLong(x.bytes(), x.offset(2), x.length(2))) {
       throw new CommandError("ERR Bad number of keys provided");
@@ -75,7 +81,7 @@ final class FunctionCommands {
       replace = true;
     }
     String name = functions.load(x.copy(last), replace || isReplicated(x));
-    x.markChanged();
+    onChanged(x);
     x.reply().bulk(name);
   }
 
@@ -88,11 +94,16 @@ final class FunctionCommands {
     return x.session().kind() == ClientKind.MASTER;
   }
 
+  private void onChanged(Execution x) {
+    x.markChanged();
+    reporter.reportChanges();
+  }
+
   private void delete(Execution x) {
     if (!functions.delete(x.text(2))) {
       throw new CommandError("ERR Library not found");
     }
-    x.markChanged();
+    onChanged(x);
     x.reply().ok();
   }
 
@@ -104,7 +115,7 @@ final class FunctionCommands {
       throw new CommandError("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
     }
     functions.clear();
-    x.markChanged();
+    onChanged(x);
     x.reply().ok();
   }
 
@@ -192,7 +203,7 @@ final class FunctionCommands {
       throw new CommandError("ERR " + e.getMessage());
     }
     functions.restore(sources, flush, replace || isReplicated(x));
-    x.markChanged();
+    onChanged(x);
     if (DumpPayload.version(x.bytes(), x.offset(2), x.length(2)) > RdbFormat.WRITTEN_VERSION) {
       // Re-encode the payload for replication, because Redis replicas and earlier releases reject
       // an RDB version that they do not know.

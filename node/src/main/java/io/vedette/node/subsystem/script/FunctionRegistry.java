@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -86,6 +87,18 @@ final class FunctionRegistry {
   Collection<FunctionLibrary> libraries() {
     beginRead();
     return libraries.values();
+  }
+
+  /** Returns all functions. This is no client's read, so no reply waits for their confirmation. */
+  List<FunctionLibrary.Function> sortedByName() {
+    refresh();
+    return functions.values().stream()
+        .sorted(Comparator.comparing(FunctionLibrary.Function::name))
+        .toList();
+  }
+
+  long sourceVersion() {
+    return data.version();
   }
 
   int count() {

@@ -9,6 +9,7 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -18,6 +19,7 @@ import io.vedette.store.script.ScriptFlag;
 import io.vedette.store.script.ScriptHeader;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,13 +33,19 @@ public final class ScriptEngine implements RunningScripts {
   private final ScriptWatchdog watch;
   private final ScriptCache cache;
   private final FunctionRegistry functions;
+  private final FunctionReporter reporter;
 
   private ScriptEngine(
-      ScriptRun run, ScriptWatchdog watch, ScriptCache cache, FunctionRegistry functions) {
+      ScriptRun run,
+      ScriptWatchdog watch,
+      ScriptCache cache,
+      FunctionRegistry functions,
+      FunctionReporter reporter) {
     this.run = run;
     this.watch = watch;
     this.cache = cache;
     this.functions = functions;
+    this.reporter = reporter;
   }
 
   /**
@@ -45,6 +53,7 @@ public final class ScriptEngine implements RunningScripts {
    *
    * @param execution for the commands that scripts call, with a reply buffer of its own
    * @param monotonicMs a clock that never goes back
+   * @param proxies sends a push frame to the proxies that have asked for the proven functions
    */
   public static ScriptEngine register(
       Commands commands,
@@ -53,7 +62,8 @@ public final class ScriptEngine implements RunningScripts {
       ScriptPort port,
       KeyIsolation isolation,
       Execution execution,
-      LongSupplier monotonicMs) {
+      LongSupplier monotonicMs,
+      Consumer<ReplyBuffer> proxies) {
     SpeculativeExecution speculation = isolation.speculation();
     ScriptRun run = new ScriptRun();
     ScriptWatchdog watch = new ScriptWatchdog(run, speculation, monotonicMs);
@@ -65,14 +75,16 @@ public final class ScriptEngine implements RunningScripts {
     isolation.scripts().setSuspender(runner::suspend);
     ScriptCache cache = execution.keyspace().scripts();
     FunctionRegistry functions = new FunctionRegistry(redis, watch, execution.keyspace());
+    FunctionReporter reporter = new FunctionReporter(functions, run, proxies);
+    commands.register("vedette|functions", reporter::subscribe);
     commands.registerLazily(
         CommandCategory.SCRIPTING,
         all -> {
           new ScriptCommands(runner, redis, watch, cache, port).register(all);
-          new FunctionCommands(runner, functions, port).register(all);
+          new FunctionCommands(runner, functions, port, reporter).register(all);
           new BusyScript(run, watch, functions, isolation.scripts()).register(all);
         });
-    return new ScriptEngine(run, watch, cache, functions);
+    return new ScriptEngine(run, watch, cache, functions, reporter);
   }
 
   @Override
@@ -84,6 +96,7 @@ public final class ScriptEngine implements RunningScripts {
   void compileLibraries() {
     if (!run.isRunning()) {
       functions.refresh();
+      reporter.reportChanges();
     }
   }
 

@@ -12,6 +12,7 @@ import io.vedette.node.subsystem.transaction.isolation.KeyIsolation;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
 import java.util.List;
 
 /** Connects the {@link ScriptEngine} to a shard copy and applies {@code busy-reply-threshold}. */
@@ -49,7 +50,8 @@ public final class ScriptSubsystem implements Subsystem {
                 copy, stream, invoker, isolation.speculation(), isolation.guard()),
             isolation,
             execution,
-            clock::monotonicMs);
+            clock::monotonicMs,
+            frame -> copy.clients().sendToProxies(ProxySocket::wantsFunctions, frame));
     copy.settings().subscribe(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
   }
 

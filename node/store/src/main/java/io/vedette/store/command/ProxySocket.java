@@ -36,6 +36,8 @@ public final class ProxySocket {
   private boolean wantsOutputLimits;
   private boolean wantsHandovers;
   private boolean wantsVersion;
+  private boolean wantsFunctions;
+  private long knownRevocationCount;
   private boolean refusesHeldReplies;
   private ReadGate readGate;
   private boolean isExactlyOnce;
@@ -98,6 +100,20 @@ public final class ProxySocket {
 
   public boolean wantsVersion() {
     return wantsVersion;
+  }
+
+  /** Subscribes the proxy to the proven functions, after this many changes have revoked a proof. */
+  public void subscribeToFunctions(long revocationCount) {
+    wantsFunctions = true;
+    knownRevocationCount = revocationCount;
+  }
+
+  public boolean wantsFunctions() {
+    return wantsFunctions;
+  }
+
+  public long knownRevocationCount() {
+    return knownRevocationCount;
   }
 
   public void subscribeToHandovers() {

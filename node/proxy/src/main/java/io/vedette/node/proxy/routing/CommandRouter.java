@@ -20,6 +20,7 @@ import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.wait.UpstreamWaits;
+import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
@@ -226,6 +227,12 @@ public final class CommandRouter implements CommandDispatch {
               command,
               spec,
               local.localContribution(session, batch, command, spec));
+          if (spec.isWrite()
+              && spec.has(CommandCategory.SCRIPTING)
+              && core.routing().shards() > 1) {
+            // The next FCALL needs the new proofs, which precede the masters' replies.
+            session.pauseUntilAnswered();
+          }
         }
       }
       case TRANSACTION ->
@@ -290,8 +297,16 @@ public final class CommandRouter implements CommandDispatch {
     if (scope == ScriptScope.UNPROVEN && !session.mayStartUnprovenScript(shard)) {
       return false;
     }
+    if (scope == ScriptScope.DECLARED_KEYS_AND_CHANNELS && session.queue().hasHeld()) {
+      // The call would wait anyway, and the earlier replies may show that it needs a coordinator.
+      return false;
+    }
     CommandEffect effect =
-        scope == ScriptScope.UNPROVEN ? CommandEffect.ANY : RouteTable.effectOf(spec);
+        switch (scope) {
+          case DECLARED_KEYS -> RouteTable.effectOf(spec);
+          case DECLARED_KEYS_AND_CHANNELS -> CommandEffect.WRITE_AND_MESSAGE;
+          case UNPROVEN, CROSS_SHARD -> CommandEffect.ANY;
+        };
     sendWithAclRules(session, batch, command, spec, shard, effect);
     scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     return true;
@@ -358,7 +373,8 @@ public final class CommandRouter implements CommandDispatch {
     if (wrapped == null) {
       send(session, batch, command, spec, shard, effect);
     } else {
-      submit(session, core.request(wrapped, 0), spec, shard, effect);
+      ReplyBuffer request = core.request(wrapped, 0);
+      submit(session, begin(session, batch, command, spec, effect, request.size()), request, shard);
     }
   }
 
@@ -448,12 +464,19 @@ public final class CommandRouter implements CommandDispatch {
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
     if (length == 0) {
-      submit(session, core.request(batch, command), spec, shard, effect);
+      ReplyBuffer request = core.request(batch, command);
+      submit(session, begin(session, batch, command, spec, effect, request.size()), request, shard);
       return;
     }
     int value = batch.largeArgument(command);
     PendingCommand pending =
-        begin(session, spec, effect, length + (value > 0 ? batch.length(command, value) : 0L));
+        begin(
+            session,
+            batch,
+            command,
+            spec,
+            effect,
+            length + (value > 0 ? batch.length(command, value) : 0L));
     if (value > 0) {
       pending.request().share(batch.pages(command, value), batch.offset(command, value) - start);
     }
@@ -462,21 +485,24 @@ public final class CommandRouter implements CommandDispatch {
   }
 
   private void submit(
-      ProxySession session,
-      ReplyBuffer request,
-      CommandSpec spec,
-      int shard,
-      CommandEffect effect) {
-    begin(session, spec, effect, request.size())
-        .submit(
-            session.transaction.upstreamFor(core.shard(shard)), request.bytes(), 0, request.size());
+      ProxySession session, PendingCommand pending, ReplyBuffer request, int shard) {
+    pending.submit(
+        session.transaction.upstreamFor(core.shard(shard)), request.bytes(), 0, request.size());
   }
 
-  private static PendingCommand begin(
-      ProxySession session, CommandSpec spec, CommandEffect effect, long requestBytes) {
+  private PendingCommand begin(
+      ProxySession session,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      CommandEffect effect,
+      long requestBytes) {
     PendingCommand pending = session.begin(RouteTable.kindOf(spec), requestBytes);
     pending.request().setCallsScript(spec.runsScript());
     pending.route().setEffect(effect);
+    if (spec.runsScript() && effect != CommandEffect.ANY) {
+      pending.route().relyOn(ScriptLookup.functionProofOf(core, session, batch, command, spec));
+    }
     pending.route().setMayBypass(session.mayBypass(spec));
     return pending;
   }

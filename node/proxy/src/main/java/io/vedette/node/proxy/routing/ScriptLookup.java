@@ -3,12 +3,14 @@ package io.vedette.node.proxy.routing;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.script.FunctionProof;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
@@ -29,7 +31,14 @@ final class ScriptLookup {
       // No command waits for a script on its own shard, so a proof would gain nothing.
       return ScriptScope.UNPROVEN;
     }
-    ScriptScope scope = core.scripts().scopeOf(spec, batch, command, core.nowMs());
+    ScriptScope scope =
+        core.scripts()
+            .scopeOf(
+                spec,
+                batch,
+                command,
+                functionProofOf(core, session, batch, command, spec),
+                core.nowMs());
     if (scope == ScriptScope.UNPROVEN
         && core.scripts().tryBeginFetch(spec, batch, command, core.nowMs())) {
       fetch(
@@ -39,6 +48,17 @@ final class ScriptLookup {
           Math.max(0, shard));
     }
     return scope;
+  }
+
+  /** Returns the proof on which an FCALL can rely; otherwise null. */
+  static FunctionProof functionProofOf(
+      ProxyCore core, ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    // Only a master checks that the proof still holds, and only outside a transaction.
+    boolean isChecked =
+        spec.name().startsWith("fcall")
+            && !session.transaction.isOpen()
+            && (session.reads() == null || !spec.has(CommandFlag.READONLY));
+    return isChecked ? core.scripts().functions().proofOf(batch, command) : null;
   }
 
   private static void fetch(ProxyCore core, ProxySession session, String digest, int shard) {

@@ -6,12 +6,13 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.keyspace.layout.HashedBytes;
 import io.vedette.store.keyspace.scripts.Sha1;
+import io.vedette.store.script.ScriptAccess;
+import io.vedette.store.script.ScriptProof;
 import java.util.Arrays;
 
 /**
- * Caches the {@link ScriptScope} of scripts by their source or digest. A function is never proven,
- * because a client of another proxy can replace its code at any time. A lookup allocates nothing.
- * Confined to one event loop.
+ * Caches the {@link ScriptScope} of scripts by their source or digest. Functions can be replaced,
+ * so their proofs come from the masters. Confined to one event loop.
  */
 public final class KnownScripts {
   /** The size of the hash table, a power of two. The table is cleared when it is half full. */
@@ -45,8 +46,10 @@ public final class KnownScripts {
   private static final class Entry {
     final Naming naming;
     final byte[] name;
-    boolean isAnalyzed;
-    boolean isProven;
+
+    /** Null until the source is known, and for a function. */
+    ScriptProof proof;
+
     long nextFetchMs = Long.MIN_VALUE;
     long crossShardUntilMs = Long.MIN_VALUE;
 
@@ -57,22 +60,42 @@ public final class KnownScripts {
   }
 
   private final Entry[] entries = new Entry[SLOTS];
+  private final ProvenFunctions functions = new ProvenFunctions();
   private int count;
   private int nameBytes;
 
-  /** Returns the scope of an EVAL, EVALSHA or FCALL. */
-  public ScriptScope scopeOf(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
+  public ProvenFunctions functions() {
+    return functions;
+  }
+
+  /**
+   * Returns the scope of an EVAL, EVALSHA or FCALL.
+   *
+   * @param function the proof on which an FCALL relies; otherwise null
+   */
+  public ScriptScope scopeOf(
+      CommandSpec spec, CommandBatch batch, int command, FunctionProof function, long nowMs) {
     Entry entry = entry(spec, batch, command, 1);
-    if (entry.naming == Naming.SOURCE && !entry.isAnalyzed) {
-      entry.isAnalyzed = true;
-      entry.isProven = learn(entry.name);
+    if (entry.naming == Naming.SOURCE && entry.proof == null) {
+      entry.proof = learn(entry.name);
     }
-    if (entry.isProven) {
+    ScriptAccess access = ScriptAccess.ANY;
+    if (function != null) {
+      access = function.access();
+    } else if (entry.proof != null) {
+      access = entry.proof.accessOf(batch, command);
+    }
+    if (access == ScriptAccess.DECLARED_KEYS) {
       return ScriptScope.DECLARED_KEYS;
     }
     // The time counts from the next call, so that a pipeline after a pause is not refused.
     entry.crossShardUntilMs = Math.min(entry.crossShardUntilMs, nowMs + CROSS_SHARD_MS);
-    return nowMs < entry.crossShardUntilMs ? ScriptScope.CROSS_SHARD : ScriptScope.UNPROVEN;
+    if (nowMs < entry.crossShardUntilMs) {
+      return ScriptScope.CROSS_SHARD;
+    }
+    return access == ScriptAccess.ANY
+        ? ScriptScope.UNPROVEN
+        : ScriptScope.DECLARED_KEYS_AND_CHANNELS;
   }
 
   /** Returns whether the caller must now fetch the source of this call for {@link #learn}. */
@@ -81,25 +104,27 @@ public final class KnownScripts {
       return false;
     }
     Entry entry = entry(spec, batch, command, 1);
-    if (entry.isAnalyzed || nowMs < entry.nextFetchMs) {
+    if (entry.proof != null || nowMs < entry.nextFetchMs) {
       return false;
     }
     entry.nextFetchMs = nowMs + FETCH_INTERVAL_MS;
     return true;
   }
 
-  /** Analyzes a script for the calls by its digest; returns whether it is proven. */
-  public boolean learn(byte[] source) {
+  /** Analyzes a script for the calls by its digest. */
+  public ScriptProof learn(byte[] source) {
     byte[] digest = RespArrayBuilder.bytes(Sha1.hex(source, 0, source.length));
     Entry entry = entry(Naming.DIGEST, digest, 0, digest.length);
-    if (!entry.isAnalyzed) {
-      entry.isAnalyzed = true;
-      entry.isProven = ScriptProof.holds(source);
+    if (entry.proof == null) {
+      entry.proof = ScriptProof.ofScript(source);
     }
-    return entry.isProven;
+    return entry.proof;
   }
 
-  /** Records that scripts among these commands have used undeclared keys of other shards. */
+  /**
+   * Records that scripts among these commands have used undeclared keys or channels of other
+   * shards.
+   */
   public void markCrossShard(CommandBatch batch) {
     for (int command = 0; command < batch.size(); command++) {
       int at = specAt(batch, command, 0).isInternal() ? WRAPPED_COMMAND_INDEX : 0;

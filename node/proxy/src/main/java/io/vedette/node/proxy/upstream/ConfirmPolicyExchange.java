@@ -1,6 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.script.ProvenFunctions;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.reads.ReadSettings;
@@ -18,8 +20,8 @@ import java.util.Map;
  * Exchanges write confirmation policies between an upstream connection and its shard. The shard
  * reports which users have their own policy, in the handshake and after each change. The connection
  * sets the policy for all of its commands, and also announces that it retries commands whose keys
- * are locked. The shard reports its {@link ReadSettings}, {@link OutputLimits} and Redis version in
- * the same way as the policies, and announces its handovers.
+ * are locked. The shard reports its {@link ReadSettings}, {@link OutputLimits}, Redis version and
+ * proven functions in the same way as the policies, and announces its handovers.
  */
 final class ConfirmPolicyExchange {
 
@@ -35,6 +37,9 @@ final class ConfirmPolicyExchange {
   private static final byte[] VERSION_PUSH =
       ReplyBytes.ascii(">2\r\n$7\r\n" + ProxyCommands.VERSION_PUSH + "\r\n");
 
+  private static final byte[] FUNCTIONS_PUSH =
+      ReplyBytes.ascii(">2\r\n$9\r\n" + ProxyCommands.FUNCTIONS_PUSH + "\r\n");
+
   /** The subcommands of every handshake, in the order of their replies. */
   private static final List<String> QUERIES =
       List.of(
@@ -43,18 +48,24 @@ final class ConfirmPolicyExchange {
           ProxyCommands.READ_FROM,
           ProxyCommands.LIMITS,
           ProxyCommands.VERSION,
-          ProxyCommands.HANDOVER);
+          ProxyCommands.HANDOVER,
+          ProxyCommands.FUNCTIONS);
 
   private final ShardState shard;
+  private final ProvenFunctions functions;
 
   /** The connection's write confirmation policy; null for the default. */
   private final ConfirmPolicy policy;
 
   private int answeredCount;
 
-  ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
+  /** The latest report on this socket; null if there is none. */
+  private String functionReport;
+
+  ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy, ProvenFunctions functions) {
     this.shard = shard;
     this.policy = policy;
+    this.functions = functions;
   }
 
   /** Writes the handshake commands and returns their number. */
@@ -72,6 +83,14 @@ final class ConfirmPolicyExchange {
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
+    if (bytes[from] != '$'
+        && answeredCount == QUERIES.indexOf(ProxyCommands.FUNCTIONS)
+        && !ShardError.of(bytes, from, to).isUnavailable()) {
+      // A master of release 0.7 does not know the subcommand, and proves no function.
+      answeredCount++;
+      setFunctionReport("");
+      return true;
+    }
     if (bytes[from] != '$') {
       answeredCount++;
       return bytes[from] != '-';
@@ -83,6 +102,7 @@ final class ConfirmPolicyExchange {
       case ProxyCommands.LIMITS ->
           shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
       case ProxyCommands.VERSION -> setVersion(bytes, from);
+      case ProxyCommands.FUNCTIONS -> setFunctionReport(ReplyBytes.textOf(bytes, from));
       default -> {}
     }
     return true;
@@ -105,11 +125,24 @@ final class ConfirmPolicyExchange {
       setVersion(bytes, from + VERSION_PUSH.length);
       return true;
     }
+    if (ReplyBytes.startsWith(FUNCTIONS_PUSH, bytes, from, to)) {
+      setFunctionReport(ReplyBytes.textOf(bytes, from + FUNCTIONS_PUSH.length));
+      return true;
+    }
     if (!ReplyBytes.startsWith(POLICIES_PUSH, bytes, from, to)) {
       return false;
     }
     shard.users(policies(bytes, from + POLICIES_PUSH.length));
     return true;
+  }
+
+  void onDisconnected() {
+    setFunctionReport(null);
+  }
+
+  private void setFunctionReport(String report) {
+    functions.replaceReport(functionReport, report);
+    functionReport = report;
   }
 
   private void setVersion(byte[] bytes, int from) {

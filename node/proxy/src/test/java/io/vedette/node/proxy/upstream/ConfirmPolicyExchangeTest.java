@@ -1,0 +1,40 @@
+package io.vedette.node.proxy.upstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.script.FunctionProof;
+import io.vedette.node.proxy.script.ProvenFunctions;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ReplyBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the masters' handshake replies decide which functions are proven. */
+class ConfirmPolicyExchangeTest {
+  private final ProvenFunctions functions = new ProvenFunctions();
+  private final CommandBatch call = CommandBatch.wrap(CommandText.of("FCALL", "f", "0"));
+
+  @Test
+  void noFunctionIsProvenWhileAMasterOfAnEarlierReleaseIsConnected() {
+    connect("$1\r\nf\r\n");
+    FunctionProof proof = functions.proofOf(call, 0);
+    assertThat(proof.isRevoked()).isFalse();
+
+    ConfirmPolicyExchange earlier = connect("-ERR unknown subcommand 'FUNCTIONS'.\r\n");
+    assertThat(proof.isRevoked()).isTrue();
+    assertThat(functions.proofOf(call, 0)).isNull();
+
+    earlier.onDisconnected();
+    assertThat(functions.proofOf(call, 0).isRevoked()).isFalse();
+  }
+
+  private ConfirmPolicyExchange connect(String lastReply) {
+    ConfirmPolicyExchange exchange = new ConfirmPolicyExchange(null, null, functions);
+    for (int left = exchange.write(new ReplyBuffer()); left > 0; left--) {
+      byte[] reply = ReplyBytes.ascii(left == 1 ? lastReply : "+OK\r\n");
+      assertThat(exchange.onReply(reply, 0, reply.length)).isTrue();
+    }
+    return exchange;
+  }
+}
