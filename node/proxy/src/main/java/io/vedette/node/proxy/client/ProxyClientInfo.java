@@ -126,11 +126,9 @@ public final class ProxyClientInfo extends ClientState {
 
   @Override
   public void protocol(int version) {
-    int before = protocol();
-    if (version != before) {
+    if (version != protocol()) {
       session.transaction.breakWatch();
       super.protocol(version);
-      session.onProtocolChanged(before);
     }
   }
 

@@ -213,6 +213,7 @@ public final class ProxyCore implements UpstreamContext {
     return across;
   }
 
+  @Override
   public KnownScripts scripts() {
     return scripts;
   }

@@ -119,11 +119,6 @@ public final class ProxySession implements SessionReads.Client {
     return info.protocol();
   }
 
-  /** Moves key tracking to the upstream connections for the new RESP version. */
-  void onProtocolChanged(int oldProtocol) {
-    core.trackers().onUpstreamsChanged(this, oldProtocol);
-  }
-
   /** Returns the client's write confirmation policy on a shard, or null for the default. */
   @Override
   public ConfirmPolicy policyAt(ShardState shard) {

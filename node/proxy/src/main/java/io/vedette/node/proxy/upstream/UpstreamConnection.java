@@ -77,7 +77,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     super(core, shard, new ReconnectBackoff());
     this.protocol = protocol;
     this.policy = policy;
-    this.policyExchange = new ConfirmPolicyExchange(shard, policy);
+    this.policyExchange = new ConfirmPolicyExchange(shard, policy, core.scripts().functions());
     this.use = use;
     this.waits = new UpstreamWaits(core, this);
     this.pipeline = new UpstreamPipeline(core, this, waits, numbering);
@@ -493,6 +493,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     }
     awaitsFinalReply = false;
 
+    policyExchange.onDisconnected();
     pipeline.onDisconnected(cause != Disconnect.UNUSED);
   }
 

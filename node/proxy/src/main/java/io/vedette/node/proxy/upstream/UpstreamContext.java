@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.script.KnownScripts;
 import io.vedette.node.proxy.upstream.queue.QueueContext;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionContext;
 import io.vedette.protocol.topology.Topology;
@@ -11,6 +12,8 @@ public interface UpstreamContext extends SubscriptionContext, QueueContext {
   long nowNs();
 
   Topology topology();
+
+  KnownScripts scripts();
 
   /** Whether a connection for one client leaves enough file descriptors for the cluster. */
   boolean hasRoomForConnection();

@@ -66,6 +66,7 @@ final class UpstreamPipeline {
 
   private boolean hasLostSlots;
   private boolean isRefusedForKeys;
+  private long reviewedRevocationCount;
 
   /** Null unless a long script occupies the connection. */
   private LongScript busyScript;
@@ -467,6 +468,12 @@ final class UpstreamPipeline {
 
   void onHandshakeAccepted() {
     db = 0;
+    // The master now assumes that no call relies on a proof that its report lacks.
+    long revocationCount = core.scripts().functions().revocationCount();
+    if (reviewedRevocationCount != revocationCount) {
+      reviewedRevocationCount = revocationCount;
+      review();
+    }
   }
 
   void onScriptBusy(byte[] bytes, int from, int to) {

@@ -69,6 +69,7 @@ class ProxyPortTest {
             "VEDETTE LIMITS",
             "VEDETTE VERSION",
             "VEDETTE HANDOVER",
+            "VEDETTE FUNCTIONS",
             "SET foo 1");
   }
 

@@ -24,6 +24,8 @@ public enum CommandFailure {
       "MASTERDOWN The master of %1$s cannot be reached and the queue is full (%3$d bytes of commands): the"
           + " command was not executed."),
   SHARD_REMOVED("MASTERDOWN %1$s is no longer part of the database."),
+  FUNCTION_REPLACED(
+      "TRYAGAIN The function was replaced during this pipeline and now needs other shards: the command was not executed."),
   LOCKED_TOO_LONG(
       "TRYAGAIN A cross-shard transaction has locked a key on %1$s for %2$d ms: the command was not executed.");
 

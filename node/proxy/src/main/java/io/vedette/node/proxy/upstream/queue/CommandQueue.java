@@ -30,6 +30,9 @@ public final class CommandQueue {
   /** The connection that has carried every command since the queue was empty; otherwise null. */
   private Carrier onlyCarrier;
 
+  private Carrier lastCarrier;
+  private long carrierSwitchCount;
+
   /** The command whose subrequests are being submitted and take its position; otherwise null. */
   private PendingCommand splitting;
 
@@ -57,9 +60,17 @@ public final class CommandQueue {
     return commands.isEmpty() || onlyCarrier == carrier;
   }
 
+  /** Whether a later command has been submitted to another connection. */
+  boolean mayBeOvertaken(PendingCommand command) {
+    return command.route().carrierSwitchCount() != carrierSwitchCount;
+  }
+
   void submit(PendingCommand command) {
     CommandEffect effect = command.route().effect();
     Carrier carrier = command.route().carrier();
+    carrierSwitchCount += carrier == lastCarrier ? 0 : 1;
+    lastCarrier = carrier;
+    command.route().setCarrierSwitchCount(carrierSwitchCount);
     onlyCarrier = isOnlyOn(carrier) ? carrier : null;
     boolean keepsOrder =
         isRegular() && (effect == CommandEffect.READ || effect == CommandEffect.WRITE)
@@ -164,8 +175,9 @@ public final class CommandQueue {
       // Each further refusal of a script would make the connection resend all commands behind it.
       commands.stream()
           .filter(later -> later.isHeld() && later.isWhole() && !later.usesWatches())
+          .filter(CommandQueue::mayNeedCoordinator)
           .map(PendingCommand::route)
-          .filter(route -> route.effect() == CommandEffect.ANY && !route.needsSeveralShards())
+          .filter(route -> !route.needsSeveralShards())
           .forEach(route -> route.setMissingKeys(List.of()));
     }
     command.client().onRerouted();
@@ -175,6 +187,12 @@ public final class CommandQueue {
       splitting = null;
       remove(command);
     }
+  }
+
+  private static boolean mayNeedCoordinator(PendingCommand command) {
+    CommandEffect effect = command.route().effect();
+    return effect == CommandEffect.ANY && !command.route().hasRevokedProof()
+        || effect == CommandEffect.WRITE_AND_MESSAGE && command.request().callsScript();
   }
 
   /**
@@ -187,6 +205,9 @@ public final class CommandQueue {
     EarlierCommands earlier = new EarlierCommands();
     for (PendingCommand command : commands) {
       CommandRoute route = command.route();
+      if (route.hasRevokedProof()) {
+        commands.markIrregular(command);
+      }
       if (route.carrier() == carrier && command.state() == CommandState.QUEUED) {
         boolean isUnsuitable =
             route.isOutdated()

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream.queue;
 
+import io.vedette.node.proxy.script.FunctionProof;
 import java.util.List;
 
 /** Where a command must run, and the connection that its {@link CommandQueue} has chosen for it. */
@@ -15,6 +16,12 @@ public final class CommandRoute {
   private List<byte[]> lockedKeys;
   private boolean mayBypass;
 
+  /** The proof behind the effect of an FCALL; otherwise null. */
+  private FunctionProof proof;
+
+  /** The number of times that the client had changed its connection up to this command. */
+  private long carrierSwitchCount;
+
   CommandRoute() {}
 
   void reset(CommandEffect ofKind) {
@@ -25,6 +32,7 @@ public final class CommandRoute {
     missingKeys = null;
     lockedKeys = null;
     mayBypass = false;
+    proof = null;
   }
 
   /**
@@ -34,8 +42,25 @@ public final class CommandRoute {
     this.effect = effect;
   }
 
+  /** Makes the effect depend on a function's proof; null for none. */
+  public void relyOn(FunctionProof proof) {
+    this.proof = proof;
+  }
+
+  boolean hasRevokedProof() {
+    return proof != null && proof.isRevoked();
+  }
+
+  long carrierSwitchCount() {
+    return carrierSwitchCount;
+  }
+
+  void setCarrierSwitchCount(long count) {
+    carrierSwitchCount = count;
+  }
+
   CommandEffect effect() {
-    return needsSeveralShards() ? CommandEffect.ANY : effect;
+    return needsSeveralShards() || hasRevokedProof() ? CommandEffect.ANY : effect;
   }
 
   /** Sets whether this is a read of keys that any connection to the master can serve. */

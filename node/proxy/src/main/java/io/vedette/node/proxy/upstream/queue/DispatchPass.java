@@ -91,7 +91,9 @@ final class DispatchPass {
 
   private void delegate(PendingCommand command) {
     Delegation how = routing.delegationOf(command);
-    if (how != Delegation.EXCLUSIVE || !earlier.mustDelay(command)) {
+    if (command.route().hasRevokedProof() && queue.mayBeOvertaken(command)) {
+      fail(command, CommandFailure.FUNCTION_REPLACED);
+    } else if (how != Delegation.EXCLUSIVE || !earlier.mustDelay(command)) {
       steps.add(() -> queue.delegate(command, how));
     }
   }
