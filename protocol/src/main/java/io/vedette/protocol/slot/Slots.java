@@ -37,6 +37,23 @@ public final class Slots {
     return slotOf(key, 0, key.length);
   }
 
+  /** Whether only a part of the name is hashed. */
+  public static boolean hasHashTag(byte[] data, int offset, int length) {
+    int end = offset + length;
+    int open = indexOf('{', data, offset, end);
+    int close = indexOf('}', data, open, end);
+    return close < end && close > open + 1;
+  }
+
+  /** Returns {@code end} if the byte does not occur. */
+  private static int indexOf(char wanted, byte[] data, int from, int end) {
+    int at = from;
+    while (at < end && data[at] != wanted) {
+      at++;
+    }
+    return at;
+  }
+
   /** CRC16 (polynomial 0x1021, start 0, not reflected) of the bytes, 0 to 65535. */
   static int crc16(byte[] data, int offset, int length) {
     int crc = 0;

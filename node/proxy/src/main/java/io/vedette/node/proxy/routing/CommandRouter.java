@@ -448,7 +448,7 @@ public final class CommandRouter implements CommandDispatch {
 
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
-    send(session, batch, command, spec, shard, RouteTable.effectOf(spec));
+    send(session, batch, command, spec, shard, RouteTable.effectOf(spec, batch, command));
   }
 
   private void send(

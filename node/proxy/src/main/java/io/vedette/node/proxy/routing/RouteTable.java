@@ -7,6 +7,8 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.Slots;
 import java.util.Set;
 
 /**
@@ -99,10 +101,18 @@ final class RouteTable {
   }
 
   /** Returns the effect of a command that uses only the keys or the channel that it names. */
-  static CommandEffect effectOf(CommandSpec spec) {
-    if (spec.has(CommandFlag.PUBLISHES)) {
-      return CommandEffect.MESSAGE;
+  static CommandEffect effectOf(CommandSpec spec, CommandBatch batch, int command) {
+    if (!spec.has(CommandFlag.PUBLISHES)) {
+      return effectOf(spec);
     }
+    boolean isSharded =
+        !spec.keySpecs().isEmpty()
+            || Slots.hasHashTag(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
+    return isSharded ? CommandEffect.SHARD_MESSAGE : CommandEffect.MESSAGE;
+  }
+
+  /** Returns the effect of a command that uses only the keys that it names. */
+  static CommandEffect effectOf(CommandSpec spec) {
     return kindOf(spec) == Kind.WRITE ? CommandEffect.WRITE : CommandEffect.READ;
   }
 

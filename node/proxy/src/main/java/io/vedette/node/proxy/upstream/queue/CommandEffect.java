@@ -6,8 +6,10 @@ public enum CommandEffect {
   READ,
   /** May change keys of one shard. */
   WRITE,
-  /** Publishes on a channel of one shard. */
+  /** Publishes on a channel of one shard, in order with the messages on all channels. */
   MESSAGE,
+  /** Publishes with SPUBLISH or a hash tag. Such messages are in order only within a shard. */
+  SHARD_MESSAGE,
   /** May change keys of one shard, and publish. */
   WRITE_AND_MESSAGE,
   /** May use any key or channel, as an unproven script does. */
@@ -23,9 +25,14 @@ public enum CommandEffect {
     }
     return switch (this) {
       // Subscribers may read what the client has written, on any shard.
-      case MESSAGE -> earlier == MESSAGE ? isSameShard : earlier != READ;
+      case MESSAGE -> earlier != READ;
+      case SHARD_MESSAGE -> earlier == SHARD_MESSAGE ? isSameShard : earlier != READ;
       case WRITE_AND_MESSAGE -> earlier != READ || isSameShard;
-      default -> earlier != MESSAGE && isSameShard;
+      default -> !earlier.isOnlyMessage() && isSameShard;
     };
+  }
+
+  boolean isOnlyMessage() {
+    return this == MESSAGE || this == SHARD_MESSAGE;
   }
 }

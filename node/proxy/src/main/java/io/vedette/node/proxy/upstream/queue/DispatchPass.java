@@ -106,7 +106,7 @@ final class DispatchPass {
     if (command.mayWaitForKeys()) {
       command.client().mayWaitAt(carrier);
     }
-    if (route.effect() == CommandEffect.MESSAGE) {
+    if (route.effect().isOnlyMessage()) {
       queue.hold(command, HoldReason.SUBSCRIPTIONS);
       routing.afterSubscriptionsConfirmed(
           route.shard(), () -> queue.hold(command, HoldReason.ROUTE));

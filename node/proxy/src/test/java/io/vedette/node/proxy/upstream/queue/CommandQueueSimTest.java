@@ -33,7 +33,8 @@ class CommandQueueSimTest {
       return switch (effect) {
         case READ -> "GET " + key;
         case WRITE -> "INCR " + key;
-        case MESSAGE -> "SPUBLISH " + key + " m";
+        case MESSAGE -> "PUBLISH " + TAGS.get(shard).charAt(1) + " " + index;
+        case SHARD_MESSAGE -> (index % 2 == 0 ? "SPUBLISH " : "PUBLISH ") + key + " m";
         default -> "EVAL return(redis.call(ARGV[1])) 1 " + key;
       };
     }
@@ -62,8 +63,12 @@ class CommandQueueSimTest {
       CommandEffect effect =
           random.nextInt(30) == 0
               ? CommandEffect.ANY
-              : List.of(CommandEffect.READ, CommandEffect.WRITE, CommandEffect.MESSAGE)
-                  .get(random.nextInt(3));
+              : List.of(
+                      CommandEffect.READ,
+                      CommandEffect.WRITE,
+                      CommandEffect.MESSAGE,
+                      CommandEffect.SHARD_MESSAGE)
+                  .get(random.nextInt(4));
       unexecuted.add(new Command(i, effect, random.nextInt(TAGS.size())));
     }
     client.send(unexecuted.stream().map(Command::text).toArray(String[]::new));

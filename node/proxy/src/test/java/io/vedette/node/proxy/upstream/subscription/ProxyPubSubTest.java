@@ -174,6 +174,16 @@ class ProxyPubSubTest {
     assertThat(asked).hasSize(1);
   }
 
+  @Test
+  void aMessageWaitsForAnEarlierOneOnAnotherShard() {
+    client.send("PUBLISH a 1", "PUBLISH b 2", "GET b");
+    proxy.accept();
+    assertThat(proxy.link(home("b")).received()).isEqualTo("GET b");
+    proxy.link(home("b")).reply("$-1");
+    proxy.link(home("a")).reply(":0");
+    assertThat(proxy.link(home("b")).received()).isEqualTo("PUBLISH b 2");
+  }
+
   private int home(String channel) {
     return proxy.core.routing().shardOf(channel.getBytes(StandardCharsets.US_ASCII), 0, 1);
   }
