@@ -291,7 +291,7 @@ public final class LoopSubscribers {
         name,
         session -> {
           bytes[from] = (byte) (session.protocol() == 3 ? '>' : '*');
-          session.output.push(bytes, from, to);
+          session.output.pushMessage(bytes, from, to);
         });
     expected.forEach(
         kind,

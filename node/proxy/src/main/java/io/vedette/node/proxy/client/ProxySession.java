@@ -218,7 +218,7 @@ public final class ProxySession implements SessionReads.Client {
     if (info.tracking != null) {
       info.tracking.onCommandStarted(info.lastCommand, transaction.isOpen());
     }
-    output.advanceReplyMode();
+    output.onCommandStarted(info.lastCommand);
     if (closeAfterCommand) {
       closeAfterReplies();
     }

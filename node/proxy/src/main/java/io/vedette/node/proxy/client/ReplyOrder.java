@@ -3,6 +3,8 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.queue.CommandPool;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.offheap.PagedBytes;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -13,6 +15,9 @@ final class ReplyOrder {
   /** The request bytes in flight at which a client's next command must wait. */
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
+  /** A Pub/Sub message that follows the reply to a command. */
+  private record HeldMessage(PendingCommand after, byte[] frame) {}
+
   private final CommandPool pool;
   private final ClientOutput output;
   private final InFlightWindow window = new InFlightWindow();
@@ -22,6 +27,11 @@ final class ReplyOrder {
   private long inFlightBytes;
   private long heldBytes;
   private boolean closed;
+
+  /** The newest unanswered command that may publish to its own client, or null. */
+  private PendingCommand lastPublisher;
+
+  private final ArrayDeque<HeldMessage> heldMessages = new ArrayDeque<>(0);
 
   ReplyOrder(CommandPool pool, ClientOutput output) {
     this.pool = pool;
@@ -52,7 +62,7 @@ final class ReplyOrder {
     return inFlightBytes;
   }
 
-  /** Bytes of replies that wait for earlier ones. */
+  /** Bytes of replies and messages that wait for earlier replies. */
   long heldBytes() {
     return heldBytes;
   }
@@ -67,6 +77,32 @@ final class ReplyOrder {
     tail = pending;
     inFlight++;
     inFlightBytes += pending.slot().requestBytes();
+  }
+
+  /** Makes Pub/Sub messages wait for the replies to the commands that have started so far. */
+  void holdMessagesUntilAnswered() {
+    lastPublisher = tail;
+  }
+
+  /** Buffers a Pub/Sub message; returns false if it need not wait for a reply. */
+  boolean tryHoldMessage(byte[] bytes, int from, int to) {
+    if (lastPublisher == null || closed) {
+      return false;
+    }
+    heldMessages.add(new HeldMessage(lastPublisher, Arrays.copyOfRange(bytes, from, to)));
+    heldBytes += to - from;
+    return true;
+  }
+
+  private void releaseMessagesAfter(PendingCommand answered) {
+    if (lastPublisher == answered) {
+      lastPublisher = null;
+    }
+    while (!heldMessages.isEmpty() && heldMessages.peek().after == answered) {
+      byte[] frame = heldMessages.remove().frame;
+      heldBytes -= frame.length;
+      append(frame, 0, frame.length);
+    }
   }
 
   /** Writes bytes directly to the client, bypassing the reply order. */
@@ -137,6 +173,9 @@ final class ReplyOrder {
     }
     inFlight--;
     inFlightBytes -= done.slot().requestBytes();
+    if (lastPublisher != null) {
+      releaseMessagesAfter(done);
+    }
     pool.give(done);
   }
 
@@ -151,6 +190,7 @@ final class ReplyOrder {
       }
       pending.slot().discardReply();
     }
+    heldMessages.clear();
     heldBytes = 0;
   }
 }

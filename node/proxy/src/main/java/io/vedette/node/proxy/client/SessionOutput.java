@@ -7,6 +7,7 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.OutputBufferLimit;
 import io.vedette.store.command.ReplyMode;
+import java.util.Set;
 
 /**
  * Directs the replies and push messages of a {@link ProxySession}: to the client through its {@link
@@ -22,6 +23,9 @@ public final class SessionOutput {
 
   /** For smaller replies, the {@link InFlightWindow} is enough. */
   private static final int MIN_POSTPONED_BYTES = 8 * 1024;
+
+  private static final Set<String> MAY_PUBLISH =
+      Set.of("publish", "spublish", "exec", "eval", "evalsha", "fcall");
 
   private final ProxySession session;
   private final ProxyCore core;
@@ -58,8 +62,15 @@ public final class SessionOutput {
     }
   }
 
-  /** Applies CLIENT REPLY SKIP after a command has started. */
-  void advanceReplyMode() {
+  void onCommandStarted(String name) {
+    if (session.isSubscriber() && MAY_PUBLISH.contains(name)) {
+      replies.holdMessagesUntilAnswered();
+    }
+    advanceReplyMode();
+  }
+
+  /** Applies CLIENT REPLY SKIP. */
+  private void advanceReplyMode() {
     if (replyMode == ReplyMode.SKIP) {
       replyMode = ReplyMode.ON;
     } else if (replyMode == ReplyMode.SKIP_NEXT) {
@@ -184,6 +195,18 @@ public final class SessionOutput {
       if (exceedsPushLimit(output.queuedBytes())) {
         output.close();
       }
+    }
+  }
+
+  /**
+   * Sends a Pub/Sub message. As in Redis, it follows the reply to the client's own command that may
+   * have published it, although the two arrive on different sockets.
+   */
+  void pushMessage(byte[] bytes, int from, int to) {
+    if (replies.tryHoldMessage(bytes, from, to)) {
+      enforceOutputLimit();
+    } else {
+      push(bytes, from, to);
     }
   }
 

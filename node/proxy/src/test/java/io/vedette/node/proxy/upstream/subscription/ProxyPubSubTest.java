@@ -184,6 +184,40 @@ class ProxyPubSubTest {
     assertThat(proxy.link(home("b")).received()).isEqualTo("PUBLISH b 2");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "PUBLISH a x, :1",
+    "EVAL script 1 a, :1",
+    "MULTI;PUBLISH a x;EXEC, +OK;+QUEUED;*1|:1"
+  })
+  void aSubscriberGetsItsReplyBeforeItsOwnMessage(String commands, String replies) {
+    client.send("HELLO 3");
+    subscribe(client, "a");
+    client.replies();
+    client.send((commands + ";BLPOP a 0").split(";"));
+    proxy.accept();
+    proxy.messages(home("a")).reply(MESSAGE, MESSAGE.replace('x', 'y'));
+    proxy.link(home("a")).reply(replies.split(";"));
+    assertThat(client.replies())
+        .isEqualTo(String.join("|", replies.replace(';', '|'), MESSAGE, MESSAGE.replace('x', 'y')));
+  }
+
+  @Test
+  void aMessageWaitsOnlyForEarlierCommandsThatMayPublish() {
+    client.send("HELLO 3");
+    subscribe(client, "a");
+    client.replies();
+    client.send("SET a 1");
+    proxy.messages(home("a")).reply(MESSAGE);
+    assertThat(client.replies()).isEqualTo(MESSAGE);
+    client.send("PUBLISH a x");
+    proxy.messages(home("a")).reply(MESSAGE);
+    client.send("PUBLISH a y");
+    proxy.accept();
+    proxy.link(home("a")).reply("+OK", ":1");
+    assertThat(client.replies()).isEqualTo("+OK|:1|" + MESSAGE);
+  }
+
   private int home(String channel) {
     return proxy.core.routing().shardOf(channel.getBytes(StandardCharsets.US_ASCII), 0, 1);
   }
