@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.client.PendingSubscription.Request;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -25,12 +26,17 @@ import org.slf4j.LoggerFactory;
  * <p>The proxy publishes a message on the shard that owns the channel's slot. However, a client
  * connected directly to a shard can publish to any channel there, and each shard publishes its own
  * keyspace notifications. Every name is therefore subscribed to on every shard. A subscription is
- * confirmed when all shards have confirmed it, or the owner for a shard channel. The class does no
- * I/O.
+ * confirmed when the shards that carry its messages have confirmed it. It waits only briefly for
+ * the others. The class does no I/O.
  */
 public final class LoopSubscribers {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final long LOG_INTERVAL_MS = 1_000;
+
+  /** How long a subscription waits for the shards that do not carry its messages. */
+  private static final long OPTIONAL_WAIT_MS = 250;
+
+  private static final byte[] NOTIFICATION_PREFIX = ReplyBytes.ascii("__key");
 
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
@@ -62,7 +68,7 @@ public final class LoopSubscribers {
         && pending.sinceMs == core.nowMs();
   }
 
-  /** Subscribes a client, and replies when all shards have confirmed. */
+  /** Subscribes a client, and replies when the shards have confirmed. */
   public void subscribe(ProxySession session, ChannelKind kind, List<ChannelName> names) {
     if (session.subscribing == null) {
       session.subscribing = new PendingSubscription(this, session, kind, core.nowMs());
@@ -85,10 +91,24 @@ public final class LoopSubscribers {
 
   private void want(SubscriptionConnection upstream, ChannelName name, PendingSubscription who) {
     byte[] bytes = name.bytes();
-    boolean isAwaited =
-        who.kind != ChannelKind.SHARD_CHANNEL
-            || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index();
-    upstream.want(who.kind, name, isAwaited ? who : null);
+    if (mayComeFromAnyShard(who.kind, bytes)
+        || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index()) {
+      upstream.want(who.kind, name, who.required);
+    } else {
+      boolean isAwaited = who.kind == ChannelKind.CHANNEL && !upstream.isOverdue();
+      upstream.want(who.kind, name, isAwaited ? who.optional : null);
+    }
+  }
+
+  private boolean mayComeFromAnyShard(ChannelKind kind, byte[] name) {
+    return switch (kind) {
+      case PATTERN -> true;
+      // During a reshard, the channel's slot may have moved before this proxy learns of it.
+      case CHANNEL ->
+          ReplyBytes.startsWith(NOTIFICATION_PREFIX, name, 0, name.length)
+              || !core.routing().topology().moves().isEmpty();
+      case SHARD_CHANNEL -> false;
+    };
   }
 
   private List<SubscriptionConnection> upstreams() {
@@ -196,7 +216,10 @@ public final class LoopSubscribers {
   private void giveUp(PendingSubscription who) {
     removePending(who);
     for (ChannelName name : who.names) {
-      upstreams().forEach(upstream -> upstream.forget(who.kind, name, who));
+      for (SubscriptionConnection upstream : upstreams()) {
+        upstream.forget(who.kind, name, who.required);
+        upstream.forget(who.kind, name, who.optional);
+      }
       unsubscribeIfUnused(who.kind, name);
     }
   }
@@ -262,11 +285,18 @@ public final class LoopSubscribers {
     }
   }
 
-  /** Fails subscriptions that have timed out; returns whether it needs another tick. */
+  /** Ends the waits that have timed out; returns whether it needs another tick. */
   boolean tick() {
     long timeoutMs = core.bufferLimit().timeoutMs();
     for (PendingSubscription who : List.copyOf(unconfirmed)) {
-      if (core.bufferLimit().remainingMs(who.sinceMs, core.nowMs()) <= 0) {
+      boolean isOverdue = core.bufferLimit().remainingMs(who.sinceMs, core.nowMs()) <= 0;
+      if (who.required.isComplete()
+          && (isOverdue || core.nowMs() - who.sinceMs >= OPTIONAL_WAIT_MS)) {
+        for (SubscriptionConnection upstream : upstreams()) {
+          who.names.forEach(name -> upstream.timeOut(who.kind, name, who.optional));
+        }
+        onConfirmed(who);
+      } else if (isOverdue) {
         giveUp(who);
         byte[] error =
             ("-MASTERDOWN Not all shards could be reached for "

@@ -14,7 +14,7 @@ import java.util.Set;
  * A client's pipelined subscriptions of one kind that some shards have not confirmed yet. It
  * buffers the messages that arrive before the last confirmation. Confined to its event loop.
  */
-final class PendingSubscription implements SubscriptionWaiter {
+final class PendingSubscription {
   /** One command, with its entry in the reply order. */
   record Request(PendingCommand place, List<ChannelName> names) {}
 
@@ -25,8 +25,11 @@ final class PendingSubscription implements SubscriptionWaiter {
   final Set<ChannelName> names = new LinkedHashSet<>();
   final long sinceMs;
 
-  /** The number of outstanding confirmations, one per name and shard. */
-  private int missing;
+  /** The confirmations of the shards that carry the messages. */
+  final Confirmations required = new Confirmations();
+
+  /** The confirmations of the other shards, where only direct clients can publish. */
+  final Confirmations optional = new Confirmations();
 
   private final List<byte[]> early = new ArrayList<>(0);
   private long earlyBytes;
@@ -37,18 +40,6 @@ final class PendingSubscription implements SubscriptionWaiter {
     this.session = session;
     this.kind = kind;
     this.sinceMs = sinceMs;
-  }
-
-  @Override
-  public void expectConfirmation() {
-    missing++;
-  }
-
-  @Override
-  public void onConfirmed() {
-    if (--missing == 0) {
-      subscribers.onConfirmed(this);
-    }
   }
 
   /** Buffers a message that arrived early, for delivery after the confirmation. */
@@ -66,6 +57,28 @@ final class PendingSubscription implements SubscriptionWaiter {
   }
 
   boolean isConfirmed() {
-    return missing == 0;
+    return required.isComplete() && optional.isComplete();
+  }
+
+  /** Counts outstanding confirmations, one per name and shard. */
+  final class Confirmations implements SubscriptionWaiter {
+    private int missing;
+
+    @Override
+    public void expectConfirmation() {
+      missing++;
+    }
+
+    @Override
+    public void onConfirmed() {
+      missing--;
+      if (isConfirmed()) {
+        subscribers.onConfirmed(PendingSubscription.this);
+      }
+    }
+
+    boolean isComplete() {
+      return missing == 0;
+    }
   }
 }

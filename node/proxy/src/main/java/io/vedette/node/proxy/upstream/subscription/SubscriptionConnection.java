@@ -83,6 +83,7 @@ public final class SubscriptionConnection
   private int refused;
 
   private boolean isRemoved;
+  private boolean isOverdue;
 
   public SubscriptionConnection(SubscriptionContext core, KnownMaster shard) {
     super(core, shard, new ReconnectBackoff());
@@ -148,6 +149,17 @@ public final class SubscriptionConnection
     if (subscription != null) {
       subscription.waiting.remove(who);
     }
+  }
+
+  /** Removes a waiter that has waited too long, unless it has its confirmation. */
+  public void timeOut(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
+    Subscription subscription = subscriptions.get(new Key(kind, name));
+    isOverdue |= subscription != null && subscription.waiting.remove(who);
+  }
+
+  /** Whether the shard has confirmed nothing since a waiter timed out. */
+  public boolean isOverdue() {
+    return isOverdue;
   }
 
   /** Unsubscribes from a name that no client needs any more. */
@@ -464,6 +476,7 @@ public final class SubscriptionConnection
   }
 
   private void onConfirmed(Key key) {
+    isOverdue = false;
     Subscription subscription = subscriptions.get(key);
     if (subscription == null || --subscription.pendingConfirmations > 0) {
       return;

@@ -218,6 +218,36 @@ class ProxyPubSubTest {
     assertThat(client.replies()).isEqualTo("+OK|:1|" + MESSAGE);
   }
 
+  @Test
+  void aSilentShardDelaysOneSubscriptionBrieflyIfItDoesNotCarryTheChannel() {
+    client.send("HELLO 3", "SUBSCRIBE a");
+    client.replies();
+    proxy.accept();
+    proxy.messages(home("a")).reply(CONFIRM);
+    proxy.advance(300);
+    assertThat(client.replies()).isEqualTo(CONFIRM);
+    client.send("SUBSCRIBE {a}2");
+    String second = ">3|$9|subscribe|$4|{a}2|:2";
+    proxy.messages(home("a")).reply(second);
+    assertThat(client.replies()).isEqualTo(second);
+    proxy.messages(1 - home("a")).reply(CONFIRM, second, MESSAGE);
+    assertThat(client.replies()).isEqualTo(MESSAGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"subscribe, __keyspace@0__:{a}", "psubscribe, {a}*"})
+  void notificationsAndPatternsWaitForEveryShard(String command, String name) {
+    client.send(command + " " + name);
+    proxy.accept();
+    String confirmation =
+        ">3|$" + command.length() + "|" + command + "|$" + name.length() + "|" + name + "|:1";
+    proxy.messages(home("a")).reply(confirmation);
+    proxy.advance(300);
+    assertThat(client.replies()).isEmpty();
+    proxy.messages(1 - home("a")).reply(confirmation);
+    assertThat(client.replies()).contains(name);
+  }
+
   private int home(String channel) {
     return proxy.core.routing().shardOf(channel.getBytes(StandardCharsets.US_ASCII), 0, 1);
   }
