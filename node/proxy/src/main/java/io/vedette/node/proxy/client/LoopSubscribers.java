@@ -91,8 +91,11 @@ public final class LoopSubscribers {
 
   private void want(SubscriptionConnection upstream, ChannelName name, PendingSubscription who) {
     byte[] bytes = name.bytes();
-    if (mayComeFromAnyShard(who.kind, bytes)
-        || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index()) {
+    int owner =
+        who.kind == ChannelKind.SHARD_CHANNEL
+            ? core.routing().shardOf(bytes, 0, bytes.length)
+            : core.routing().shardOfChannel(bytes, 0, bytes.length);
+    if (mayComeFromAnyShard(who.kind, bytes) || owner == upstream.shard().index()) {
       upstream.want(who.kind, name, who.required);
     } else {
       boolean isAwaited = who.kind == ChannelKind.CHANNEL && !upstream.isOverdue();

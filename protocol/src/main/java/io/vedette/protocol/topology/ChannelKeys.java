@@ -1,0 +1,33 @@
+package io.vedette.protocol.topology;
+
+import io.vedette.protocol.slot.Slots;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Maps a channel of PUBLISH to the key name by which it is routed and locked. From {@link
+ * FeatureLevel#RELEASE_0_8} on, all channels without a hash tag share one slot. One master then
+ * orders their messages, so that they can be pipelined.
+ */
+public final class ChannelKeys {
+  private static final String SHARED_TAG = "{pubsub}";
+  private static final int SHARED_SLOT =
+      Slots.slotOf(SHARED_TAG.getBytes(StandardCharsets.US_ASCII));
+
+  private ChannelKeys() {}
+
+  public static int slotOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+    return sharesSlot(level, bytes, offset, length)
+        ? SHARED_SLOT
+        : Slots.slotOf(bytes, offset, length);
+  }
+
+  /** Returns a name in the channel's slot, with one char per byte. */
+  public static String keyOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+    String channel = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+    return sharesSlot(level, bytes, offset, length) ? SHARED_TAG + channel : channel;
+  }
+
+  private static boolean sharesSlot(FeatureLevel level, byte[] bytes, int offset, int length) {
+    return level.isAtLeast(FeatureLevel.RELEASE_0_8) && !Slots.hasHashTag(bytes, offset, length);
+  }
+}
