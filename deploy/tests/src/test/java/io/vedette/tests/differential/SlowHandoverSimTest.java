@@ -36,12 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowHandoverSimTest {
   private static final int DEFAULT_SEEDS = 5;
   private static final int ROUNDS = 8;
-
-  /** The channels without a hash tag share one order. The others are spread over the shards. */
-  private static final List<String> CHANNELS =
-      List.of(
-          "news:0", "news:1", "news:2", "{news:3}", "{news:4}", "{news:5}", "{news:6}", "{news:7}");
-
+  private static final int CHANNELS = 8;
   private static final int PUBLISH_PERIOD_MS = 15;
   private static final long TIMEOUT_MS = 60_000;
   private static final String EXPIRED = "__keyevent@0__:expired";
@@ -285,7 +280,7 @@ class SlowHandoverSimTest {
       subscriber = new SimByteConnection(application.clients, subscriberProxy.address());
       subscriber.call("SUBSCRIBE " + EXPIRED);
       subscriber.call("SUBSCRIBE " + MISSED);
-      CHANNELS.forEach(channel -> subscriber.call("SUBSCRIBE " + channel));
+      IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
       subscriber.setListener(
           frame ->
               add(received, new Message(frame.items().get(1).text(), frame.items().get(2).text())));
@@ -315,7 +310,7 @@ class SlowHandoverSimTest {
 
     private void publish() {
       if (isPublishing) {
-        String channel = CHANNELS.get(sent++ % CHANNELS.size());
+        String channel = "news:" + sent++ % CHANNELS;
         String payload = "at-" + scheduler.nowMs();
         unanswered.add(new Message(channel, payload));
         application.writer.send("PUBLISH " + channel + " " + payload);
@@ -332,8 +327,7 @@ class SlowHandoverSimTest {
     }
 
     private static void add(Map<String, List<String>> byChannel, Message message) {
-      String ordered = message.channel.startsWith("news:") ? "news:*" : message.channel;
-      byChannel.computeIfAbsent(ordered, _ -> new ArrayList<>()).add(message.payload);
+      byChannel.computeIfAbsent(message.channel, _ -> new ArrayList<>()).add(message.payload);
     }
 
     private void requestOperation() {

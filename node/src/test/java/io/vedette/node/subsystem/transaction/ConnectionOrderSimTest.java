@@ -8,7 +8,6 @@ import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,15 +75,10 @@ class ConnectionOrderSimTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void messagesLeaveTheirChannelsShardInOrderAndAfterEarlierWrites(long seed) {
-    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_7, 1);
-    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_8, 2);
-  }
-
-  private static void assertMessagesInOrder(long seed, FeatureLevel level, int channelShard) {
     Random random = new Random(seed);
-    ShardsRig sim = new ShardsRig(random, 3, 1, level);
+    ShardsRig sim = new ShardsRig(random, 3, 1);
     FakeClient client = sim.proxies.getFirst().client();
-    ShardRig.Connection subscriber = sim.shards.get(channelShard).connect();
+    ShardRig.Connection subscriber = sim.shards.get(1).connect();
     subscriber.offer(CommandText.of("SUBSCRIBE", "c"));
     subscriber.take();
     List<String> received = new ArrayList<>();
@@ -92,7 +86,7 @@ class ConnectionOrderSimTest {
     for (int round = 0; round < 20; round++) {
       List<String> pipeline = new ArrayList<>();
       for (int i = random.nextInt(3); i >= 0; i--) {
-        String message = "{b}" + sent.size();
+        String message = "{a}" + sent.size();
         sent.add(message);
         pipeline.add("SET " + message + " written");
         pipeline.addAll(
@@ -116,10 +110,10 @@ class ConnectionOrderSimTest {
 
   private static void receive(ShardsRig sim, ShardRig.Connection subscriber, List<String> all) {
     for (String line : RespArrayBuilder.text(subscriber.takeBytes()).split("\r\n")) {
-      if (line.startsWith("{b}")) {
+      if (line.startsWith("{a}")) {
         all.add(line);
         // A locked key gives no reply yet, which is as good as the new value.
-        assertThat(sim.ask(0, "EXISTS", line)).as(line).doesNotContain(":0");
+        assertThat(sim.ask(2, "EXISTS", line)).as(line).doesNotContain(":0");
       }
     }
   }

@@ -48,7 +48,6 @@ final class UsagePatterns {
         aloneAndPipelined(
             "EVALSHA that publishes", PatternScript.NOTIFY.evalSha("1 count:@ news:%")));
     all.add(pipelined("PUBLISH to one channel", "PUBLISH news text"));
-    all.add(pipelined("PUBLISH to two plain channels", "PUBLISH b text", "PUBLISH c text"));
     all.add(pipelined("SET, MGET", SET, MGET));
     all.add(pipelined("SET, EVALSHA", SET, EVALSHA));
     all.add(pipelined("SET, FCALL", SET, FCALL));

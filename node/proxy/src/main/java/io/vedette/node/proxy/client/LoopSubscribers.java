@@ -91,11 +91,8 @@ public final class LoopSubscribers {
 
   private void want(SubscriptionConnection upstream, ChannelName name, PendingSubscription who) {
     byte[] bytes = name.bytes();
-    int owner =
-        who.kind == ChannelKind.SHARD_CHANNEL
-            ? core.routing().shardOf(bytes, 0, bytes.length)
-            : core.routing().shardOfChannel(bytes, 0, bytes.length);
-    if (mayComeFromAnyShard(who.kind, bytes) || owner == upstream.shard().index()) {
+    if (mayComeFromAnyShard(who.kind, bytes)
+        || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index()) {
       upstream.want(who.kind, name, who.required);
     } else {
       boolean isAwaited = who.kind == ChannelKind.CHANNEL && !upstream.isOverdue();

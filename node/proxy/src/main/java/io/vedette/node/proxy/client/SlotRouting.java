@@ -2,8 +2,6 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.upstream.queue.CommandRouting;
 import io.vedette.protocol.slot.Slots;
-import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
@@ -20,11 +18,9 @@ public final class SlotRouting {
   private final Topology topology;
   private final short[] shardOfSlot;
   private final boolean hasOneShard;
-  private final FeatureLevel level;
 
   SlotRouting(Topology topology) {
     this.topology = topology;
-    this.level = topology.featureLevel();
     this.hasOneShard = topology.shards().size() == 1;
     this.shardOfSlot = new short[Slots.COUNT];
     for (int i = 0; i < topology.shards().size(); i++) {
@@ -53,11 +49,6 @@ public final class SlotRouting {
       }
     }
     return successorShards;
-  }
-
-  /** Returns the shard that carries a channel of PUBLISH. */
-  public int shardOfChannel(byte[] bytes, int offset, int length) {
-    return hasOneShard ? 0 : shardOfSlot[ChannelKeys.slotOf(level, bytes, offset, length)];
   }
 
   public int shardOf(byte[] bytes, int offset, int length) {

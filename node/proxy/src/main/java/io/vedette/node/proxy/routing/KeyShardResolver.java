@@ -14,9 +14,6 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,12 +75,6 @@ final class KeyShardResolver implements ShardResolver {
       CommandSpec spec = specOf(request, command);
       if (spec.isInternal()) {
         keys.addAll(keysOf(carried(request, command)));
-      } else if (spec.isPlainPublish()) {
-        FeatureLevel level = core.routing().topology().featureLevel();
-        String key =
-            ChannelKeys.keyOf(
-                level, request.bytes(), request.offset(command, 1), request.length(command, 1));
-        keys.add(RespArrayBuilder.bytes(key));
       } else {
         for (int key : spec.keysIn(request, command, 0)) {
           keys.add(request.copy(command, key, Integer.MAX_VALUE));
@@ -97,9 +88,6 @@ final class KeyShardResolver implements ShardResolver {
     CommandSpec spec = specOf(batch, command);
     if (spec == null || spec.isInternal() && spec.keySpecs().isEmpty()) {
       return spec != null && spec.runsScript() ? shardOf(carried(batch, command), 0) : ANY;
-    }
-    if (spec.isPlainPublish()) {
-      return CommandShard.of(core.routing(), batch, command, spec);
     }
     if (routes.of(spec) == Route.SORT
         && SortPatterns.mayCrossShards(core.routing(), batch, command)) {

@@ -85,9 +85,7 @@ public final class OperationRunner {
       return false;
     }
     int[] keys = spec.keysIn(batch, command, 0);
-    // The coordinator has chosen a message's shard, possibly before a raise of the feature level.
     return keys.length == 0
-        || spec.isPlainPublish()
         || context.owns(
             RespArrayBuilder.text(
                 batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));

@@ -2,7 +2,6 @@ package io.vedette.node.subsystem.transaction.isolation;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
-import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.propagation.WriteStream;
@@ -33,7 +32,6 @@ import java.util.function.Consumer;
  * the proxy sends it again later. Confined to the shard's thread.
  */
 final class LockedKeyCheck implements TransactionHooks.Admission {
-  private final CopyState state;
   private final LockTable locks;
   private final LockQueue queue;
   private final WriteStream stream;
@@ -43,7 +41,6 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
 
   LockedKeyCheck(ShardCopyContext copy, WriteStream stream, LockQueue queue) {
     this.locks = copy.keyspace().locks();
-    this.state = copy.state();
     this.queue = queue;
     this.stream = stream;
     this.clients = copy.clients();
@@ -144,7 +141,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
     return locks.conflicts(scope) ? scope : null;
   }
 
-  private final class Needs {
+  private static final class Needs {
     private final Set<String> keys = new LinkedHashSet<>();
     private boolean writes;
     private boolean isWholeShard;
@@ -155,7 +152,11 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
       }
       writes |= spec.mayReplicate();
       isWholeShard |= spec.isWrite() && spec.isForAllKeys();
-      keys.addAll(TransactionCommand.keysOf(spec, batch, command, state.featureLevel()));
+      for (int key : spec.keysIn(batch, command, 0)) {
+        keys.add(
+            RespArrayBuilder.text(
+                batch.bytes(), batch.offset(command, key), batch.length(command, key)));
+      }
     }
   }
 }

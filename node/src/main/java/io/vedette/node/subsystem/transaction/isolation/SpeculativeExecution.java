@@ -6,13 +6,9 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.BufferedEffects;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
-import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.UndeclaredKeysError;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.DatabaseKey;
@@ -116,23 +112,6 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
             || slot != KeyPatterns.ANY_SLOT && state.owns(slot) && !locks.hasPreparedLock();
     if (isRetryable && !isLocal && missing == null) {
       missing = List.of();
-    }
-  }
-
-  /**
-   * Makes a proxy retry unless the message leaves its channel's shard, and follows those of
-   * prepared transactions.
-   */
-  public void beforePublish(CommandSpec spec, CommandBatch words) {
-    if (!isRetryable) {
-      return;
-    }
-    byte[] key =
-        RespArrayBuilder.bytes(
-            TransactionCommand.keysOf(spec, words, 0, state.featureLevel()).getFirst());
-    int slot = Slots.slotOf(key);
-    if (!state.owns(slot) || locks.isLocked(key, 0, key.length, false)) {
-      beforeAllKeysCommand(slot);
     }
   }
 
