@@ -57,7 +57,7 @@ public final class Bystanders {
   private final List<Bystander> writers = new ArrayList<>();
   private final Map<Impairment, Predicate<Shard>> declared = new EnumMap<>(Impairment.class);
   private Optional<String> firstViolation = Optional.empty();
-  private boolean isSending = true;
+  private boolean isSending = true; private Predicate<Impairment> excusesReads = Impairment::excusesReads;
 
   public Bystanders(SimCluster cluster) {
     this.cluster = cluster;
@@ -66,7 +66,10 @@ public final class Bystanders {
     scheduler = proxy.scheduler();
   }
 
-  /** Writes the readers' keys and starts the clients. The cluster must be healthy. */
+  /** Declares a workload with FLUSHDB or SWAPDB. Until they are confirmed, every key of every database counts as changed. */
+public void expectFlushes() { excusesReads = excusesReads.or(Impairment.NO_QUORUM::equals).or(Impairment.MASTER_DISK::equals); }
+
+/** Writes the readers' keys and starts the clients. The cluster must be healthy. */
   public void start() {
     if (SEEDS_WITHOUT_BYSTANDERS.contains(scheduler.seed())) {
       return;
@@ -143,8 +146,7 @@ public final class Bystanders {
             proxy.address(),
             observer,
             List.of("GET", oldKey(tag)),
-            Impairment::excusesReads,
-            this::report));
+            excusesReads, this::report));
     writers.add(
         new Bystander(
             host,
