@@ -55,7 +55,8 @@ final class PlannedOperations {
 
   /** Runs the workload again and again until all operations have finished. */
   void runWith(Runnable workload) {
-    Bystanders bystanders = new Bystanders(cluster); bystanders.expectFlushes();
+    Bystanders bystanders = new Bystanders(cluster);
+    bystanders.expectFlushes();
     bystanders.start();
     operator.every(POLL_MS, this::advance);
     while (!steps.isEmpty() || log.size() < COUNT) {

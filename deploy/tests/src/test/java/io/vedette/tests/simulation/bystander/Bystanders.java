@@ -57,7 +57,8 @@ public final class Bystanders {
   private final List<Bystander> writers = new ArrayList<>();
   private final Map<Impairment, Predicate<Shard>> declared = new EnumMap<>(Impairment.class);
   private Optional<String> firstViolation = Optional.empty();
-  private boolean isSending = true; private Predicate<Impairment> excusesReads = Impairment::excusesReads;
+  private boolean isSending = true;
+  private Predicate<Impairment> excusesReads = Impairment::excusesReads;
 
   public Bystanders(SimCluster cluster) {
     this.cluster = cluster;
@@ -66,10 +67,15 @@ public final class Bystanders {
     scheduler = proxy.scheduler();
   }
 
-  /** Declares a workload with FLUSHDB or SWAPDB. Until they are confirmed, every key of every database counts as changed. */
-public void expectFlushes() { excusesReads = excusesReads.or(Impairment.NO_QUORUM::equals).or(Impairment.MASTER_DISK::equals); }
+  /**
+   * Declares a workload with FLUSHDB or SWAPDB. Until they are confirmed, every key of every
+   * database counts as changed.
+   */
+  public void expectFlushes() {
+    excusesReads = excusesReads.or(Impairment.NO_QUORUM::equals).or(Impairment.MASTER_DISK::equals);
+  }
 
-/** Writes the readers' keys and starts the clients. The cluster must be healthy. */
+  /** Writes the readers' keys and starts the clients. The cluster must be healthy. */
   public void start() {
     if (SEEDS_WITHOUT_BYSTANDERS.contains(scheduler.seed())) {
       return;
@@ -146,7 +152,8 @@ public void expectFlushes() { excusesReads = excusesReads.or(Impairment.NO_QUORU
             proxy.address(),
             observer,
             List.of("GET", oldKey(tag)),
-            excusesReads, this::report));
+            excusesReads,
+            this::report));
     writers.add(
         new Bystander(
             host,
