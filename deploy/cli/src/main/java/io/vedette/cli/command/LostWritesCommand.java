@@ -199,8 +199,8 @@ final class LostWritesCommand implements Callable<Integer> {
   @Command(
       name = "show",
       description = {
-        "Show lost writes and compare each with the current data.%nEach write has one of"
-            + " these states:",
+        "Show lost writes and compare each with the current data.",
+        "Each write has one of these states:",
         "  gone      the key, field or member does not exist",
         "  older     the key has an earlier value and has not changed since",
         "  newer     the key was written or deleted after the lost write",
