@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.client.PendingSubscription.Request;
+import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
@@ -47,6 +48,7 @@ public final class LoopSubscribers {
 
   private boolean closesOnLoss;
   private boolean isClosePending;
+  private int checkedHandovers;
   private final Map<String, Long> nextLogMs = new HashMap<>();
 
   LoopSubscribers(ProxyCore core) {
@@ -230,6 +232,10 @@ public final class LoopSubscribers {
 
   /** Subscribes on shards that are new. */
   void onTopology() {
+    if (checkedHandovers != core.shards().handovers()) {
+      checkedHandovers = core.shards().handovers();
+      reportSkippedOwners();
+    }
     if (hasAny(index)) {
       upstreams().forEach(SubscriptionConnection::requestReplayIfNew);
     }
@@ -249,6 +255,16 @@ public final class LoopSubscribers {
       for (ChannelName name : index.allNames(kind)) {
         upstreams().forEach(upstream -> upstream.want(kind, name, null));
         reportSubscriberCounts(kind, name);
+      }
+    }
+  }
+
+  private void reportSkippedOwners() {
+    for (ChannelName name : index.allNames(ChannelKind.CHANNEL)) {
+      byte[] bytes = name.bytes();
+      ShardState owner = core.shard(core.routing().shardOf(bytes, 0, bytes.length));
+      if (owner.subscriptions().hasSkipped(ChannelKind.CHANNEL, name)) {
+        onMessagesMissed(owner.name(), "it has received slots before confirming a subscription");
       }
     }
   }

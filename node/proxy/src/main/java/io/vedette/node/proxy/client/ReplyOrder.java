@@ -16,7 +16,7 @@ final class ReplyOrder {
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
   /** A Pub/Sub message that follows the reply to a command. */
-  private record HeldMessage(PendingCommand after, byte[] frame) {}
+  private record HeldMessage(PendingCommand after, byte[] frame, long sinceMs) {}
 
   private final CommandPool pool;
   private final ClientOutput output;
@@ -85,13 +85,26 @@ final class ReplyOrder {
   }
 
   /** Buffers a Pub/Sub message; returns false if it need not wait for a reply. */
-  boolean tryHoldMessage(byte[] bytes, int from, int to) {
+  boolean tryHoldMessage(byte[] bytes, int from, int to, long nowMs) {
     if (lastPublisher == null || closed) {
       return false;
     }
-    heldMessages.add(new HeldMessage(lastPublisher, Arrays.copyOfRange(bytes, from, to)));
+    heldMessages.add(new HeldMessage(lastPublisher, Arrays.copyOfRange(bytes, from, to), nowMs));
     heldBytes += to - from;
     return true;
+  }
+
+  /** Whether a message has been waiting since this time. */
+  boolean holdsMessageSince(long timeMs) {
+    return !heldMessages.isEmpty() && heldMessages.peek().sinceMs <= timeMs;
+  }
+
+  /** Sends the held messages, and holds no more for the commands that have started. */
+  void releaseMessages() {
+    lastPublisher = null;
+    while (!heldMessages.isEmpty()) {
+      releaseMessagesAfter(heldMessages.peek().after);
+    }
   }
 
   private void releaseMessagesAfter(PendingCommand answered) {

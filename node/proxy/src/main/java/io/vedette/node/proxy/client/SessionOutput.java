@@ -24,6 +24,13 @@ public final class SessionOutput {
   /** For smaller replies, the {@link InFlightWindow} is enough. */
   private static final int MIN_POSTPONED_BYTES = 8 * 1024;
 
+  /**
+   * A slow command must not stop the messages of other shards, or fill the output buffer with them.
+   */
+  private static final long MAX_MESSAGE_DELAY_MS = 250;
+
+  private static final long MAX_HELD_MESSAGE_BYTES = 1L << 20;
+
   private static final Set<String> MAY_PUBLISH =
       Set.of("publish", "spublish", "exec", "eval", "evalsha", "fcall");
 
@@ -33,6 +40,7 @@ public final class SessionOutput {
   private final ClientOutput output;
   private final OutputBufferLimit.Watch outputWatch = new OutputBufferLimit.Watch();
   private ReplyMode replyMode = ReplyMode.ON;
+  private boolean isMessageTimerSet;
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
   private ReplyCollector capture;
@@ -203,11 +211,30 @@ public final class SessionOutput {
    * have published it, although the two arrive on different sockets.
    */
   void pushMessage(byte[] bytes, int from, int to) {
-    if (replies.tryHoldMessage(bytes, from, to)) {
+    if (replies.heldBytes() > MAX_HELD_MESSAGE_BYTES) {
+      replies.releaseMessages();
+    }
+    if (replies.tryHoldMessage(bytes, from, to, core.nowMs())) {
+      setMessageTimer();
       enforceOutputLimit();
     } else {
       push(bytes, from, to);
     }
+  }
+
+  private void setMessageTimer() {
+    if (!isMessageTimerSet && replies.holdsMessageSince(core.nowMs())) {
+      isMessageTimerSet = true;
+      core.after(MAX_MESSAGE_DELAY_MS, this::onMessageTimer);
+    }
+  }
+
+  private void onMessageTimer() {
+    isMessageTimerSet = false;
+    if (replies.holdsMessageSince(core.nowMs() - MAX_MESSAGE_DELAY_MS)) {
+      replies.releaseMessages();
+    }
+    setMessageTimer();
   }
 
   /** Sends a push message after the replies to all earlier commands. Clears the buffer. */

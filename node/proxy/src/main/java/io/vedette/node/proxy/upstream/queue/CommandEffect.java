@@ -6,7 +6,9 @@ public enum CommandEffect {
   READ,
   /** May change keys of one shard. */
   WRITE,
-  /** Publishes on a channel of one shard, in order with the messages on all channels. */
+  /**
+   * Publishes on a channel of one shard, after the earlier messages on all channels are published.
+   */
   MESSAGE,
   /** Publishes with SPUBLISH or a hash tag. Such messages are in order only within a shard. */
   SHARD_MESSAGE,

@@ -72,6 +72,12 @@ final class SubscriptionAcks {
     onResubscribed();
   }
 
+  /** Runs the waiting tasks now. The confirmations remain outstanding. */
+  void releaseFollowers() {
+    followers.forEach(follower -> follower.after = confirmed);
+    follow();
+  }
+
   private void follow() {
     while (!followers.isEmpty() && followers.peek().after <= confirmed) {
       followers.remove().task.run();

@@ -143,6 +143,15 @@ public final class SubscriptionConnection
     return subscription != null && subscription.wanted;
   }
 
+  /**
+   * Whether a subscriber has stopped waiting for this shard, which still lacks the subscription.
+   */
+  public boolean hasSkipped(ChannelKind kind, ChannelName name) {
+    return isOverdue
+        && subscriptions.get(new Key(kind, name)) instanceof Subscription subscription
+        && !subscription.confirmed;
+  }
+
   /** Removes a waiter that no longer needs the confirmation. */
   public void forget(ChannelKind kind, ChannelName name, SubscriptionWaiter who) {
     Subscription subscription = subscriptions.get(new Key(kind, name));
@@ -444,6 +453,10 @@ public final class SubscriptionConnection
     if (ShardError.of(bytes, from, to) == ShardError.REFUSED
         || ReplyBytes.startsWith(OUT_OF_MEMORY, bytes, from, to)) {
       refused++;
+      if (ReplyBytes.startsWith(OUT_OF_MEMORY, bytes, from, to)) {
+        // This can last, and publishers must not wait for it.
+        confirmations.releaseFollowers();
+      }
       if (state() == UpstreamState.READY) {
         transitionTo(UpstreamState.REFUSED);
       }

@@ -203,6 +203,28 @@ class ProxyPubSubTest {
   }
 
   @Test
+  void aStalledCommandDelaysMessagesOnlyBriefly() {
+    client.send("HELLO 3");
+    subscribe(client, "a");
+    client.replies();
+    client.send("PUBLISH a x");
+    proxy.messages(home("a")).reply(MESSAGE);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(300);
+    assertThat(client.replies()).isEqualTo(MESSAGE);
+  }
+
+  @Test
+  void aPublisherDoesNotWaitForASubscriptionThatLacksMemory() {
+    client.send("SUBSCRIBE a");
+    proxy.accept();
+    proxy.client().send("PUBLISH a x");
+    proxy.messages(home("a")).reply("-OOM no memory");
+    proxy.accept();
+    assertThat(proxy.link(home("a")).received()).isEqualTo("PUBLISH a x");
+  }
+
+  @Test
   void aMessageWaitsOnlyForEarlierCommandsThatMayPublish() {
     client.send("HELLO 3");
     subscribe(client, "a");
