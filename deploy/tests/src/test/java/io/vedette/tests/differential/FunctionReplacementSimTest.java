@@ -106,6 +106,7 @@ class FunctionReplacementSimTest {
     start(seed);
     assertThat(replaceDuring(CALL + "|INCR a", load("7"))).isEqualTo("7");
     assertThat(replaceDuring(CALL + "|INCR a", load("redis.call('incr','b')"))).isEqualTo("1");
+    assertThat(replaceDuring(CALL + "|INCR b", load("redis.call('incr','b')"))).isEqualTo("1");
     assertThat(replaceDuring(CALL + "|INCR b", CROSS_SHARD)).isEqualTo("0");
     assertThat(replaceDuring(CALL + "|INCR a", CROSS_SHARD)).contains("TRYAGAIN The function");
   }

@@ -36,9 +36,21 @@ public final class DeclaredKeysProof {
   /** Returns the commands of each function that a library has registered, by its name. */
   public static Function<String, List<CommandSite>> ofLibrary(byte[] code) {
     try {
-      return new DeclaredKeysProof(code, true)::commandsOf;
+      return new DeclaredKeysProof(code, true)::commandsWithinBudget;
     } catch (ValueFlow.Unprovable | LuaError | StackOverflowError _) {
       return _ -> ANY_COMMAND;
+    }
+  }
+
+  /** A library can register thousands of functions that each reach all of its code. */
+  private List<CommandSite> commandsWithinBudget(String function) {
+    try {
+      flow.spend(flow.functions.size());
+      List<CommandSite> sites = commandsOf(function);
+      flow.spend(sites.size());
+      return sites;
+    } catch (ValueFlow.Unprovable _) {
+      return ANY_COMMAND;
     }
   }
 

@@ -62,7 +62,7 @@ final class FunctionReporter {
     if (proxy.wantsFunctions()
         && proxy.knownRevocationCount() < revocationCount
         && report.accessOf(function) != ScriptAccess.DECLARED_KEYS) {
-      proxy.onRefused(REVOKED);
+      proxy.onProofRevoked();
       throw new CommandError(REVOKED);
     }
   }

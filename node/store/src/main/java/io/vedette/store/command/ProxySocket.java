@@ -112,6 +112,11 @@ public final class ProxySocket {
     return wantsFunctions;
   }
 
+  /** Refuses the commands behind a call that the proxy must order again. */
+  public void onProofRevoked() {
+    broken = true;
+  }
+
   public long knownRevocationCount() {
     return knownRevocationCount;
   }

@@ -140,6 +140,8 @@ public final class LoopTrackers {
   void removeUpstream(ProxySession session, UpstreamConnection upstream) {
     if (broadcastClients.get(session) instanceof PrefixRegistrations prefixes) {
       prefixes.remove(upstream);
+      // If the shared socket is lost, its handshake registers the prefixes again.
+      session.sharedUpstream(upstream.shard()).connect();
     }
   }
 

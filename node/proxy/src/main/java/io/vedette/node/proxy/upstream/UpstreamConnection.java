@@ -217,7 +217,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
-  boolean connect() {
+  public boolean connect() {
     if (state().needsHandshake()) {
       liveness.pingIfIdle();
     }
