@@ -292,7 +292,6 @@ public final class Election {
           .shard(name)
           .ifPresent(shard -> out.emit("+try-failover", MemberNames.master(shard)));
     }
-    monitor.failoverVotes().record(shards, epoch);
     out.emit("+vote-for-leader", config.id() + " " + epoch);
     Candidate candidate =
         new Candidate(
@@ -332,6 +331,8 @@ public final class Election {
         shard.ifPresent(s -> out.emit("+elected-leader", MemberNames.master(s)));
       }
       failedCandidacies = 0;
+      // Only this leader counts its own vote, and it fences no shard until its grants have expired.
+      monitor.failoverVotes().record(candidate.shards(), candidate.epoch());
       transitionTo(new Leading(candidate.epoch(), candidate.shards()));
     }
   }
@@ -473,9 +474,6 @@ public final class Election {
   }
 
   private void transitionTo(ElectionState next) {
-    if (state instanceof Candidate candidate && next instanceof Following) {
-      monitor.failoverVotes().withdrawCandidacy(candidate.epoch());
-    }
     state = state.transitionTo(next);
   }
 }

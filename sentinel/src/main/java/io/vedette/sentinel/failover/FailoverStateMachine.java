@@ -71,6 +71,8 @@ public final class FailoverStateMachine {
   /** A master finishes its transactions before it hands over, which takes several fsyncs. */
   private static final int SLOW_DISK_HANDOVER_MS = 10_000;
 
+  private static final Aborted OUTDATED = new Aborted("the fences are outdated");
+
   private final SentinelConfig config;
   private final HealthMonitor monitor;
   private final Shard shard;
@@ -215,9 +217,23 @@ public final class FailoverStateMachine {
    * grants, so that master could confirm writes with a replica that has forgotten its fence.
    */
   void onOtherCommit(Outbox out) {
-    if (reliesOnVotes) {
-      abort("the fences are outdated", out);
+    if (isAbortableByCommit()) {
+      transitionTo(OUTDATED, out);
     }
+  }
+
+  boolean isAbortableByCommit() {
+    return reliesOnVotes && isActive();
+  }
+
+  boolean isAbortedByCommit() {
+    return state.equals(OUTDATED);
+  }
+
+  /** Returns whether a copy that answers health checks has yet to answer the fence. */
+  boolean awaitsRunningCopies() {
+    return state instanceof Fencing fencing
+        && expectedCopies(fencing).anyMatch(copy -> !copy.isDown());
   }
 
   private void decide(long nowMs, Outbox out) {

@@ -48,6 +48,10 @@ public final class Leader {
 
   private static final int MAX_BATCH_WAIT_MS = 40;
 
+  /** The longer wait for a failover that would need another election if it missed the batch. */
+  private static final int MAX_ABORTABLE_BATCH_WAIT_MS =
+      FailoverStateMachine.LATE_ACK_WAIT_MS + MAX_BATCH_WAIT_MS;
+
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
@@ -114,7 +118,13 @@ public final class Leader {
         && !isCollectingFailovers(nowMs)
         && plan.failovers().stream()
             .anyMatch(
-                shard -> !isMasterStopped(shard) && (isStartable(shard) || hasNoPendingRequests()));
+                shard ->
+                    !isMasterStopped(shard)
+                        && (isStartable(shard)
+                            || hasNoPendingRequests()
+                            || machine(shard.name())
+                                .filter(FailoverStateMachine::isAbortedByCommit)
+                                .isPresent()));
   }
 
   /**
@@ -354,9 +364,34 @@ public final class Leader {
     // This comes last, because a reshard can change a setting of the group.
     next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
-    return next.equals(base) && plan.sentinels().isEmpty() && !needsSettlement()
+    return next.equals(base)
+            && plan.sentinels().isEmpty()
+            && !needsSettlement()
+            && !mayVotersNeedSettlement(plan)
         ? Optional.empty()
         : propose(identify(next), released, nowMs, out);
+  }
+
+  /**
+   * Returns whether to commit for voters that restart, because they suspend all grants until this
+   * epoch has a commit. A running master without a lease suggests that one has already restarted.
+   */
+  private boolean mayVotersNeedSettlement(LeaderPlan plan) {
+    if (revision > 0
+        || machines.values().stream().anyMatch(FailoverStateMachine::isAbortableByCommit)) {
+      return false;
+    }
+    // A commit would also void the votes for a failover that has yet to start.
+    return plan.failovers().stream().noneMatch(this::isStartable)
+        && (plan.isEmpty() && isIdle(plan)
+            || ledger.committed().shards().stream().anyMatch(this::lacksLease));
+  }
+
+  /** Returns whether a running master has no lease, although this leader has not fenced it. */
+  private boolean lacksLease(Shard shard) {
+    return isStartable(shard)
+        && !isHandingOverSlots(shard)
+        && monitor.liveReport(shard, shard.master()).filter(it -> !it.leaseHeld()).isPresent();
   }
 
   /** Returns whether a running master needs a commit, even one without changes, for its lease. */
@@ -440,7 +475,13 @@ public final class Leader {
             machine ->
                 !machine.isPlanned()
                     && machine.state() instanceof FailoverState.Fencing fencing
-                    && nowMs - fencing.sinceMs() < MAX_BATCH_WAIT_MS);
+                    && nowMs - fencing.sinceMs() < batchWaitMs(machine));
+  }
+
+  private static int batchWaitMs(FailoverStateMachine machine) {
+    return machine.isAbortableByCommit() && machine.awaitsRunningCopies()
+        ? MAX_ABORTABLE_BATCH_WAIT_MS
+        : MAX_BATCH_WAIT_MS;
   }
 
   /**

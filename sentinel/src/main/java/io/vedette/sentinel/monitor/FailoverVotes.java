@@ -31,7 +31,7 @@ public final class FailoverVotes {
     recoveredEpoch = ledger.state().votedEpoch();
   }
 
-  /** Records a vote. An abandoned candidacy must be withdrawn first. */
+  /** Records a vote for a peer, or this sentinel's own vote in an election that it has won. */
   public void record(List<String> shards, long epoch) {
     for (String shard : shards) {
       NavigableSet<Long> epochs = epochsByShard.computeIfAbsent(shard, _ -> new TreeSet<>());
@@ -44,18 +44,21 @@ public final class FailoverVotes {
     }
   }
 
-  /** Withdraws this sentinel's vote for itself in an election that it has not won. */
-  public void withdrawCandidacy(long epoch) {
-    epochsByShard.values().forEach(epochs -> epochs.remove(epoch));
-  }
-
   /** Withdraws the votes that are not on disk. Their replies must have been discarded. */
   public void withdrawUnsent() {
     epochsByShard.values().forEach(epochs -> epochs.removeIf(it -> !ledger.isVoteDurable(it)));
   }
 
   boolean isUnsettled(String shard) {
-    long committedEpoch = ledger.committed().version().epoch();
+    return isUnsettledAt(shard, ledger.committed().version().epoch());
+  }
+
+  /** Returns whether the commits after {@code epoch} have ended a suspension of the shard. */
+  boolean isSettledSince(String shard, long epoch) {
+    return isUnsettledAt(shard, epoch) && !isUnsettled(shard);
+  }
+
+  private boolean isUnsettledAt(String shard, long committedEpoch) {
     NavigableSet<Long> epochs = epochsByShard.get(shard);
     return recoveredEpoch > committedEpoch
         || epochs != null && epochs.higher(committedEpoch) != null;

@@ -70,6 +70,8 @@ public final class HealthMonitor {
   /** When this sentinel was last unable to grant a lease to every master. */
   private long notGrantingMs;
 
+  private long followedEpoch;
+
   private long nextInvitationMs = Long.MIN_VALUE;
 
   public HealthMonitor(
@@ -369,6 +371,7 @@ public final class HealthMonitor {
         topology.copies().stream()
             .collect(Collectors.toMap(CopyLocation::node, _ -> 1, Integer::sum));
     checks.follow(topology);
+    followedEpoch = topology.version().epoch();
   }
 
   private void follow(
@@ -387,7 +390,9 @@ public final class HealthMonitor {
       copy.readdress(place);
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     }
-    if (place.node().equals(shard.master()) && copy.isReappointed(shard.epoch())) {
+    if (place.node().equals(shard.master())
+        && (copy.isReappointed(shard.epoch())
+            || failoverVotes.isSettledSince(shard.name(), followedEpoch))) {
       copy.renewEagerChecks();
       checks.send(shard, copy, nowMs, out);
     }

@@ -39,8 +39,7 @@ class FailoverVotesTest {
   @Test
   void aWithdrawalKeepsEarlierVotes() {
     ledger.onPersisted(vote(5));
-    ledger.onPersisted(vote(6));
-    votes.withdrawCandidacy(6);
+    vote(6);
     vote(7);
     votes.withdrawUnsent();
     assertThat(votes.isUnsettled(SHARD)).isTrue();
