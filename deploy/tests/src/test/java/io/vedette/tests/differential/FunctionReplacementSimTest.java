@@ -2,6 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimNode;
@@ -9,6 +10,7 @@ import io.vedette.tests.simulation.world.Scheduler;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -106,9 +108,17 @@ class FunctionReplacementSimTest {
     start(seed);
     assertThat(replaceDuring(CALL + "|INCR a", load("7"))).isEqualTo("7");
     assertThat(replaceDuring(CALL + "|INCR a", load("redis.call('incr','b')"))).isEqualTo("1");
-    assertThat(replaceDuring(CALL + "|INCR b", load("redis.call('incr','b')"))).isEqualTo("1");
+
     assertThat(replaceDuring(CALL + "|INCR b", CROSS_SHARD)).isEqualTo("0");
     assertThat(replaceDuring(CALL + "|INCR a", CROSS_SHARD)).contains("TRYAGAIN The function");
+  }
+
+  @Test
+  void theCommandsBehindARefusedCallDoNotOvertakeIt() {
+    start(Seeds.one());
+    other.call(load("redis.call('incr','b')"));
+    scheduler.runFor(SETTLE_MS);
+    assertThat(client.await(send(CALL + "|INCR b"))).map(RespReply::text).containsExactly("1", "2");
   }
 
   private String replaceDuring(String pipeline, String replacement) {
