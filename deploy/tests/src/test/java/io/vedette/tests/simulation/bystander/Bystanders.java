@@ -75,6 +75,11 @@ public final class Bystanders {
     excusesReads = excusesReads.or(Impairment.NO_QUORUM::equals).or(Impairment.MASTER_DISK::equals);
   }
 
+  /** Declares the shards whose masters are running an operator's SAVE. */
+  public void expectSaves(Predicate<Shard> isSaving) {
+    declared.put(Impairment.FOREGROUND_SAVE, isSaving);
+  }
+
   /** Writes the readers' keys and starts the clients. The cluster must be healthy. */
   public void start() {
     if (SEEDS_WITHOUT_BYSTANDERS.contains(scheduler.seed())) {

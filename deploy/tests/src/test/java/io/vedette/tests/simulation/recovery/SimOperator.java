@@ -15,6 +15,7 @@ import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class SimOperator {
 
   private final SimCluster cluster;
   private final SimProcess host;
+  private final Map<SimRespConnection, CopyLocation> runningSaves = new HashMap<>();
   private final Scheduler scheduler;
   private final DurabilityChecker checker;
   private final SimFaultLog log;
@@ -122,7 +124,15 @@ final class SimOperator {
   /** Sends a command to a copy. The reply does not matter, because the checker reads the files. */
   void send(CopyLocation copy, String command) {
     SimRespConnection connection = new SimRespConnection(host, copy.endpoint());
-    connection.send(List.of(List.of(command)), _ -> connection.close());
+    if (command.equals("SAVE")) {
+      runningSaves.put(connection, copy);
+    }
+    connection.send(
+        List.of(List.of(command)),
+        _ -> {
+          runningSaves.remove(connection);
+          connection.close();
+        });
   }
 
   /** Starts a new node, and asks the sentinels to move copies to it. */
@@ -194,5 +204,10 @@ final class SimOperator {
 
   private Optional<SimSentinel> anySentinel() {
     return Optional.of(scheduler.pick(cluster.sentinels())).filter(SimSentinel::isAlive);
+  }
+
+  boolean awaitsSave(CopyLocation copy) {
+    runningSaves.keySet().removeIf(SimRespConnection::isLost);
+    return runningSaves.containsValue(copy);
   }
 }
