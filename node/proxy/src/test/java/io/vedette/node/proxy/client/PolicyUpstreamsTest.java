@@ -91,13 +91,14 @@ class PolicyUpstreamsTest {
   void theHandshakeFailsIfTheMasterRefusesThePolicy() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     ProxyHarness.FakeLink link = link(ConfirmPolicy.MAJORITY);
-    assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(7);
+    assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(8);
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
+    assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
     assertThat(accepts(link, "-NOPERM no permission\r\n")).isFalse();
   }
 
