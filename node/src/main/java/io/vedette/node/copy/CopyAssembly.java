@@ -299,6 +299,7 @@ public final class CopyAssembly {
                           .count(peer.name(), peer.master(), copy.clock().monotonicMs())
                       == 0,
               () -> control.control().role() == CopyRole.MASTER);
+      control.setExpectsMessages(transactions::expectsMessages);
       add(new ExactlyOnceSubsystem(copy, internal));
       add(new SiteSubsystem(copy, control.control(), replication, memory::dataPercent));
       CutSubsystem cuts =

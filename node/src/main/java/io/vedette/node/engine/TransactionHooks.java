@@ -6,6 +6,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
 
 /**
  * The points at which the engine calls the code for cross-shard transactions. The engine keeps each
@@ -52,6 +53,12 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
      * Begins a client's script or transaction. The replication log must have an open transaction.
      */
     void begin(Session client);
+
+    /**
+     * Throws the client's error if the messages of a transaction's commands need a two-phase
+     * commit.
+     */
+    void checkMessages(Session client, Transaction transaction, CommandBatch commands);
 
     /** Whether the current script or transaction is certain to be rolled back. */
     boolean isRollbackOnly();

@@ -223,6 +223,11 @@ public final class CommandSpec {
     return keys;
   }
 
+  /** Whether this is PUBLISH, whose channel is mapped to a key by {@code ChannelKeys}. */
+  public boolean isPlainPublish() {
+    return has(CommandFlag.PUBLISHES) && keySpecs.isEmpty();
+  }
+
   /** Returns the index of the first fixed-position key; 0 if there is none. */
   public int firstKey() {
     return firstKey;

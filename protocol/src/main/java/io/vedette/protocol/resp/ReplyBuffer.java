@@ -324,6 +324,19 @@ public final class ReplyBuffer {
     Decimal.write(elements, bytes, begun + 1);
   }
 
+  /** Inserts a frame at a position between two replies. */
+  public void insert(int at, byte[] frame) {
+    if (isOverfull() || !ensure(frame.length)) {
+      return;
+    }
+    System.arraycopy(bytes, at, bytes, at + frame.length, size - at);
+    System.arraycopy(frame, 0, bytes, at, frame.length);
+    size += frame.length;
+    if (hasLargeValues()) {
+      largeValues.shift(at, frame.length);
+    }
+  }
+
   /** Starts a map of the given number of pairs; in RESP2 a flat array. */
   public void map(int pairs) {
     if (protocol == 3) {

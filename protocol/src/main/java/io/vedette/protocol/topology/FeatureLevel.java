@@ -17,8 +17,14 @@ public record FeatureLevel(int number) {
   /** Topologies start with their level, in messages and in files (data format 13). */
   public static final FeatureLevel RELEASE_0_7 = new FeatureLevel(2);
 
+  /**
+   * Channels without a hash tag share one slot ({@link ChannelKeys}), and masters forward messages
+   * to it.
+   */
+  public static final FeatureLevel RELEASE_0_8 = new FeatureLevel(3);
+
   /** The highest level that this release supports. */
-  public static final FeatureLevel SUPPORTED = RELEASE_0_7;
+  public static final FeatureLevel SUPPORTED = RELEASE_0_8;
 
   /** The highest level that the previous release supports. */
   public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_7;
@@ -49,6 +55,7 @@ public record FeatureLevel(int number) {
     return switch (number) {
       case 1 -> "0.6";
       case 2 -> "0.7";
+      case 3 -> "0.8";
       default -> "later than " + SUPPORTED.oldestRelease();
     };
   }

@@ -15,6 +15,7 @@ import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,10 @@ public final class MemberReleases {
 
   /** Returns the level of a database that is created now. */
   public FeatureLevel initialLevel() {
-    return old.isEmpty() ? FeatureLevel.SUPPORTED : FeatureLevel.RELEASE_0_6;
+    return old.values().stream()
+        .map(it -> it.release.featureLevel())
+        .min(Comparator.comparingInt(FeatureLevel::number))
+        .orElse(FeatureLevel.SUPPORTED);
   }
 
   /** Returns the level that all processes support, judging by this sentinel's own observations. */

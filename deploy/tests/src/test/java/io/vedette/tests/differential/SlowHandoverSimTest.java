@@ -36,7 +36,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowHandoverSimTest {
   private static final int DEFAULT_SEEDS = 5;
   private static final int ROUNDS = 8;
-  private static final int CHANNELS = 8;
+
+  /** The channels without a hash tag share one order. The others are spread over the shards. */
+  private static final List<String> CHANNELS =
+      List.of(
+          "news:0", "news:1", "news:2", "{news:3}", "{news:4}", "{news:5}", "{news:6}", "{news:7}");
+
   private static final int PUBLISH_PERIOD_MS = 15;
   private static final long TIMEOUT_MS = 60_000;
   private static final String EXPIRED = "__keyevent@0__:expired";
@@ -134,6 +139,7 @@ class SlowHandoverSimTest {
     private final SimProxy subscriberProxy;
     private final List<String> log;
     private final Bystanders bystanders;
+    private final TransactionPublishers transactions;
 
     /** The message that each unanswered command causes. */
     private final Queue<Message> unanswered = new ArrayDeque<>();
@@ -161,6 +167,7 @@ class SlowHandoverSimTest {
           new SimApplication(scheduler, 3, directives + " appendonly yes confirm-writes " + policy);
       cluster = application.cluster;
       network = application.clients.network();
+      transactions = new TransactionPublishers(scheduler);
       bystanders = new Bystanders(cluster);
       subscriberProxy = cluster.proxies().getLast();
       subscriberProxy.closeSubscribersOnLoss();
@@ -174,6 +181,7 @@ class SlowHandoverSimTest {
       scheduler.runFor(1_000);
       application.writer.setListener(this::onReply);
       application.clients.every(PUBLISH_PERIOD_MS, this::publish);
+      transactions.start(application);
       scheduler.runFor(500);
     }
 
@@ -204,6 +212,7 @@ class SlowHandoverSimTest {
       fail();
       settle();
       if (!subscriber.isClosed()) {
+        transactions.check();
         acknowledged.forEach(this::check);
       }
       bystanders.finish();
@@ -219,12 +228,14 @@ class SlowHandoverSimTest {
     void finish() {
       settle();
       assertThat(subscriber.isClosed()).as("the proxy has reported a loss").isFalse();
+      transactions.check();
       acknowledged.forEach(this::check);
     }
 
     void settle() {
       heal();
       isPublishing = false;
+      transactions.stop();
       assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("the cluster settles").isTrue();
       scheduler.runFor(3_000);
       assertThat(unanswered).as("unanswered commands").isEmpty();
@@ -280,10 +291,17 @@ class SlowHandoverSimTest {
       subscriber = new SimByteConnection(application.clients, subscriberProxy.address());
       subscriber.call("SUBSCRIBE " + EXPIRED);
       subscriber.call("SUBSCRIBE " + MISSED);
-      IntStream.range(0, CHANNELS).forEach(i -> subscriber.call("SUBSCRIBE news:" + i));
-      subscriber.setListener(
-          frame ->
-              add(received, new Message(frame.items().get(1).text(), frame.items().get(2).text())));
+      CHANNELS.forEach(channel -> subscriber.call("SUBSCRIBE " + channel));
+      subscriber.call("PSUBSCRIBE " + TransactionPublishers.PATTERN);
+      subscriber.setListener(frame -> onMessage(frame.items()));
+    }
+
+    private void onMessage(List<RespReply> items) {
+      if (items.getFirst().text().equals("pmessage")) {
+        transactions.onMessage(items.get(2).text(), items.get(3).text());
+      } else {
+        add(received, new Message(items.get(1).text(), items.get(2).text()));
+      }
     }
 
     /** Keeps requests in flight on the connections that carry the subscriber's messages. */
@@ -310,7 +328,7 @@ class SlowHandoverSimTest {
 
     private void publish() {
       if (isPublishing) {
-        String channel = "news:" + sent++ % CHANNELS;
+        String channel = CHANNELS.get(sent++ % CHANNELS.size());
         String payload = "at-" + scheduler.nowMs();
         unanswered.add(new Message(channel, payload));
         application.writer.send("PUBLISH " + channel + " " + payload);
@@ -327,7 +345,8 @@ class SlowHandoverSimTest {
     }
 
     private static void add(Map<String, List<String>> byChannel, Message message) {
-      byChannel.computeIfAbsent(message.channel, _ -> new ArrayList<>()).add(message.payload);
+      String ordered = message.channel.startsWith("news:") ? "news:*" : message.channel;
+      byChannel.computeIfAbsent(ordered, _ -> new ArrayList<>()).add(message.payload);
     }
 
     private void requestOperation() {

@@ -61,12 +61,6 @@ class MixedReleasesIT {
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
 
-      // Both releases have the same feature level, so the end of the hold prevents no rollback.
-      assertThat(upgrade("finish")).contains("feature level 2; a rollback to 0.7 is possible");
-      assertThat(statusJson())
-          .contains("\"featureLevel\":2,\"upgradeHeld\":false,\"rollbackPossible\":true");
-      assertThat(upgrade("defaults")).contains("No default is missing");
-
       List<Running> oneOfEachRole = List.of(sentinel(0), cluster.nodeOfMaster(0), proxy());
       oneOfEachRole.forEach(process -> replace(process, earlier));
       write("one process of each role rolled back");
@@ -76,6 +70,11 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
+      assertThat(upgrade("finish")).contains("feature level 3;", "not possible");
+      assertThat(statusJson())
+          .contains("\"featureLevel\":3,\"upgradeHeld\":false,\"rollbackPossible\":false");
+      assertThat(upgrade("defaults")).contains("No default is missing");
+      assertEarlierReleaseIsRefused();
       writer.interrupt();
       writer.join();
       assertThat(continuous).hasSizeGreaterThan(WRITES);
@@ -107,6 +106,38 @@ class MixedReleasesIT {
     replace(sentinel(2), current);
     replace(cluster.nodeOfMaster(0), current);
     write("everything replaced");
+  }
+
+  /** A sentinel cannot open its journal, and a node gets no topology. Both keep their files. */
+  private void assertEarlierReleaseIsRefused() {
+    Running sentinel = sentinel(2);
+    Running node = otherNode(cluster.nodeOfMaster(0));
+    for (Running process : List.of(sentinel, node)) {
+      stop(process);
+      cluster.restart(process, earlier);
+    }
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(sentinel(2).id().isAlive()).isFalse();
+              assertThat(log(sentinel)).content().contains("needs feature level 3");
+              assertThat(log(node)).content().contains("needs feature level 3");
+              assertThat(cluster.view().missing())
+                  .anyMatch(
+                      line ->
+                          line.startsWith(
+                              node.member().name()
+                                  + " runs release "
+                                  + EarlierRelease.VERSION
+                                  + ", which does not support"));
+            });
+    cluster.restart(sentinel, current);
+    replace(node, current);
+  }
+
+  private Path log(Running process) {
+    return process.member().logFile(cluster.cluster().dir());
   }
 
   private String statusJson() {
@@ -239,9 +270,27 @@ class MixedReleasesIT {
         confirmed.add(key);
       }
       writeAcrossShards(client, when);
+      publish(client, when);
       assertThat(client.call("WAIT", "1", "60000")).as(when).isEqualTo(new Reply.Number(1));
       for (String key : confirmed) {
         assertThat(client.call("GET", key)).as(when).isEqualTo(new Reply.Text(key));
+      }
+    }
+  }
+
+  /**
+   * Publishes alone and from two coordinators, on a channel whose shard depends on the feature
+   * level.
+   */
+  private void publish(RespClient client, String when) throws IOException {
+    String script = "redis.call('publish', 'c', KEYS[1])";
+    try (RespClient subscriber = cluster.connect()) {
+      subscriber.require("SUBSCRIBE", "c");
+      client.require("EVAL", script, "1", "a");
+      client.require("EVAL", script, "1", "b");
+      client.require("PUBLISH", "c", "alone");
+      for (String message : List.of("a", "b", "alone")) {
+        assertThat(subscriber.read().items().getLast().text()).as(when).isEqualTo(message);
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.vedette.node.engine.admission;
 
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.command.Session;
 
 /**
@@ -120,6 +121,11 @@ public interface CopyState {
   /** Whether this copy's shard owns all slots, and therefore every key. */
   default boolean ownsAllSlots() {
     return true;
+  }
+
+  /** Returns the level of the newest known topology. */
+  default FeatureLevel featureLevel() {
+    return FeatureLevel.RELEASE_0_6;
   }
 
   /** Whether this copy's shard owns the slot. */

@@ -17,6 +17,7 @@ import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ForwardingPush;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.WaitingStatus;
@@ -262,6 +263,9 @@ final class CommandSteps {
         && (spec == null || !SubscriberRules.repliesWithSubscriptionAck(spec))) {
       dropReply(session);
     }
+    if (session.proxy() != null) {
+      announceQueuedMessages(session.proxy());
+    }
     pushes.appendOwn(reply);
     if (reply.isOverfull()) {
       reply.truncate(replyIndex);
@@ -270,6 +274,13 @@ final class CommandSteps {
     session.clearActingUser();
     if (!session.touchesKeys() && session.proxy() != null) {
       endNoTouch(session, spec);
+    }
+  }
+
+  private void announceQueuedMessages(ProxySocket proxy) {
+    long number = proxy.takeQueuedMessageNumber();
+    if (number != ForwardingPush.NO_MESSAGE) {
+      reply.insert(replyIndex, ForwardingPush.QUEUED.encode(number));
     }
   }
 

@@ -51,6 +51,7 @@ public final class TransactionExecutor {
     Session session = execution.session();
     long nowMs = execution.nowMs();
     CommandBatch queued = transaction.commands();
+    speculation.checkMessages(session, transaction, queued);
     long offsetBefore = stream.offset();
     CommandError failure;
     try {

@@ -60,6 +60,7 @@ public final class ControlSubsystem implements Subsystem {
   private static final int MAX_MESSAGE_WAIT_MS = 10_000;
 
   private final ShardCopyContext copy;
+  private BooleanSupplier expectsMessages = () -> false;
   private final DelayedHandovers delayedHandovers = new DelayedHandovers();
   private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
@@ -397,6 +398,11 @@ public final class ControlSubsystem implements Subsystem {
     }
   }
 
+  /** Makes planned switches wait for the messages that other shards are forwarding. */
+  public void setExpectsMessages(BooleanSupplier expects) {
+    expectsMessages = expects;
+  }
+
   private void onFence(Fence fence) {
     if (replication.replicaRole().released().hasDamagedFiles()) {
       // An answer would report an empty copy, although a repair may recover writes that no other
@@ -443,7 +449,8 @@ public final class ControlSubsystem implements Subsystem {
     return fence.handover()
         && delayedHandovers.tryDelay(
             fence.epoch(),
-            copy.held().holdsMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
+            (subscribers.hasUnsentMessagesYoungerThan(MAX_MESSAGE_WAIT_MS)
+                    || expectsMessages.getAsBoolean())
                 && conditions.condition().disk().isWorking());
   }
 

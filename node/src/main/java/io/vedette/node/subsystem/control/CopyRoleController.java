@@ -15,6 +15,7 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -63,6 +64,7 @@ public final class CopyRoleController {
   private AssignedRole role = AssignedRole.OUTSIDE;
   private long promisedEpoch;
   private TopologyVersion known = TopologyVersion.NONE;
+  private FeatureLevel featureLevel = FeatureLevel.RELEASE_0_6;
 
   private boolean retired;
   private int priority = 100;
@@ -123,6 +125,10 @@ public final class CopyRoleController {
     return shardName;
   }
 
+  public FeatureLevel featureLevel() {
+    return featureLevel;
+  }
+
   /** Returns the shard's slots; null if it is the only shard or they are not known yet. */
   public SlotSet slots() {
     return slots;
@@ -162,6 +168,7 @@ public final class CopyRoleController {
       return false;
     }
     known = topology.version();
+    featureLevel = topology.featureLevel();
     lease.follow(topology.sentinels());
     site.follow(topology.site(), nowMs);
     knownShard = topology.shard(shardName);

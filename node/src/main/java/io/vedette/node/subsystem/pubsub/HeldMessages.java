@@ -10,4 +10,7 @@ public interface HeldMessages {
 
   /** Discards the held messages and stops holding. */
   void drop();
+
+  /** Returns the queue of the messages that another shard publishes. */
+  MessageOutbox outbox();
 }

@@ -126,6 +126,12 @@ public final class ProxySubscribers {
     return isReplayPending() && epoch >= promotionEpoch;
   }
 
+  /** Whether this master has unsent messages that have waited less than {@code maxMs}. */
+  public boolean hasUnsentMessagesYoungerThan(long maxMs) {
+    return copy.held().holdsMessagesYoungerThan(maxMs)
+        || pubSub.outbox().isOldestYoungerThan(maxMs);
+  }
+
   /** Tells the proxies that this master publishes nothing more before the epoch. */
   public void onFenced(long epoch) {
     send(marker(epoch, appointedEpoch, ""));

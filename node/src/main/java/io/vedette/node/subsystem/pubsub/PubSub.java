@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.pubsub;
 
 import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -8,6 +9,7 @@ import io.vedette.store.channel.PubSubFrames;
 import io.vedette.store.channel.SubscriberIndex;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
@@ -25,6 +27,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   private static final int KEPT_FRAME_BYTES = 64 * 1024;
 
   private final ServerContext server;
+  private final MessageOutbox outbox;
   private final SubscriberIndex<Session> index = new SubscriberIndex<>();
   private final ReplyBuffer frame = new ReplyBuffer();
 
@@ -49,8 +52,14 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
     Runnable published(byte[] channel, byte[] payload);
   }
 
-  public PubSub(ServerContext server) {
+  PubSub(ServerContext server, MessageOutbox outbox) {
     this.server = server;
+    this.outbox = outbox;
+  }
+
+  @Override
+  public MessageOutbox outbox() {
+    return outbox;
   }
 
   public SubscriberIndex<Session> index() {
@@ -157,6 +166,30 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
       recent.add(kind, channel, payload, offset, length);
     }
     return publish(kind, channel, payload, offset, length, to -> true);
+  }
+
+  /**
+   * Queues a PUBLISH for the shard of its channel. Returns the number of subscribers behind
+   * proxies, which subscribe on every shard.
+   */
+  int forward(Execution x, ChannelName channel) {
+    if (relay != null) {
+      // Only the check of the size is needed here. The channel's shard sends the message to all
+      // nodes.
+      relay.published(x.copy(1), x.copy(2));
+    }
+    Session proxy = x.session().client();
+    byte[] command = CommandText.of(x.batch(), x.commandIndex());
+    if (holds) {
+      held.add(() -> outbox.add(proxy, command));
+    } else {
+      outbox.add(proxy, command);
+    }
+    return index.publish(
+        ChannelKind.CHANNEL,
+        channel,
+        (to, as, pattern) ->
+            to.proxy() == null ? 0 : subscriberCount(to, as, pattern == null ? channel : pattern));
   }
 
   RecentMessages recent() {

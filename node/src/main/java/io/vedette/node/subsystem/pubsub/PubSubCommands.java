@@ -43,6 +43,13 @@ public final class PubSubCommands {
         .register("pubsub|help", HelpText.handler(PubSubHelp.LINES.toArray(String[]::new)));
   }
 
+  /** Registers the commands that a replication stream can contain, for the replay of a file. */
+  public static void registerWithoutSubscribers(Commands commands) {
+    commands
+        .register("publish", x -> x.reply().integer(0))
+        .register("spublish", x -> x.reply().integer(0));
+  }
+
   private void subscribe(Execution x, ChannelKind kind) {
     Session session = x.session();
     if (session.kind() == ClientKind.MASTER || session.kind() == ClientKind.REPLICA) {
@@ -80,6 +87,12 @@ public final class PubSubCommands {
   }
 
   private void publish(Execution x, ChannelKind kind) {
+    boolean isInTransaction = !x.mayBlock();
+    if (isInTransaction
+        && pubSub.outbox().carries(x.session().client(), x.spec(), x.batch(), x.commandIndex())) {
+      x.reply().integer(pubSub.forward(x, name(x, 1)));
+      return;
+    }
     boolean isNew = x.session().client().kind() != ClientKind.MASTER;
     if (pubSub.isRelayed() && kind == ChannelKind.CHANNEL && isNew) {
       pubSub.relay(x.copy(1), x.copy(2));

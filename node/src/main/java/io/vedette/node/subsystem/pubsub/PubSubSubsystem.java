@@ -24,7 +24,7 @@ public final class PubSubSubsystem implements Subsystem {
   private final ProxySubscribers proxies;
 
   public PubSubSubsystem(ShardCopyContext copy) {
-    this.pubSub = new PubSub(copy.server());
+    this.pubSub = new PubSub(copy.server(), new MessageOutbox(copy::state, copy.clock()));
     this.proxies = new ProxySubscribers(copy, pubSub);
     copy.commands()
         .registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));

@@ -6,7 +6,6 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.AofDirectives;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
-import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubCommands;
 import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
 import io.vedette.protocol.command.CommandCategory;
@@ -86,7 +85,7 @@ public final class CopyRecovery {
     LibraryCommands.register(commands);
     ServerContext noClientsContext = new NoClients();
     // The file holds the replication stream, which includes published messages.
-    PubSubCommands.register(commands, new PubSub(noClientsContext));
+    PubSubCommands.registerWithoutSubscribers(commands);
     return new ReplicationStreamExecutor(keyspace, commands, noClientsContext, clock);
   }
 

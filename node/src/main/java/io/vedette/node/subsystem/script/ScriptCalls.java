@@ -22,7 +22,6 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -131,10 +130,8 @@ final class ScriptCalls {
               ? KeyPatterns.onlySlot(RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
               : KeyPatterns.ANY_SLOT);
     }
-    if (spec.has(CommandFlag.PUBLISHES) && run.host == null && !port.hasKeysOf(spec, words)) {
-      // A message must leave its channel's shard, and follow those of prepared transactions.
-      speculation.beforeAllKeysCommand(
-          Slots.slotOf(words.bytes(), words.offset(0, 1), words.length(0, 1)));
+    if (spec.has(CommandFlag.PUBLISHES) && run.host == null) {
+      speculation.beforePublish(session.client(), spec, words);
     }
     if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
@@ -182,7 +179,8 @@ final class ScriptCalls {
     ScriptHost host = run.host;
     byte[] bytes =
         host.call(
-            TransactionCommand.of(session.db(), run.protocol, true, spec, words, 0),
+            TransactionCommand.of(
+                session.db(), run.protocol, true, spec, words, 0, copy.featureLevel()),
             use,
             predictor);
     if (host.isAborted()) {
@@ -222,7 +220,9 @@ final class ScriptCalls {
             && !spec.has(CommandFlag.NOSCRIPT)
             && !(run.isReadOnly() && spec.mayReplicate())
             && access.denial(session.client(), spec, words, 0, database) == null;
-    return isPermitted ? TransactionCommand.of(database, protocol, true, spec, words, 0) : null;
+    return isPermitted
+        ? TransactionCommand.of(database, protocol, true, spec, words, 0, copy.featureLevel())
+        : null;
   }
 
   /** Whether the caller's user may run the command; null if the command is unknown. */

@@ -22,11 +22,18 @@ import io.vedette.node.subsystem.transaction.coordinator.RunningTransactions;
 import io.vedette.node.subsystem.transaction.execution.TransactionEvent.Demoted;
 import io.vedette.node.subsystem.transaction.execution.TransactionEvent.Drain;
 import io.vedette.node.subsystem.transaction.execution.TransactionEvent.Unreachable;
+import io.vedette.node.subsystem.transaction.forwarding.MessageForwarder;
+import io.vedette.node.subsystem.transaction.forwarding.MessageReceiver;
 import io.vedette.node.subsystem.transaction.isolation.KeyIsolation;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Barrier;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Forward;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.ForwardResult;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.LeaseReleased;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.LeaseRevoked;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
@@ -97,6 +104,8 @@ public final class TransactionSubsystem implements Subsystem {
   private final RunningTransactions coordinator;
   private final CommitDelivery delivery;
   private final KeyReservations reservations;
+  private final MessageForwarder forwarder;
+  private final MessageReceiver receiver;
   private boolean isScheduled;
   private boolean isTickPosted;
   private boolean isDraining;
@@ -150,6 +159,9 @@ public final class TransactionSubsystem implements Subsystem {
     delivery = new CommitDelivery(context);
     coordinator = new RunningTransactions(context, delivery, runner, results, confirmation);
     reservations = new KeyReservations(context, results);
+    forwarder =
+        new MessageForwarder(context, confirmation, this::sendToAnyShard, coordinator.idPrefix());
+    receiver = new MessageReceiver(context, runner, this::sendToAnyShard);
     PeerInput input = new PeerInput(context, this::onMessage, this::onUnreachable);
     copy.commands()
         .register("vedette|transact", coordinator::accept)
@@ -206,6 +218,14 @@ public final class TransactionSubsystem implements Subsystem {
     afterIo.add(task);
   }
 
+  private void sendToAnyShard(String shard, PeerMessage message) {
+    if (shard.equals(context.shard())) {
+      onMessage(shard, message);
+    } else {
+      context.send(shard, message);
+    }
+  }
+
   private void onMessage(String shard, PeerMessage message) {
     Refusal busy = context.commands.busyRefusal();
     if (busy != null && message instanceof Request) {
@@ -220,7 +240,12 @@ public final class TransactionSubsystem implements Subsystem {
             return;
           }
           switch (message) {
-            case Request _, Commit _, Abort _, Running _ -> participant.on(shard, message);
+            case Request _, Commit _, Abort _, Running _, Barrier _ ->
+                participant.on(shard, message);
+            case Forward request -> receiver.onRequest(shard, request);
+            case LeaseReleased _ -> receiver.onLeaseReleased(message.id());
+            case ForwardResult result -> forwarder.onResult(result);
+            case LeaseRevoked _ -> forwarder.onLeaseRevoked(shard, message.id());
             default -> coordinator.on(shard, message);
           }
         });
@@ -232,6 +257,8 @@ public final class TransactionSubsystem implements Subsystem {
           coordinator.broadcast(new Unreachable(shard));
           participant.onUnreachable(shard);
           delivery.onUnreachable(shard);
+          forwarder.onUnreachable(shard);
+          receiver.onUnreachable(shard);
         });
   }
 
@@ -249,6 +276,7 @@ public final class TransactionSubsystem implements Subsystem {
       reset();
     }
     if (isAppointed.getAsBoolean()) {
+      forwarder.onTopology();
       context.post(this::recover);
     }
   }
@@ -266,6 +294,8 @@ public final class TransactionSubsystem implements Subsystem {
     participant.reset();
     reservations.reset();
     delivery.reset();
+    forwarder.reset();
+    receiver.refuseBlocked();
     context.durability.clear();
     context.peers.close();
     results.flush();
@@ -295,6 +325,7 @@ public final class TransactionSubsystem implements Subsystem {
         && (!context.isMaster()
             || context.locks.isEmpty()
                 && coordinator.isIdle()
+                && forwarder.isIdle()
                 && context.durability.isEmpty()
                 && copy.keyspace().commitRecords().all().isEmpty());
   }
@@ -310,6 +341,8 @@ public final class TransactionSubsystem implements Subsystem {
       }
       coordinator.tick();
       participant.tick();
+      forwarder.tick();
+      receiver.tick();
       recover();
     }
   }
@@ -343,16 +376,27 @@ public final class TransactionSubsystem implements Subsystem {
       context.draining(true);
       coordinator.broadcast(new Drain());
       participant.refuseWaiting();
+      receiver.revokeLeases();
     }
     context.durability.repeatRequests();
     schedule();
     boolean isDurable = !context.durability.hasRecords() && !participant.hasDecisions();
     boolean isIdle =
-        isDurable && context.durability.isEmpty() && coordinator.isIdle() && !context.hasTasks();
+        isDurable
+            && context.durability.isEmpty()
+            && coordinator.isIdle()
+            && receiver.isIdle()
+            && !context.hasTasks();
     if (!isIdle && nowMs - drainSinceMs < MAX_DRAIN_WAIT_MS) {
       return false;
     }
+    receiver.refuseBlocked();
     return leaving.isEmpty() || isDurable && mayMove(leaving);
+  }
+
+  /** Whether a change of master could lose Pub/Sub messages that other shards are forwarding. */
+  public boolean expectsMessages() {
+    return context.isMaster() && !receiver.isIdle();
   }
 
   private boolean mayMove(SlotSet leaving) {
@@ -386,6 +430,8 @@ public final class TransactionSubsystem implements Subsystem {
   private boolean hasWork() {
     return (context.hasTasks()
             || context.queue.hasWork()
+            || forwarder.hasNewMessages()
+            || receiver.hasUnlockedBatch()
             || context.durability.hasReady()
             || coordinator.mayResumeCommits()
             || participant.hasDecisions() && context.commands.mayWrite())
@@ -426,6 +472,10 @@ public final class TransactionSubsystem implements Subsystem {
   private boolean step() {
     if (participant.hasDecisions() && context.commands.mayWrite()) {
       participant.applyDecision();
+    } else if (receiver.hasUnlockedBatch()) {
+      receiver.publishUnlockedBatches();
+    } else if (forwarder.hasNewMessages()) {
+      forwarder.awaitConfirmation();
     } else if (coordinator.mayResumeCommits()) {
       coordinator.resumeCommit();
     } else if (context.hasTasks()) {

@@ -8,6 +8,7 @@ import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,10 +76,15 @@ class ConnectionOrderSimTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void messagesLeaveTheirChannelsShardInOrderAndAfterEarlierWrites(long seed) {
+    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_7, 1);
+    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_8, 2);
+  }
+
+  private static void assertMessagesInOrder(long seed, FeatureLevel level, int channelShard) {
     Random random = new Random(seed);
-    ShardsRig sim = new ShardsRig(random, 3, 1);
+    ShardsRig sim = new ShardsRig(random, 3, 1, level);
     FakeClient client = sim.proxies.getFirst().client();
-    ShardRig.Connection subscriber = sim.shards.get(1).connect();
+    ShardRig.Connection subscriber = sim.shards.get(channelShard).connect();
     subscriber.offer(CommandText.of("SUBSCRIBE", "c"));
     subscriber.take();
     List<String> received = new ArrayList<>();
@@ -86,7 +92,7 @@ class ConnectionOrderSimTest {
     for (int round = 0; round < 20; round++) {
       List<String> pipeline = new ArrayList<>();
       for (int i = random.nextInt(3); i >= 0; i--) {
-        String message = "{a}" + sent.size();
+        String message = "{b}" + sent.size();
         sent.add(message);
         pipeline.add("SET " + message + " written");
         pipeline.addAll(
@@ -110,10 +116,10 @@ class ConnectionOrderSimTest {
 
   private static void receive(ShardsRig sim, ShardRig.Connection subscriber, List<String> all) {
     for (String line : RespArrayBuilder.text(subscriber.takeBytes()).split("\r\n")) {
-      if (line.startsWith("{a}")) {
+      if (line.startsWith("{b}")) {
         all.add(line);
         // A locked key gives no reply yet, which is as good as the new value.
-        assertThat(sim.ask(2, "EXISTS", line)).as(line).doesNotContain(":0");
+        assertThat(sim.ask(0, "EXISTS", line)).as(line).doesNotContain(":0");
       }
     }
   }

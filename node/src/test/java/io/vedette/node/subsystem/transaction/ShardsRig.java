@@ -14,7 +14,10 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -49,6 +52,7 @@ public final class ShardsRig {
   private final List<PeerWire> peerWires = new ArrayList<>();
   private long steps;
   private final Random random;
+  private final Topology topology;
   private final Map<FakeLink, Wire> wires = new IdentityHashMap<>();
 
   /** A connection and its data in flight. */
@@ -109,13 +113,21 @@ public final class ShardsRig {
   }
 
   public ShardsRig(Random random, int shardCount, int proxyCount) {
+    this(random, shardCount, proxyCount, FeatureLevel.RELEASE_0_6);
+  }
+
+  ShardsRig(Random random, int shardCount, int proxyCount, FeatureLevel level) {
+    this.topology =
+        ProxyHarness.topology(shardCount, 1, 1)
+            .withSentinels(SentinelGroup.NONE.withFeatureLevel(level));
     this.random = random;
     for (int i = 0; i < shardCount; i++) {
       int from = i;
       shards.add(
           new ShardRig(
               DebugAccess.NO, "shard-" + i, (to, listener) -> connect(from, to, listener)));
-      shards.get(i).transactions.onTopology(ProxyHarness.topology(shardCount, 1, 1));
+      shards.get(i).transactions.onTopology(topology);
+      shards.get(i).state.featureLevel = level;
       shards.get(i).policy.maxClients = 1000;
       shards.get(i).state.slots = SlotSet.even(i, shardCount);
     }
@@ -131,7 +143,7 @@ public final class ShardsRig {
 
   void add(ProxyHarness proxy, int number) {
     proxy.random = number;
-    proxy.topology(ProxyHarness.topology(shards.size(), 1, 1));
+    proxy.topology(topology);
     proxies.add(proxy);
   }
 

@@ -3,6 +3,7 @@ package io.vedette.store.command;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.ForwardingPush;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.reply.NumberedCommands;
@@ -30,6 +31,7 @@ public final class ProxySocket {
   private boolean broken;
   private boolean former;
   private long waitId = NO_WAIT;
+  private long queuedMessageNumber = ForwardingPush.NO_MESSAGE;
   private boolean subscribeToPolicies;
   private boolean retriesLockedKeys;
   private boolean wantsReadSettings;
@@ -222,5 +224,17 @@ public final class ProxySocket {
 
   public boolean refusesHeldReplies() {
     return refusesHeldReplies;
+  }
+
+  /** Records that the running command has queued a message for another shard. */
+  public void onMessageQueued(long number) {
+    queuedMessageNumber = number;
+  }
+
+  /** Returns and clears the number of {@link #onMessageQueued}. */
+  public long takeQueuedMessageNumber() {
+    long number = queuedMessageNumber;
+    queuedMessageNumber = ForwardingPush.NO_MESSAGE;
+    return number;
   }
 }

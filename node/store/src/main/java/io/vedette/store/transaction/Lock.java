@@ -10,6 +10,7 @@ public final class Lock {
   private LockScope scope;
   private boolean isPrepared;
   private int ageTicks;
+  private boolean blocksForwardedMessages = true;
 
   /** Whether {@link #scope} has a key set of its own, which may grow in place. */
   private boolean isExtended;
@@ -100,5 +101,14 @@ public final class Lock {
 
   void tick() {
     ageTicks++;
+  }
+
+  /** Returns false while the holder waits for the Pub/Sub messages of earlier transactions. */
+  public boolean blocksForwardedMessages() {
+    return blocksForwardedMessages;
+  }
+
+  public void setBlocksForwardedMessages(boolean blocks) {
+    blocksForwardedMessages = blocks;
   }
 }

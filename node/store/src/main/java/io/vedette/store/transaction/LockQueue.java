@@ -183,6 +183,11 @@ public final class LockQueue {
     }
   }
 
+  /** Wounds the holders of these keys, regardless of their age. */
+  public void woundHolders(LockScope scope) {
+    table.forEachConflict(scope, lock -> lock.woundUnlessOlderThan(Long.MIN_VALUE));
+  }
+
   private void block(Request request) {
     table.forEachConflict(
         request.scope,

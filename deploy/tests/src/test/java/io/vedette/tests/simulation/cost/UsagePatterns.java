@@ -47,7 +47,10 @@ final class UsagePatterns {
     all.addAll(
         aloneAndPipelined(
             "EVALSHA that publishes", PatternScript.NOTIFY.evalSha("1 count:@ news:%")));
-    all.add(pipelined("PUBLISH to one channel", "PUBLISH news text"));
+    all.addAll(aloneAndPipelined("MULTI with a plain channel", "MULTI|INCR count:@|PUBLISH news text|EXEC"));
+all.addAll(aloneAndPipelined("EVALSHA with a plain channel", PatternScript.NOTIFY.evalSha("1 count:@ news")));
+all.add(pipelined("PUBLISH to one channel", "PUBLISH news text"));
+    all.add(pipelined("PUBLISH to two plain channels", "PUBLISH b text", "PUBLISH c text"));
     all.add(pipelined("SET, MGET", SET, MGET));
     all.add(pipelined("SET, EVALSHA", SET, EVALSHA));
     all.add(pipelined("SET, FCALL", SET, FCALL));

@@ -93,8 +93,11 @@ public final class LoopSubscribers {
 
   private void want(SubscriptionConnection upstream, ChannelName name, PendingSubscription who) {
     byte[] bytes = name.bytes();
-    if (mayComeFromAnyShard(who.kind, bytes)
-        || core.routing().shardOf(bytes, 0, bytes.length) == upstream.shard().index()) {
+    int owner =
+        who.kind == ChannelKind.SHARD_CHANNEL
+            ? core.routing().shardOf(bytes, 0, bytes.length)
+            : core.routing().shardOfChannel(bytes, 0, bytes.length);
+    if (mayComeFromAnyShard(who.kind, bytes) || owner == upstream.shard().index()) {
       upstream.want(who.kind, name, who.required);
     } else {
       boolean isAwaited = who.kind == ChannelKind.CHANNEL && !upstream.isOverdue();
@@ -262,7 +265,7 @@ public final class LoopSubscribers {
   private void reportSkippedOwners() {
     for (ChannelName name : index.allNames(ChannelKind.CHANNEL)) {
       byte[] bytes = name.bytes();
-      ShardState owner = core.shard(core.routing().shardOf(bytes, 0, bytes.length));
+      ShardState owner = core.shard(core.routing().shardOfChannel(bytes, 0, bytes.length));
       if (owner.subscriptions().hasSkipped(ChannelKind.CHANNEL, name)) {
         onMessagesMissed(owner.name(), "it has received slots before confirming a subscription");
       }

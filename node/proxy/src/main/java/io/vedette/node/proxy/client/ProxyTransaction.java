@@ -323,7 +323,12 @@ public final class ProxyTransaction {
 
   /** Returns the shard of a transaction that is not cross-shard. */
   private int onlyShard() {
-    return watches.only() != null ? watches.only().shard().index() : Math.max(0, shard);
+    if (watches.only() != null) {
+      return watches.only().shard().index();
+    }
+    return shard == SlotRouting.ANY_SHARD && !channelShards.isEmpty()
+        ? core.routing().sharedChannelShard()
+        : Math.max(0, shard);
   }
 
   private boolean maySend() {
@@ -385,7 +390,7 @@ public final class ProxyTransaction {
     if (upstream != null) {
       kind = writes ? Kind.WATCHED_EXEC : Kind.WATCHED_READS;
     } else {
-      upstream = upstreamFor(core.shard(Math.max(0, shard)));
+      upstream = upstreamFor(core.shard(onlyShard()));
     }
     PendingCommand pending =
         deferred == null ? session.begin(kind, block.length) : deferred.beginBlock(kind, count);

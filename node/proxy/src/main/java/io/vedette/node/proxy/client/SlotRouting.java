@@ -1,7 +1,11 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.upstream.queue.CommandRouting;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.ChannelKeys;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
@@ -18,9 +22,11 @@ public final class SlotRouting {
   private final Topology topology;
   private final short[] shardOfSlot;
   private final boolean hasOneShard;
+  private final FeatureLevel level;
 
   SlotRouting(Topology topology) {
     this.topology = topology;
+    this.level = topology.featureLevel();
     this.hasOneShard = topology.shards().size() == 1;
     this.shardOfSlot = new short[Slots.COUNT];
     for (int i = 0; i < topology.shards().size(); i++) {
@@ -49,6 +55,21 @@ public final class SlotRouting {
       }
     }
     return successorShards;
+  }
+
+  /** Whether any shard can take this command of a transaction, and forward its message. */
+  public boolean mayForward(CommandSpec spec, CommandBatch batch, int command) {
+    return ChannelKeys.usesSharedSlot(level, spec, batch, command);
+  }
+
+  /** Returns the shard to which messages are forwarded. */
+  public int sharedChannelShard() {
+    return shardOfSlot[ChannelKeys.SHARED_SLOT];
+  }
+
+  /** Returns the shard that carries a channel of PUBLISH. */
+  public int shardOfChannel(byte[] bytes, int offset, int length) {
+    return hasOneShard ? 0 : shardOfSlot[ChannelKeys.slotOf(level, bytes, offset, length)];
   }
 
   public int shardOf(byte[] bytes, int offset, int length) {

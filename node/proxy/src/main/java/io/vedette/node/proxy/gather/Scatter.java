@@ -168,7 +168,7 @@ public final class Scatter {
   public void all(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, byte[] own) {
     if (spec.name().equals("pubsub|numsub") || spec.name().equals("pubsub|shardnumsub")) {
-      countSubscribers(session, batch, command);
+      countSubscribers(session, batch, command, spec.name().equals("pubsub|shardnumsub"));
       return;
     }
     int shards = core.routing().shards();
@@ -262,14 +262,18 @@ public final class Scatter {
     }
   }
 
-  private void countSubscribers(ProxySession session, CommandBatch batch, int command) {
+  private void countSubscribers(
+      ProxySession session, CommandBatch batch, int command, boolean isSharded) {
     int channels = batch.argumentCount(command) - 2;
     int[] shardResolver = new int[channels];
     byte[][] names = new byte[channels][];
     for (int i = 0; i < channels; i++) {
       int offset = batch.offset(command, i + 2);
       int length = batch.length(command, i + 2);
-      shardResolver[i] = core.routing().shardOf(batch.bytes(), offset, length);
+      shardResolver[i] =
+          isSharded
+              ? core.routing().shardOf(batch.bytes(), offset, length)
+              : core.routing().shardOfChannel(batch.bytes(), offset, length);
       names[i] = Arrays.copyOfRange(batch.bytes(), offset, offset + length);
     }
     int[] owners = Arrays.stream(shardResolver).distinct().toArray();

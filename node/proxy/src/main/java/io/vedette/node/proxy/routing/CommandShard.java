@@ -15,8 +15,8 @@ final class CommandShard {
       return of(routing, batch, command, spec.keysIn(batch, command, 0));
     }
     byte[] bytes = batch.bytes();
-    if (spec.has(CommandFlag.PUBLISHES)) {
-      return routing.shardOf(bytes, batch.offset(command, 1), batch.length(command, 1));
+    if (spec.isPlainPublish()) {
+      return routing.shardOfChannel(bytes, batch.offset(command, 1), batch.length(command, 1));
     }
     int first = spec.firstKey();
     int last =

@@ -14,6 +14,9 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.ChannelKeys;
+import io.vedette.protocol.topology.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,15 +60,18 @@ final class KeyShardResolver implements ShardResolver {
   public int shardOf(CommandBatch request) {
     int last = request.size() - 1;
     int shard = ANY;
+    int channelShard = ANY;
     for (int command = 0; command <= last; command++) {
       int of = shardOf(request, command);
-      if (shard == ANY) {
+      if (of != ANY && core.routing().mayForward(specOf(request, command), request, command)) {
+        channelShard = of;
+      } else if (shard == ANY) {
         shard = of;
       } else if (of != ANY && of != shard) {
         return SlotRouting.CROSS;
       }
     }
-    return shard;
+    return shard == ANY ? channelShard : shard;
   }
 
   @Override
@@ -75,6 +81,12 @@ final class KeyShardResolver implements ShardResolver {
       CommandSpec spec = specOf(request, command);
       if (spec.isInternal()) {
         keys.addAll(keysOf(carried(request, command)));
+      } else if (spec.isPlainPublish()) {
+        FeatureLevel level = core.routing().topology().featureLevel();
+        String key =
+            ChannelKeys.keyOf(
+                level, request.bytes(), request.offset(command, 1), request.length(command, 1));
+        keys.add(RespArrayBuilder.bytes(key));
       } else {
         for (int key : spec.keysIn(request, command, 0)) {
           keys.add(request.copy(command, key, Integer.MAX_VALUE));
@@ -88,6 +100,9 @@ final class KeyShardResolver implements ShardResolver {
     CommandSpec spec = specOf(batch, command);
     if (spec == null || spec.isInternal() && spec.keySpecs().isEmpty()) {
       return spec != null && spec.runsScript() ? shardOf(carried(batch, command), 0) : ANY;
+    }
+    if (spec.isPlainPublish()) {
+      return CommandShard.of(core.routing(), batch, command, spec);
     }
     if (routes.of(spec) == Route.SORT
         && SortPatterns.mayCrossShards(core.routing(), batch, command)) {

@@ -67,6 +67,22 @@ final class PipelineRules {
     return !mayUnblock && !spec.has(CommandFlag.PUBLISHES) && session.preface() == null;
   }
 
+  /**
+   * Whether another transaction or script follows soon. Each one that publishes waits for the
+   * previous ones on other shards, so a pipeline of them is faster as one cross-shard transaction.
+   */
+  static boolean startsTransactionRun(CommandBatch batch, int command) {
+    int last = Math.min(batch.size() - 1, command + MAX_PLAIN_RUN);
+    for (int i = command + 1; i <= last; i++) {
+      if (CommandTable.standard().find(batch.bytes(), batch.offset(i, 0), batch.length(i, 0))
+              instanceof CommandSpec next
+          && (next.name().equals("multi") || next.runsScript() && !next.name().equals("exec"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   boolean mayJoinGroup(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (session.transaction.isOpen()) {
       Route route = routes.of(spec);

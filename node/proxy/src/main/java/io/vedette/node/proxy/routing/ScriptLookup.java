@@ -47,7 +47,11 @@ final class ScriptLookup {
           CommandErrors.text(batch, command, 1, Integer.MAX_VALUE),
           Math.max(0, shard));
     }
-    return scope;
+    boolean sharesCommit =
+        scope != ScriptScope.DECLARED_KEYS
+            && PipelineRules.startsTransactionRun(batch, command)
+            && core.scripts().isForwarding(spec, batch, command, core.nowMs());
+    return sharesCommit ? ScriptScope.CROSS_SHARD : scope;
   }
 
   /** Returns the proof on which an FCALL can rely; otherwise null. */

@@ -152,6 +152,10 @@ final class TransactionRouter {
         needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     if (route == Route.PUBLISH) {
       transaction.addMessage(shard);
+      if (core.routing().mayForward(spec, batch, command)
+          && !PipelineRules.startsTransactionRun(batch, command)) {
+        shard = SlotRouting.ANY_SHARD;
+      }
     } else if (spec.runsScript()) {
       transaction.addScript(ScriptLookup.scopeOf(core, session, batch, command, spec, shard));
     }

@@ -9,6 +9,7 @@ import io.vedette.store.keyspace.scripts.Sha1;
 import io.vedette.store.script.ScriptAccess;
 import io.vedette.store.script.ScriptProof;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Caches the {@link ScriptScope} of scripts by their source or digest. Functions can be replaced,
@@ -52,6 +53,7 @@ public final class KnownScripts {
 
     long nextFetchMs = Long.MIN_VALUE;
     long crossShardUntilMs = Long.MIN_VALUE;
+    long forwardingUntilMs = Long.MIN_VALUE;
 
     Entry(Naming naming, byte[] name) {
       this.naming = naming;
@@ -126,11 +128,29 @@ public final class KnownScripts {
    * shards.
    */
   public void markCrossShard(CommandBatch batch) {
+    forEachScript(batch, entry -> entry.crossShardUntilMs = Long.MAX_VALUE);
+  }
+
+  /** Records that a master has forwarded messages of these commands to another shard. */
+  public void markForwarding(CommandBatch batch) {
+    forEachScript(batch, entry -> entry.forwardingUntilMs = Long.MAX_VALUE);
+  }
+
+  /** Whether a master has recently forwarded messages of this script. */
+  public boolean isForwarding(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
+    Entry entry = entry(spec, batch, command, 1);
+    entry.forwardingUntilMs = Math.min(entry.forwardingUntilMs, nowMs + CROSS_SHARD_MS);
+    return nowMs < entry.forwardingUntilMs;
+  }
+
+  private void forEachScript(CommandBatch batch, Consumer<Entry> action) {
     for (int command = 0; command < batch.size(); command++) {
       int at = specAt(batch, command, 0).isInternal() ? WRAPPED_COMMAND_INDEX : 0;
-      CommandSpec spec = specAt(batch, command, at);
-      if (spec.runsScript()) {
-        entry(spec, batch, command, at + 1).crossShardUntilMs = Long.MAX_VALUE;
+      // A request can also have a preface and an EXEC, which name no script.
+      if (batch.argumentCount(command) > at + 2
+          && specAt(batch, command, at) instanceof CommandSpec spec
+          && spec.runsScript()) {
+        action.accept(entry(spec, batch, command, at + 1));
       }
     }
   }

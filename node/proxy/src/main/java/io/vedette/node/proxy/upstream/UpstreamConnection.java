@@ -312,7 +312,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
               || state() == UpstreamState.DRAINING && shard.isReplacedMasterFenced());
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
-        && !numbering.onPush(bytes, from, to)) {
+        && !numbering.onPush(bytes, from, to)
+        && !pipeline.forwarding().onPush(bytes, from, to)) {
       waits.onPush(bytes, from, to);
     }
   }
@@ -504,6 +505,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
       abandonSocket();
     }
     pipeline.dropOverdue();
+    pipeline.forwarding().releaseDue();
     flush();
   }
 
@@ -524,7 +526,10 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   boolean needsTick() {
-    return unsentCount() > 0 || pipeline.hasUnresolved() || state() == UpstreamState.DRAINING;
+    return unsentCount() > 0
+        || pipeline.hasUnresolved()
+        || !pipeline.forwarding().isEmpty()
+        || state() == UpstreamState.DRAINING;
   }
 
   private void connectIfDue() {

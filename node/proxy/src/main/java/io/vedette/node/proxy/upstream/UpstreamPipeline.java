@@ -36,6 +36,7 @@ final class UpstreamPipeline {
   private final UpstreamWaits waits;
   private final WriteNumbering numbering;
   private final InDoubtResolver resolver;
+  private final ForwardingWaits forwarding;
   private final FailoverBufferQuota bufferQuota;
 
   /** The commands that await a reply, followed by the unsent commands. */
@@ -80,8 +81,13 @@ final class UpstreamPipeline {
     this.upstream = upstream;
     this.waits = waits;
     this.numbering = numbering;
+    this.forwarding = new ForwardingWaits(core);
     this.resolver = new InDoubtResolver(core, upstream, numbering);
     this.bufferQuota = new FailoverBufferQuota(core.bufferLimit());
+  }
+
+  ForwardingWaits forwarding() {
+    return forwarding;
   }
 
   int sentCount() {
@@ -263,7 +269,9 @@ final class UpstreamPipeline {
       return;
     }
     long number = removeAnswered();
-    if (error == ShardError.REFUSED
+    if (forwarding.concernsNextReply()) {
+      forwarding.hold(command, bytes, from, to);
+    } else if (error == ShardError.REFUSED
         || error == ShardError.EXEC_ABORT && command.attempt().hasSkippedRefusal()) {
       onRefused(command);
     } else if (error == ShardError.ELSEWHERE || error == ShardError.LOCKED) {
@@ -277,7 +285,9 @@ final class UpstreamPipeline {
   /** Delivers a large reply without copying it; returns false if the reply must be inspected. */
   boolean tryDeliver(PagedBytes reply) {
     PendingCommand command = sentCount == 0 ? null : queue.get(0);
-    if (command == null || !command.isPlain() && !command.isOwn()) {
+    if (command == null
+        || forwarding.concernsNextReply()
+        || !command.isPlain() && !command.isOwn()) {
       return false;
     }
     window.onReply(core.nowNs());
@@ -405,6 +415,7 @@ final class UpstreamPipeline {
     }
     review();
     if (wasEstablished) {
+      forwarding.onSocketLost();
       waits.onConnectionLost();
       if (hadTrackedKeys) {
         core.onUpstreamLost();

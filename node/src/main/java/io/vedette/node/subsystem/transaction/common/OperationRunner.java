@@ -46,6 +46,12 @@ public final class OperationRunner {
         () -> {});
   }
 
+  /** Executes the PUBLISH commands that another shard has forwarded. */
+  public void publish(byte[] publishCommands) {
+    context.commands.run(
+        session, () -> perform(new Operation(false, 0, publishCommands), 0), () -> {});
+  }
+
   public void perform(List<Operation> operations, int lockDatabase) {
     long nowMs = context.copy.keyspace().nowMs();
     operations.forEach(operation -> perform(operation, lockDatabase));
@@ -85,7 +91,9 @@ public final class OperationRunner {
       return false;
     }
     int[] keys = spec.keysIn(batch, command, 0);
+    // The coordinator has chosen a message's shard, possibly before a raise of the feature level.
     return keys.length == 0
+        || spec.isPlainPublish()
         || context.owns(
             RespArrayBuilder.text(
                 batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));

@@ -7,6 +7,7 @@ import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
+import io.vedette.node.subsystem.pubsub.MessageOutbox;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.ConnectedReplicas;
 import io.vedette.node.subsystem.transaction.isolation.KeyIsolation;
@@ -199,6 +200,22 @@ public final class TransactionContext {
     return true;
   }
 
+  public MessageOutbox outbox() {
+    return messages.outbox();
+  }
+
+  /** Performs a step of a transaction's message barrier on this shard. */
+  public void passBarrier(PeerMessage.Barrier barrier, Runnable passed) {
+    if (locks.get(barrier.id()) instanceof Lock lock) {
+      lock.setBlocksForwardedMessages(!barrier.flushes());
+    }
+    if (barrier.flushes()) {
+      outbox().afterQueued(passed);
+    } else {
+      passed.run();
+    }
+  }
+
   // ---- tasks
 
   /** Runs a task after the current one, and never while a script is paused. */
@@ -236,6 +253,10 @@ public final class TransactionContext {
 
   public boolean mayRead() {
     return isMaster() && commands.mayServe();
+  }
+
+  public boolean isDraining() {
+    return isDraining;
   }
 
   /** Sets whether new work is refused because a handover waits. */

@@ -176,6 +176,10 @@ public final class RunningTransactions {
     deliver(blockedByCut.remove(), new CutEnded());
   }
 
+  public String idPrefix() {
+    return idPrefix;
+  }
+
   public boolean isIdle() {
     return running.isEmpty();
   }

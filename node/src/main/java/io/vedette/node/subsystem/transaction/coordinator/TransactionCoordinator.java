@@ -25,8 +25,10 @@ import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
 import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.BarrierPassed;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Blocked;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Committed;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.MessagesQueued;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Voted;
@@ -122,6 +124,7 @@ final class TransactionCoordinator {
   private Branches branches;
   private TransactionExecution execution;
   private TransactionCommit commit;
+  private MessageBarrier barrier;
   private boolean isWounded;
   private boolean isDurable;
 
@@ -192,6 +195,7 @@ final class TransactionCoordinator {
     long checkedFrom = execution == null ? Long.MAX_VALUE : execution.checkedFrom();
     execution = new TransactionExecution(context, attempt, steps, branches, memory, checkedFrom);
     commit = new TransactionCommit(coordinator, attempt, batch, branches, execution);
+    barrier = new MessageBarrier(context, attempt, branches);
     transitionTo(State.LOCKING);
     execution.lockDeclaredKeys(call);
     // Moving a watched key breaks the watch, but its old shard may no longer be a participant.
@@ -225,6 +229,11 @@ final class TransactionCoordinator {
     RemoteBranch branch = branches.find(shard);
     switch (message) {
       case Wounded _ -> isWounded = true;
+      case MessagesQueued _ -> {
+        barrier.onMessagesQueued();
+        return;
+      }
+      case BarrierPassed _ -> barrier.onPassed(shard);
       case Blocked _ when branch != null -> branch.isBlocked = !branch.isIdle();
       case Voted vote when branch != null -> branch.onVoted(vote.sequence());
       case Response response when branch != null -> {
@@ -315,7 +324,7 @@ final class TransactionCoordinator {
     }
     if (!branches.hasChanges()) {
       validate();
-    } else if (commit.hasAllVotes()) {
+    } else if ((!execution.hasPublished() || barrier.tryPass()) && commit.hasAllVotes()) {
       commitUnlessCut();
     }
   }
@@ -331,6 +340,9 @@ final class TransactionCoordinator {
   }
 
   private void checkTimeout() {
+    if (barrier.isWaiting() && isOverdue()) {
+      throw new TransactionAbort(Failure.retry("earlier Pub/Sub messages are still in transit"));
+    }
     Branch late =
         branches.all().stream()
             .filter(

@@ -12,6 +12,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.UndeclaredKeys;
+import io.vedette.protocol.topology.ChannelKeys;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -70,6 +71,7 @@ public final class TransactionExecution implements ScriptHost {
   private TransactionAbort abort;
   private boolean lacksOwnMemory;
   private boolean awaitsPublish;
+  private boolean hasPublished;
   private UndeclaredKeys undeclaredKeys = UndeclaredKeys.NONE;
 
   /**
@@ -219,6 +221,7 @@ public final class TransactionExecution implements ScriptHost {
       // Only commands outside scripts are checked here. A script does its own OOM check, with the
       // same exemptions as in Redis.
       lacksOwnMemory |= spec.has(CommandFlag.DENYOOM) && context.copy.state().lacksMemory();
+      hasPublished |= spec.isPlainPublish();
       return dispatcher.submit(step);
     }
     runningScript = spec.runsScript() ? step : null;
@@ -337,6 +340,13 @@ public final class TransactionExecution implements ScriptHost {
   }
 
   private void noteKeys(TransactionCommand command) {
+    hasPublished |= command.spec().isPlainPublish();
+    if (command.spec().isPlainPublish()
+        && ChannelKeys.usesSharedSlot(
+            steps.topology().featureLevel(), command.spec(), command.call().toBatch(), 0)) {
+      // The script's next call needs no coordinator for this message.
+      return;
+    }
     if (command.spec().isForAllKeys() || command.spec().hasUndeclaredKeys()) {
       undeclaredKeys = UndeclaredKeys.ON_OTHER_SHARDS;
     }
@@ -368,6 +378,10 @@ public final class TransactionExecution implements ScriptHost {
   /** Whether the script is paused for the reply of a PUBLISH. */
   public boolean awaitsPublish() {
     return awaitsPublish;
+  }
+
+  public boolean hasPublished() {
+    return hasPublished;
   }
 
   public long checkedFrom() {

@@ -66,7 +66,9 @@ public final class TransactionSteps {
         spec = commands.resolveNamed(batch, i);
       }
       check(spec, commands, batch.argumentCount(i));
-      add(TransactionCommand.of(selected, proxy.protocol(), false, spec, batch, i));
+      add(
+          TransactionCommand.of(
+              selected, proxy.protocol(), false, spec, batch, i, topology.featureLevel()));
       if (spec.name().equals("select")) {
         selected = selectedBy(batch, i, selected, databases);
       }

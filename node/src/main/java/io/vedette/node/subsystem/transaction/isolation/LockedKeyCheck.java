@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.transaction.isolation;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.propagation.WriteStream;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
  * the proxy sends it again later. Confined to the shard's thread.
  */
 final class LockedKeyCheck implements TransactionHooks.Admission {
+  private final CopyState state;
   private final LockTable locks;
   private final LockQueue queue;
   private final WriteStream stream;
@@ -41,6 +43,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
 
   LockedKeyCheck(ShardCopyContext copy, WriteStream stream, LockQueue queue) {
     this.locks = copy.keyspace().locks();
+    this.state = copy.state();
     this.queue = queue;
     this.stream = stream;
     this.clients = copy.clients();
@@ -141,7 +144,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
     return locks.conflicts(scope) ? scope : null;
   }
 
-  private static final class Needs {
+  private final class Needs {
     private final Set<String> keys = new LinkedHashSet<>();
     private boolean writes;
     private boolean isWholeShard;
@@ -152,11 +155,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
       }
       writes |= spec.mayReplicate();
       isWholeShard |= spec.isWrite() && spec.isForAllKeys();
-      for (int key : spec.keysIn(batch, command, 0)) {
-        keys.add(
-            RespArrayBuilder.text(
-                batch.bytes(), batch.offset(command, key), batch.length(command, key)));
-      }
+      keys.addAll(TransactionCommand.keysOf(spec, batch, command, state.featureLevel()));
     }
   }
 }

@@ -6,11 +6,17 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.BufferedEffects;
 import io.vedette.node.subsystem.pubsub.HeldMessages;
+import io.vedette.node.subsystem.pubsub.MessageOutbox;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.UndeclaredKeysError;
+import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.LockTable;
 import java.util.ArrayList;
@@ -46,6 +52,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   private List<byte[]> missing;
 
   private Mark start;
+  private long forwardedBytes;
   private boolean isOn;
   private boolean isRetryable;
 
@@ -63,6 +70,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
       return;
     }
     isOn = true;
+    forwardedBytes = 0;
     isRetryable = client.proxy() != null;
     start = new Mark(undo.mark(), BufferedEffects.NOTHING, 0);
     if (isRetryable) {
@@ -115,6 +123,43 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
   }
 
+  /**
+   * Makes a proxy retry unless the message can be forwarded, or leaves its channel's shard and
+   * follows those of prepared transactions.
+   */
+  public void beforePublish(Session client, CommandSpec spec, CommandBatch words) {
+    if (!isRetryable) {
+      return;
+    }
+    if (messages.outbox().carries(client, spec, words, 0)) {
+      forwardedBytes += MessageOutbox.bytesOf(words, 0);
+      if (!messages.outbox().accepts(forwardedBytes)) {
+        beforeAllKeysCommand(KeyPatterns.ANY_SLOT);
+      }
+      return;
+    }
+    byte[] key =
+        RespArrayBuilder.bytes(
+            TransactionCommand.keysOf(spec, words, 0, state.featureLevel()).getFirst());
+    int slot = Slots.slotOf(key);
+    if (!state.owns(slot) || locks.isLocked(key, 0, key.length, false)) {
+      beforeAllKeysCommand(slot);
+    }
+  }
+
+  @Override
+  public void checkMessages(Session client, Transaction transaction, CommandBatch commands) {
+    long bytes = 0;
+    for (int i = 0; i < commands.size(); i++) {
+      if (messages.outbox().carries(client, transaction.spec(i), commands, i)) {
+        bytes += MessageOutbox.bytesOf(commands, i);
+      }
+    }
+    if (bytes > 0 && !messages.outbox().accepts(bytes)) {
+      throw requestRetry(client, List.of());
+    }
+  }
+
   @Override
   public boolean isRollbackOnly() {
     return missing != null;
@@ -155,9 +200,10 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     missing = null;
     isOn = false;
     isRetryable = false;
-    if (keys == null) {
-      return null;
-    }
+    return keys == null ? null : requestRetry(client, keys);
+  }
+
+  private static CommandError requestRetry(Session client, List<byte[]> keys) {
     // The proxy reads an empty list as one key with an empty name.
     Refusal refusal = UndeclaredKeysError.of(ErrorCode.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.

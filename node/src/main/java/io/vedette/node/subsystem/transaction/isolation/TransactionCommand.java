@@ -4,6 +4,9 @@ import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.ChannelKeys;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
 import java.util.ArrayList;
@@ -28,14 +31,26 @@ public final class TransactionCommand {
       boolean isScripted,
       CommandSpec spec,
       CommandBatch batch,
-      int command) {
+      int command,
+      FeatureLevel level) {
     Call call = Call.of(database, protocol, isScripted, batch, command);
+    return new TransactionCommand(call, spec, keysOf(spec, batch, command, level));
+  }
+
+  /** Returns the names by which a command is routed and locked. */
+  public static List<String> keysOf(
+      CommandSpec spec, CommandBatch batch, int command, FeatureLevel level) {
     int[] positions = spec.keysIn(batch, command, 0);
     List<String> keys = new ArrayList<>(positions.length);
     for (int position : positions) {
-      keys.add(call.text(position));
+      int offset = batch.offset(command, position);
+      int length = batch.length(command, position);
+      keys.add(
+          spec.isPlainPublish()
+              ? ChannelKeys.keyOf(level, batch.bytes(), offset, length)
+              : RespArrayBuilder.text(batch.bytes(), offset, length));
     }
-    return new TransactionCommand(call, spec, keys);
+    return keys;
   }
 
   public Call call() {

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public sealed interface PeerMessage {
 
-  /** Returns the id of the transaction. */
+  /** Returns the ID of the transaction, or of the copy that forwards Pub/Sub messages. */
   String id();
 
   /**
@@ -114,10 +114,46 @@ public sealed interface PeerMessage {
   /** Answers {@link Inquire} for a transaction that is not decided yet. */
   record Running(String id) implements PeerMessage {}
 
+  /** The participant has taken a lock while its outbox holds Pub/Sub messages. */
+  record MessagesQueued(String id) implements PeerMessage {}
+
+  /**
+   * A step of the coordinator's {@code MessageBarrier}.
+   *
+   * @param flushes whether the lock lets forwarded messages pass, and the answer waits for the
+   *     outbox
+   */
+  record Barrier(String id, boolean flushes) implements PeerMessage {}
+
+  record BarrierPassed(String id) implements PeerMessage {}
+
+  /**
+   * Asks the channels' shard to publish messages, and for a lease. It cancels the sender's earlier
+   * requests.
+   *
+   * @param commands PUBLISH commands, the last of which has {@code lastNumber}
+   */
+  record Forward(String id, long sequence, long lastNumber, byte[] commands)
+      implements PeerMessage {
+    public boolean isEmpty() {
+      return commands.length == 0;
+    }
+  }
+
+  /** Reports the sender's last message that this process has published. */
+  record ForwardResult(String id, long sequence, long publishedNumber, boolean grantsLease)
+      implements PeerMessage {}
+
+  record LeaseRevoked(String id) implements PeerMessage {}
+
+  record LeaseReleased(String id) implements PeerMessage {}
+
   /** Whether a coordinator waits for this message. */
   default boolean isReply() {
     return this instanceof Response
         || this instanceof Voted
+        || this instanceof BarrierPassed
+        || this instanceof ForwardResult
         || this instanceof Refused
         || this instanceof Committed;
   }
@@ -154,6 +190,14 @@ public sealed interface PeerMessage {
       case Abort _ -> out.add("abort");
       case Inquire _ -> out.add("inquire");
       case Running _ -> out.add("running");
+      case MessagesQueued _ -> out.add("queued");
+      case Barrier m -> out.add("barrier").add(m.flushes);
+      case BarrierPassed _ -> out.add("passed");
+      case Forward m -> out.add("forward").add(m.sequence).add(m.lastNumber).add(m.commands);
+      case ForwardResult m ->
+          out.add("forwarded").add(m.sequence).add(m.publishedNumber).add(m.grantsLease);
+      case LeaseRevoked _ -> out.add("revoked");
+      case LeaseReleased _ -> out.add("released");
     }
     return out.toBytes();
   }
@@ -195,6 +239,13 @@ public sealed interface PeerMessage {
       case "abort" -> new Abort(id);
       case "inquire" -> new Inquire(id);
       case "running" -> new Running(id);
+      case "queued" -> new MessagesQueued(id);
+      case "barrier" -> new Barrier(id, in.flag());
+      case "passed" -> new BarrierPassed(id);
+      case "forward" -> new Forward(id, in.number(), in.number(), in.word());
+      case "forwarded" -> new ForwardResult(id, in.number(), in.number(), in.flag());
+      case "revoked" -> new LeaseRevoked(id);
+      case "released" -> new LeaseReleased(id);
       default -> throw new IllegalArgumentException("unknown message type");
     };
   }

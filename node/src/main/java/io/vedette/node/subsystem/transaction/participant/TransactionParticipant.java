@@ -10,11 +10,14 @@ import io.vedette.node.subsystem.transaction.message.Failure;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Abort;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Barrier;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.BarrierPassed;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Blocked;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Commit;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Committed;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.LockRequest;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.MessagesQueued;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
@@ -135,7 +138,9 @@ public final class TransactionParticipant {
       case Request request
           when transaction != null && request.sequence() == transaction.nextSequence ->
           accept(transaction, request);
-      case Request _ -> refuse(coordinator, id, lostLock());
+      case Barrier barrier when state == State.ACTIVE ->
+          context.passBarrier(barrier, () -> context.send(coordinator, new BarrierPassed(id)));
+      case Request _, Barrier _ -> refuse(coordinator, id, lostLock());
       case Commit _, Abort _ when transaction == null && context.isStandbyMaster() ->
           refuse(coordinator, id, lostLock());
       case Commit commit when commit.isWrite() -> {
@@ -220,6 +225,9 @@ public final class TransactionParticipant {
           request.lock().scope(),
           request.lock().timestamp(),
           () -> context.send(coordinator, new Wounded(id)));
+      if (!context.outbox().isEmpty()) {
+        context.send(coordinator, new MessagesQueued(id));
+      }
     }
     context.memoryOf(id).cover(request.commitBytes());
     Lock lock = context.locks.get(id);

@@ -63,6 +63,10 @@ public final class CommandRoute {
     return needsSeveralShards() || hasRevokedProof() ? CommandEffect.ANY : effect;
   }
 
+  public boolean mayUseAnyKey() {
+    return effect == CommandEffect.ANY;
+  }
+
   /** Sets whether this is a read of keys that any connection to the master can serve. */
   public void setMayBypass(boolean mayBypass) {
     this.mayBypass = mayBypass;

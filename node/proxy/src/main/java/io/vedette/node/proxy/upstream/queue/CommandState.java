@@ -15,6 +15,8 @@ enum CommandState implements ProtocolState<CommandState> {
   REFUSED,
   /** The master answers later, with a push frame. */
   BLOCKED,
+  /** The reply has arrived, and waits until the messages of the command are published. */
+  EXECUTED,
   /** The socket was lost, and the command may have been executed. */
   IN_DOUBT,
   /** The command has turned out to need several shards, and subrequests answer it. */
@@ -32,11 +34,16 @@ enum CommandState implements ProtocolState<CommandState> {
       case HELD -> next == HELD || next == QUEUED || next == DELEGATED;
       case QUEUED -> next == HELD || next == SENT;
       case SENT ->
-          next == HELD || next == QUEUED || next == REFUSED || next == BLOCKED || next == IN_DOUBT;
+          next == HELD
+              || next == QUEUED
+              || next == REFUSED
+              || next == BLOCKED
+              || next == EXECUTED
+              || next == IN_DOUBT;
       case REFUSED -> next == HELD || next == QUEUED;
       case BLOCKED -> next == HELD || next == QUEUED || next == IN_DOUBT;
       case IN_DOUBT -> next == QUEUED;
-      case DELEGATED -> false;
+      case DELEGATED, EXECUTED -> false;
       case ANSWERED -> next == ACCEPTED;
     };
   }

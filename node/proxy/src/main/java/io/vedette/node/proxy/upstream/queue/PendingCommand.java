@@ -236,6 +236,10 @@ public final class PendingCommand {
     restartTimeout(nowMs);
   }
 
+  public void onExecuted() {
+    transitionTo(CommandState.EXECUTED, null);
+  }
+
   public void onRefused() {
     transitionTo(CommandState.REFUSED, null);
   }

@@ -7,6 +7,8 @@ import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.link.ShardConnection;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -268,6 +270,20 @@ class ProxyPubSubTest {
     assertThat(client.replies()).isEmpty();
     proxy.messages(1 - home("a")).reply(confirmation);
     assertThat(client.replies()).contains(name);
+  }
+
+  @Test
+  void channelsWithoutAHashTagShareOneShardAndOneRoundTrip() {
+    proxy.topology(
+        ProxyHarness.topology(2, 2, 1)
+            .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.RELEASE_0_8)));
+    client.send("PUBLISH a 1", "PUBLISH b 2", "PUBLISH {}b 3", "PUBLISH {b 4", "PUBSUB NUMSUB b");
+    proxy.client().send("PUBLISH {b} 5", "SPUBLISH b 6", "PUBSUB SHARDNUMSUB b");
+    proxy.accept();
+    assertThat(proxy.link(1).received())
+        .isEqualTo("PUBLISH a 1, PUBLISH b 2, PUBLISH {}b 3, PUBLISH {b 4, PUBSUB NUMSUB b");
+    assertThat(proxy.link(0).received())
+        .isEqualTo("PUBLISH {b} 5, SPUBLISH b 6, PUBSUB SHARDNUMSUB b");
   }
 
   private int home(String channel) {

@@ -1,0 +1,137 @@
+package io.vedette.tests.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Publishes increasing numbers from transactions and scripts through all proxies, and checks their
+ * order at a subscriber.
+ */
+final class TransactionPublishers {
+  static final String PATTERN = "numbers:*";
+
+  private static final String PREFIX = "numbers:";
+
+  /** One key on each of three shards. */
+  private static final List<String> KEYS = List.of("a", "b", "c");
+
+  private static final String COUNT =
+      "EVAL local~n=redis.call('incr',KEYS[1]);redis.call('publish',ARGV[1],n);return~n ";
+  private static final int PERIOD_MS = 40;
+
+  private final Scheduler scheduler;
+  private final Map<String, List<Long>> acknowledged = new TreeMap<>();
+  private final Map<String, List<Long>> received = new TreeMap<>();
+  private final List<Client> clients = new ArrayList<>();
+  private boolean isRunning = true;
+  private long turn;
+
+  TransactionPublishers(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  void start(SimApplication application) {
+    List<Client> counters = connect(application);
+    List<Client> pool = connect(application);
+    application.clients.every(
+        PERIOD_MS,
+        () -> {
+          if (isRunning) {
+            String key = scheduler.pick(KEYS);
+            counters.stream().filter(Client::isIdle).forEach(client -> count(client, key));
+            if (pool.stream().allMatch(Client::isIdle)) {
+              takeTurn(scheduler.pick(pool), key);
+            }
+          }
+        });
+  }
+
+  private List<Client> connect(SimApplication application) {
+    List<Client> added =
+        application.cluster.proxies().stream()
+            .map(proxy -> new Client(new SimByteConnection(application.clients, proxy.address())))
+            .toList();
+    clients.addAll(added);
+    return added;
+  }
+
+  /** Concurrent clients share a counter, so its messages must arrive in commit order. */
+  private void count(Client client, String key) {
+    boolean hasSecondKey = scheduler.random().nextInt(4) == 0;
+    String script =
+        hasSecondKey
+            ? COUNT.replace("KEYS[1]", "KEYS[2]") + "2 " + scheduler.pick(KEYS)
+            : COUNT + "1";
+    client.send(PREFIX + key, 0, script + " " + key + " " + PREFIX + key);
+  }
+
+  /** Each message is sent after the previous reply, as by one thread with a connection pool. */
+  private void takeTurn(Client client, String key) {
+    String channel = PREFIX + "pool";
+    String publish = "PUBLISH " + channel + " " + ++turn;
+    if (scheduler.random().nextInt(3) == 0) {
+      client.send(channel, turn, publish);
+    } else {
+      client.send(channel, turn, "MULTI", "INCR {" + key + "}turns", publish, "EXEC");
+    }
+  }
+
+  void stop() {
+    isRunning = false;
+  }
+
+  void onMessage(String channel, String payload) {
+    received.computeIfAbsent(channel, _ -> new ArrayList<>()).add(Long.parseLong(payload));
+  }
+
+  void check() {
+    assertThat(clients).as("clients that have all their replies").allMatch(Client::isIdle);
+    assertThat(acknowledged).isNotEmpty();
+    acknowledged.forEach(
+        (channel, wanted) -> {
+          List<Long> got = received.getOrDefault(channel, List.of());
+          assertThat(wanted.stream().filter(it -> !got.contains(it)))
+              .as("missing on " + channel)
+              .isEmpty();
+          // A command that was answered with an error may have published its message.
+          assertThat(got.stream().filter(wanted::contains))
+              .as(channel)
+              .isSorted()
+              .doesNotHaveDuplicates();
+        });
+  }
+
+  private final class Client {
+    private final SimByteConnection connection;
+    private int missingReplies;
+
+    Client(SimByteConnection connection) {
+      this.connection = connection;
+    }
+
+    boolean isIdle() {
+      return missingReplies == 0;
+    }
+
+    /**
+     * @param number the message; 0 if the last reply has it
+     */
+    void send(String channel, long number, String... commands) {
+      missingReplies = commands.length;
+      connection.setListener(
+          reply -> {
+            if (--missingReplies == 0 && !reply.isError()) {
+              acknowledged
+                  .computeIfAbsent(channel, _ -> new ArrayList<>())
+                  .add(number == 0 ? Long.parseLong(reply.text()) : number);
+            }
+          });
+      List.of(commands).forEach(connection::send);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.protocol.resp.ForwardingPush;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+
+/**
+ * Holds the replies of transactions and scripts until the channels' shard has published their
+ * messages, so that no message which is sent after the reply overtakes them. Waiting here instead
+ * of on the master keeps the connection free for other clients. Confined to its event loop.
+ */
+final class ForwardingWaits {
+  private record HeldReply(PendingCommand command, byte[] reply, long number, long sinceMs) {}
+
+  private final UpstreamContext core;
+  private final ArrayDeque<HeldReply> held = new ArrayDeque<>();
+  private long queuedNumber = ForwardingPush.NO_MESSAGE;
+  private long publishedNumber = ForwardingPush.NO_MESSAGE;
+
+  ForwardingWaits(UpstreamContext core) {
+    this.core = core;
+  }
+
+  /** Handles a {@link ForwardingPush}; returns false for any other frame. */
+  boolean onPush(byte[] bytes, int from, int to) {
+    long queued = ForwardingPush.QUEUED.numberIn(bytes, from, to);
+    long published = ForwardingPush.PUBLISHED.numberIn(bytes, from, to);
+    queuedNumber = Math.max(queuedNumber, queued);
+    publishedNumber = Math.max(publishedNumber, published);
+    releaseDue();
+    return Math.max(queued, published) != ForwardingPush.NO_MESSAGE;
+  }
+
+  /** Whether the next reply belongs to a command that has queued messages. */
+  boolean concernsNextReply() {
+    return queuedNumber != ForwardingPush.NO_MESSAGE;
+  }
+
+  void hold(PendingCommand command, byte[] bytes, int from, int to) {
+    if (command.request().callsScript() || command.route().mayUseAnyKey()) {
+      core.scripts().markForwarding(command.request().commands());
+    }
+    command.onExecuted();
+    held.add(
+        new HeldReply(command, Arrays.copyOfRange(bytes, from, to), queuedNumber, core.nowMs()));
+    queuedNumber = ForwardingPush.NO_MESSAGE;
+    core.scheduleTick();
+    releaseDue();
+  }
+
+  boolean isEmpty() {
+    return held.isEmpty();
+  }
+
+  /** A timeout releases the true reply too, because the writes are committed. */
+  void releaseDue() {
+    while (held.peek() instanceof HeldReply first
+        && (first.number <= publishedNumber
+            || core.bufferLimit().remainingMs(first.sinceMs, core.nowMs()) <= 0)) {
+      releaseFirst();
+    }
+  }
+
+  void onSocketLost() {
+    queuedNumber = ForwardingPush.NO_MESSAGE;
+    publishedNumber = ForwardingPush.NO_MESSAGE;
+    while (!held.isEmpty()) {
+      releaseFirst();
+    }
+  }
+
+  private void releaseFirst() {
+    HeldReply first = held.remove();
+    first.command.answer(first.reply);
+  }
+}

@@ -1,0 +1,42 @@
+package io.vedette.protocol.topology;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.Slots;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Maps a channel of PUBLISH to the key name by which it is routed and locked. From {@link
+ * FeatureLevel#RELEASE_0_8} on, all channels without a hash tag share one slot. One master then
+ * orders their messages, so that they can be pipelined.
+ */
+public final class ChannelKeys {
+  private static final String SHARED_TAG = "{pubsub}";
+  public static final int SHARED_SLOT =
+      Slots.slotOf(SHARED_TAG.getBytes(StandardCharsets.US_ASCII));
+
+  private ChannelKeys() {}
+
+  public static int slotOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+    return sharesSlot(level, bytes, offset, length)
+        ? SHARED_SLOT
+        : Slots.slotOf(bytes, offset, length);
+  }
+
+  /** Returns a name in the channel's slot, with one char per byte. */
+  public static String keyOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+    String channel = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+    return sharesSlot(level, bytes, offset, length) ? SHARED_TAG + channel : channel;
+  }
+
+  /** Whether a command is a PUBLISH on a channel of the shared slot. */
+  public static boolean usesSharedSlot(
+      FeatureLevel level, CommandSpec spec, CommandBatch batch, int command) {
+    return spec.isPlainPublish()
+        && sharesSlot(level, batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
+  }
+
+  private static boolean sharesSlot(FeatureLevel level, byte[] bytes, int offset, int length) {
+    return level.isAtLeast(FeatureLevel.RELEASE_0_8) && !Slots.hasHashTag(bytes, offset, length);
+  }
+}
