@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
@@ -42,6 +43,7 @@ final class GrayFailures {
   private static final int LONG_STALL_MS = 1_500;
 
   private static final int FSYNC_INTERVAL_MS = 1_000;
+  private static final long LARGE_WRITE_BYTES = 8L << 20;
 
   /** An isolated master stays if its replicas lack more than this. */
   private static final long MAX_LOST_BYTES = 16L << 20;
@@ -74,6 +76,12 @@ final class GrayFailures {
       known = new Suspicion(shard.master(), shard.epoch(), nowMs, nowMs + delayMs);
       suspicions.put(shard.name(), known);
     }
+    if (!isIsolated && isStalledAheadOfReplicas(shard, master.orElseThrow())) {
+      known =
+          new Suspicion(
+              known.master, known.epoch, nowMs, Math.max(known.dueMs, nowMs + LONG_STALL_MS));
+      suspicions.put(shard.name(), known);
+    }
     if (nowMs < known.dueMs) {
       return Optional.empty();
     }
@@ -97,6 +105,19 @@ final class GrayFailures {
             Comparator.comparing((HealthReport it) -> it.condition().disk())
                 .thenComparing(it -> it.progress().appliedOffset(), Comparator.reverseOrder()))
         .flatMap(report -> shard.copy(report.node()));
+  }
+
+  /**
+   * Returns whether the master's disk is busy with a large write that no replica has yet. Their
+   * idle disks prove nothing until they have had the same work.
+   */
+  private boolean isStalledAheadOfReplicas(Shard shard, HealthReport master) {
+    long minOffset = master.progress().appliedOffset() - LARGE_WRITE_BYTES;
+    return master.condition().disk() == DiskHealth.STALLED
+        && monitor
+            .replicas()
+            .runningVoters(shard)
+            .noneMatch(report -> report.progress().appliedOffset() >= minOffset);
   }
 
   private boolean hasBetterDisk(Shard shard, HealthReport replica) {

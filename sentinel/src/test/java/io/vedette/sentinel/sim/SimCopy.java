@@ -68,6 +68,9 @@ public final class SimCopy {
   /** What the copy reports as {@link CopyCondition#soloOffset}. */
   long soloOffset;
 
+  /** The size of a write that is on its way to the replicas. It counts only in reports. */
+  long largeWriteBytes;
+
   /** At a master: how long the log was when the current change of the voters began. */
   private int changeBegan;
 
@@ -318,7 +321,7 @@ public final class SimCopy {
     return new ReplicationProgress(
         historyId(dataEpoch),
         dataEpoch,
-        log.size(),
+        log.size() + largeWriteBytes,
         node.cluster.hasDisks ? held() : 0,
         intact,
         syncedEpoch);

@@ -155,6 +155,23 @@ class SlowDisksSimTest {
   }
 
   @Test
+  void noMasterIsFencedForStallingOnALargeWriteThatNoReplicaHasYet() {
+    forEachSeed(
+        () -> {
+          Topology before = cluster.topology();
+          SimNode stalled = cluster.masterNode(SHARD);
+          master(SHARD).largeWriteBytes = 50 << 20;
+          stalled.diskHealth = DiskHealth.STALLED;
+          cluster.world.runFor(3_000);
+          assertThat(master(SHARD).mayWrite()).isTrue();
+          assertThat(cluster.topology()).isEqualTo(before);
+
+          master(SHARD).largeWriteBytes = 0;
+          awaitSuccessorOf(stalled, 3_000);
+        });
+  }
+
+  @Test
   void noMasterIsFencedWhenAllDisksFillUp() {
     forEachSeed(
         () -> {

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests simultaneous host starts, CPU overload and network partitions. {@code -Dhosts.starts=30}
  * repeats the starts and {@code -Dhosts.calm.seconds=600} extends the run, both under {@code
  * -Dhosts.busy=30} CPU-bound processes. {@code -Dhosts.cut.seconds=300} extends the partition.
  */
+@Isolated("other tests can stall the disk for seconds, which rightly causes a handover")
 @Timeout(7200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostFaultIT {
@@ -46,6 +48,7 @@ class HostFaultIT {
   @BeforeAll
   static void start() throws IOException {
     hosts = TestHosts.create(TestDirectory.of("host-fault"), 1);
+    hosts.useFastEncryption();
   }
 
   @AfterAll
@@ -60,7 +63,7 @@ class HostFaultIT {
   void hostsThatStartTogetherAllConnect() throws IOException {
     List<Process> busy = new ArrayList<>();
     try {
-      startBusy(busy);
+      startBusy(busy, BUSY);
       for (int i = 0; i < STARTS; i++) {
         hosts.killAll();
         long startedNanos = System.nanoTime();
@@ -97,8 +100,8 @@ class HostFaultIT {
     }
   }
 
-  private static void startBusy(List<Process> busy) throws IOException {
-    for (int i = 0; i < BUSY; i++) {
+  private static void startBusy(List<Process> busy, int count) throws IOException {
+    for (int i = 0; i < count; i++) {
       busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
     }
   }
@@ -112,9 +115,10 @@ class HostFaultIT {
     List<Process> busy = new ArrayList<>();
     long startedNanos = System.nanoTime();
     try {
-      startBusy(busy);
+      startBusy(busy, Math.max(BUSY, Runtime.getRuntime().availableProcessors()));
       while (System.nanoTime() - startedNanos < CALM.toNanos()) {
         assertThat(hosts.callWithLongTimeout(hosts.proxy(1), write))
+            .as(hosts::logTails)
             .isEqualTo(new Reply.Text("OK"));
         written++;
       }

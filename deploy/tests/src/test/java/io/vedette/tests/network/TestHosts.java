@@ -53,6 +53,7 @@ final class TestHosts implements AutoCloseable {
   private final Map<String, InetAddress> addresses = new ConcurrentHashMap<>();
   private NameServer names;
   private HostFiles files;
+  private Launcher processLauncher = Launcher.ofCheckout();
 
   private TestHosts(Path directory) {
     this.directory = directory;
@@ -235,6 +236,14 @@ final class TestHosts implements AutoCloseable {
         builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().pid());
   }
 
+  /**
+   * Gives later processes the C2 compiler, as in production. Only its code uses the CPU's AES
+   * instructions.
+   */
+  void useFastEncryption() {
+    processLauncher = processLauncher.withJvmOptions("-XX:TieredStopAtLevel=4");
+  }
+
   /** Starts all processes of these hosts, as after a power cut. */
   void start(int... hosts) {
     for (int host : hosts) {
@@ -244,7 +253,7 @@ final class TestHosts implements AutoCloseable {
 
   void start(int host, String role) {
     List<String> arguments = List.of(role, "--config", config(host, role).toString());
-    Launcher launcher = Launcher.ofCheckout().behind(there(host));
+    Launcher launcher = processLauncher.behind(there(host));
     processes.put(role + host, launcher.start(log(host, role), arguments));
   }
 
@@ -355,11 +364,11 @@ final class TestHosts implements AutoCloseable {
     return found;
   }
 
-  /** Returns the end of each node's and proxy's log, because CI does not keep the files. */
+  /** Returns the end of each log, because CI does not keep the files. */
   String logTails() {
     StringBuilder tails = new StringBuilder();
     for (int host = 1; host <= COUNT; host++) {
-      for (String role : List.of("node", "proxy")) {
+      for (String role : ROLES) {
         tails.append("\n").append(role).append('-').append(host).append(":\n");
         tails.append(Launcher.tailOf(log(host, role)));
       }
