@@ -42,10 +42,14 @@ public final class MessageOutbox {
 
   /** Whether this command of a client's transaction or script must pass through the outbox. */
   public boolean carries(Session client, CommandSpec spec, CommandBatch batch, int command) {
-    // When the slot has just arrived, new messages must follow those that are still queued.
     return client.proxy() != null
         && ChannelKeys.usesSharedSlot(state.get().featureLevel(), spec, batch, command)
-        && !(isEmpty() && state.get().owns(ChannelKeys.SHARED_SLOT));
+        && (!state.get().owns(ChannelKeys.SHARED_SLOT) || hasMessagesForOwnSlot());
+  }
+
+  /** Whether the slot has just arrived, so that all new messages must follow the queued ones. */
+  boolean hasMessagesForOwnSlot() {
+    return !isEmpty() && state.get().owns(ChannelKeys.SHARED_SLOT);
   }
 
   /** Returns the memory that a PUBLISH command would take. */

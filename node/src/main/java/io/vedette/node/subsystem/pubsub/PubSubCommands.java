@@ -88,7 +88,7 @@ public final class PubSubCommands {
 
   private void publish(Execution x, ChannelKind kind) {
     boolean isInTransaction = !x.mayBlock();
-    if (isInTransaction
+    if ((isInTransaction || pubSub.outbox().hasMessagesForOwnSlot())
         && pubSub.outbox().carries(x.session().client(), x.spec(), x.batch(), x.commandIndex())) {
       x.reply().integer(pubSub.forward(x, name(x, 1)));
       return;

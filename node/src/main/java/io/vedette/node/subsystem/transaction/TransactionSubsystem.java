@@ -306,6 +306,7 @@ public final class TransactionSubsystem implements Subsystem {
     if (isDraining && context.nowMs() >= drainUntilMs) {
       isDraining = false;
       context.draining(false);
+      forwarder.updateAdmission();
     }
     context.peers.tick();
     if (!isTickPosted && !isQuiescent()) {
@@ -374,6 +375,7 @@ public final class TransactionSubsystem implements Subsystem {
       isDraining = true;
       drainSinceMs = nowMs;
       context.draining(true);
+      forwarder.updateAdmission();
       coordinator.broadcast(new Drain());
       participant.refuseWaiting();
       receiver.revokeLeases();
@@ -385,6 +387,7 @@ public final class TransactionSubsystem implements Subsystem {
         isDurable
             && context.durability.isEmpty()
             && coordinator.isIdle()
+            && context.outbox().isEmpty()
             && receiver.isIdle()
             && !context.hasTasks();
     if (!isIdle && nowMs - drainSinceMs < MAX_DRAIN_WAIT_MS) {

@@ -66,9 +66,22 @@ class MessageForwardingSimTest {
     assertThat(received()).containsExactly("m1");
     sim.call(client, COUNT + "1 " + KEY);
     assertThat(received()).containsExactly("m1", "m2");
-    sim.call(client, "WATCH " + KEY, "MULTI", "INCR " + KEY, "PUBLISH news m3", "EXEC");
-    assertThat(received()).containsExactly("m1", "m2", "m3");
+
     assertThat(sim.peerRequests).isZero();
+  }
+
+  @Test
+  void aWatchedTransactionSucceedsWhileTheOutboxIsClosed() {
+    FakeClient client = start(new Random(1));
+    sim.shards.forEach(shard -> shard.pubSub.outbox().setAccepting(false));
+
+    assertThat(sim.call(client, "WATCH " + KEY, "MULTI", "INCR " + KEY, "PUBLISH news m1", "EXEC"))
+        .contains("*2|:1");
+    assertThat(sim.call(client, "MULTI", "INCR " + KEY, "PUBLISH news m2", "EXEC"))
+        .contains("*2|:2");
+    sim.awaitRest();
+
+    assertThat(received()).containsExactly("m1", "m2");
   }
 
   @Test

@@ -120,6 +120,14 @@ public final class LockQueue {
     return add(new Request(null, clock + 1, scope, granted, null));
   }
 
+  /**
+   * Like {@link #addReservation}, but older than every transaction, so that it wounds all holders.
+   */
+  public Request addOldestReservation(LockScope scope) {
+    reservations++;
+    return add(new Request(null, Long.MIN_VALUE, scope, () -> {}, null));
+  }
+
   private Request add(Request request) {
     requests.add(request);
     isChanged = true;
@@ -181,11 +189,6 @@ public final class LockQueue {
         claimed.add(scope);
       }
     }
-  }
-
-  /** Wounds the holders of these keys, regardless of their age. */
-  public void woundHolders(LockScope scope) {
-    table.forEachConflict(scope, lock -> lock.woundUnlessOlderThan(Long.MIN_VALUE));
   }
 
   private void block(Request request) {

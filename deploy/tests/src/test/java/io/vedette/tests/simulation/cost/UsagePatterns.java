@@ -37,6 +37,13 @@ final class UsagePatterns {
     all.addAll(aloneAndPipelined("EVALSHA", EVALSHA));
     all.addAll(aloneAndPipelined("FCALL", FCALL));
     all.addAll(aloneAndPipelined("PUBLISH", PUBLISH));
+    // These come first, because the proxy remembers that a script has needed a coordinator.
+    all.addAll(
+        aloneAndPipelined(
+            "MULTI with a plain channel", "MULTI|INCR count:@|PUBLISH news text|EXEC"));
+    all.addAll(
+        aloneAndPipelined(
+            "EVALSHA with a plain channel", PatternScript.NOTIFY.evalSha("1 count:@ news")));
     all.addAll(aloneAndPipelined("MULTI", MULTI));
     all.addAll(aloneAndPipelined("MULTI on two keys", "MULTI|INCR count:@|INCR count:%|EXEC"));
     all.addAll(
@@ -47,9 +54,7 @@ final class UsagePatterns {
     all.addAll(
         aloneAndPipelined(
             "EVALSHA that publishes", PatternScript.NOTIFY.evalSha("1 count:@ news:%")));
-    all.addAll(aloneAndPipelined("MULTI with a plain channel", "MULTI|INCR count:@|PUBLISH news text|EXEC"));
-all.addAll(aloneAndPipelined("EVALSHA with a plain channel", PatternScript.NOTIFY.evalSha("1 count:@ news")));
-all.add(pipelined("PUBLISH to one channel", "PUBLISH news text"));
+    all.add(pipelined("PUBLISH to one channel", "PUBLISH news text"));
     all.add(pipelined("PUBLISH to two plain channels", "PUBLISH b text", "PUBLISH c text"));
     all.add(pipelined("SET, MGET", SET, MGET));
     all.add(pipelined("SET, EVALSHA", SET, EVALSHA));

@@ -152,7 +152,9 @@ final class TransactionRouter {
         needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     if (route == Route.PUBLISH) {
       transaction.addMessage(shard);
+      // A shard that refuses to forward the message would also end the watches.
       if (core.routing().mayForward(spec, batch, command)
+          && !session.info().isWatching()
           && !PipelineRules.startsTransactionRun(batch, command)) {
         shard = SlotRouting.ANY_SHARD;
       }

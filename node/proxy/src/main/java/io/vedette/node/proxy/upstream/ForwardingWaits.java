@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.ForwardingPush;
 import java.util.ArrayDeque;
@@ -37,14 +38,20 @@ final class ForwardingWaits {
     return queuedNumber != ForwardingPush.NO_MESSAGE;
   }
 
-  void hold(PendingCommand command, byte[] bytes, int from, int to) {
+  /** Takes the reply for which {@link #concernsNextReply} holds. */
+  void onReply(PendingCommand command, byte[] bytes, int from, int to) {
+    long number = queuedNumber;
+    queuedNumber = ForwardingPush.NO_MESSAGE;
+    if (ShardError.of(bytes, from, to) == ShardError.UNCONFIRMED) {
+      // The messages await the confirmation that has just timed out.
+      command.answer(bytes, from, to);
+      return;
+    }
     if (command.request().callsScript() || command.route().mayUseAnyKey()) {
       core.scripts().markForwarding(command.request().commands());
     }
     command.onExecuted();
-    held.add(
-        new HeldReply(command, Arrays.copyOfRange(bytes, from, to), queuedNumber, core.nowMs()));
-    queuedNumber = ForwardingPush.NO_MESSAGE;
+    held.add(new HeldReply(command, Arrays.copyOfRange(bytes, from, to), number, core.nowMs()));
     core.scheduleTick();
     releaseDue();
   }

@@ -270,7 +270,7 @@ final class UpstreamPipeline {
     }
     long number = removeAnswered();
     if (forwarding.concernsNextReply()) {
-      forwarding.hold(command, bytes, from, to);
+      forwarding.onReply(command, bytes, from, to);
     } else if (error == ShardError.REFUSED
         || error == ShardError.EXEC_ABORT && command.attempt().hasSkippedRefusal()) {
       onRefused(command);

@@ -153,6 +153,10 @@ public final class MessageForwarder {
       request(outbox.removedNumber());
     } else if (!outbox.isEmpty()) {
       followSlot();
+      if (target.shard.equals(context.shard())) {
+        // This copy holds its own subscribers' messages until they are confirmed.
+        confirmedNumber = outbox.lastNumber();
+      }
       if (context.nowMs() >= leaseEndMs) {
         request(outbox.removedNumber());
       } else if (confirmedNumber > outbox.removedNumber()) {
@@ -283,7 +287,13 @@ public final class MessageForwarder {
   private void setSuspended(boolean suspends) {
     isSuspended = suspends;
     suspendedAtMs = context.nowMs();
-    outbox.setAccepting(!suspends && context.topology().site().role().ownsStreams());
+    updateAdmission();
+  }
+
+  /** Lets the outbox take new messages, unless a handover here or at the receiver waits for it. */
+  public void updateAdmission() {
+    outbox.setAccepting(
+        !isSuspended && !context.isDraining() && context.topology().site().role().ownsStreams());
   }
 
   public void tick() {

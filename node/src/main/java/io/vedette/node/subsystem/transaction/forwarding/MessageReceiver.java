@@ -138,7 +138,12 @@ public final class MessageReceiver {
 
   /** Prevents deadlock: a channel's holder may wait for a transaction that waits for the batch. */
   public void tick() {
-    blocked.values().forEach(batch -> context.queue.woundHolders(batch.channels));
+    blocked.replaceAll(
+        (_, batch) -> {
+          context.queue.remove(batch.reservation);
+          return new BlockedBatch(
+              batch.request, batch.channels, context.queue.addOldestReservation(batch.channels));
+        });
   }
 
   /** Asks the senders to finish, because this master is about to be fenced. */
