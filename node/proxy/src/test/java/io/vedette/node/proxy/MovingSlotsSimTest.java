@@ -30,6 +30,11 @@ class MovingSlotsSimTest {
   /** Characters of earlier replies in the text of a failure. */
   private static final int SHOWN = 60;
 
+  /**
+   * The simulated masters are so slow that a pipeline can follow moving slots for over a second.
+   */
+  private static final long PARK_TIMEOUT_MS = 2_000;
+
   private ProxyHarness proxy;
   private SimShards shards;
   private Random random;
@@ -49,7 +54,7 @@ class MovingSlotsSimTest {
 
   private void run(long seed) {
     random = new Random(seed);
-    proxy = new ProxyHarness();
+    proxy = ProxyHarness.withParkTimeout(PARK_TIMEOUT_MS);
     shards = new SimShards(proxy, random, 1 + random.nextInt(3));
     keys.clear();
     keys.add(QUEUE);
