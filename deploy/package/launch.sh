@@ -255,6 +255,19 @@ take_over() {
   launch "${arguments[@]}"
 }
 
+# Runs a server or, as redis-server does with --sentinel, a sentinel.
+run_server() {
+  local arguments=() is_sentinel=
+  while [ $# -gt 0 ]; do
+    [ "$1" != --sentinel ] || is_sentinel=yes
+    # After the file and with values, as in --sentinel announce-ip HOST, the option is also a directive.
+    if [[ $1 != --sentinel || (${#arguments[@]} -gt 0 && ${2:---} != --*) ]]; then arguments+=("$1"); fi
+    shift
+  done
+  [ -z "$is_sentinel" ] || launch sentinel ${arguments[@]+"${arguments[@]}"}
+  run server io.vedette.node.NodeMain server ${arguments[@]+"${arguments[@]}"}
+}
+
 # Executes the command. Except for ping, this replaces the shell with a JVM.
 launch() {
   case ${1:-} in
@@ -264,7 +277,8 @@ launch() {
       ;;
     ping) ping "${@:2}" ;;
     take-over) take_over "${2:?take-over needs the PID of a proxy}" ;;
-    server | node | proxy) run "$1" io.vedette.node.NodeMain "$@" ;;
+    server) run_server "${@:2}" ;;
+    node | proxy) run "$1" io.vedette.node.NodeMain "$@" ;;
     sentinel) shift; run sentinel io.vedette.sentinel.SentinelMain "$@" ;;
     *) run deploy io.vedette.deploy.DeployMain "$@" ;;
   esac

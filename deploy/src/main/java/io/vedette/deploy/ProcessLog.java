@@ -15,6 +15,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.status.NopStatusListener;
 import io.vedette.runtime.logging.LogFile;
+import io.vedette.runtime.logging.LogLevel;
+import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.process.LogRateLimiter;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.time.ZoneId;
@@ -65,10 +67,24 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     out.setEncoder(encoder);
     out.start();
     Logger root = log.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.INFO);
+
     root.addAppender(out);
-    LIBRARIES.forEach((name, level) -> log.getLogger(name).setLevel(level));
+    LogThreshold.setBackend(level -> setLevels(log, level));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  private static void setLevels(LoggerContext log, LogLevel threshold) {
+    Level minimum =
+        switch (threshold) {
+          case DEBUG -> Level.DEBUG;
+          case VERBOSE, NOTICE -> Level.INFO;
+          case WARNING -> Level.WARN;
+          case NOTHING -> Level.OFF;
+        };
+    log.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(minimum);
+    LIBRARIES.forEach(
+        (name, level) ->
+            log.getLogger(name).setLevel(level.isGreaterOrEqual(minimum) ? level : minimum));
   }
 
   /** Drops the events of the warm-up's scratch copies. */

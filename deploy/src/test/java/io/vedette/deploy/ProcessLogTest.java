@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.vedette.runtime.logging.LogLevel;
+import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -57,5 +59,18 @@ class ProcessLogTest {
         .startsWith(
             "2026-11-22 02:09:47.012 ERROR Proxy - 7%\njava.lang.IllegalStateException: why\n\tat ")
         .endsWith("\n");
+  }
+
+  @Test
+  void followsTheLogLevel() {
+    LoggerContext log = new LoggerContext();
+    new ProcessLog().configure(log);
+    try {
+      LogThreshold.set(LogLevel.WARNING);
+      assertThat(log.getLogger("Node").getEffectiveLevel()).isEqualTo(Level.WARN);
+    } finally {
+      LogThreshold.set(LogLevel.NOTICE);
+    }
+    assertThat(log.getLogger("Node").getEffectiveLevel()).isEqualTo(Level.INFO);
   }
 }

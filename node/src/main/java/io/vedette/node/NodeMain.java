@@ -73,6 +73,7 @@ public final class NodeMain {
           the configuration from standard input. Directives on the command line override both:
 
             vedette server /etc/redis/redis.conf --port 7000 --appendonly yes
+          With --sentinel, runs a sentinel for the Redis masters in FILE instead.
 
           See docs/reference/DIRECTIVES.md for all directives.""";
       case "node" ->

@@ -73,6 +73,7 @@ public final class VedetteOptions {
    * @throws IllegalStateException if the server cannot start
    */
   public Vedette start() {
+    NettyRequirement.check(VedetteOptions.class.getClassLoader());
     ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
     try {
       config.load(CommandLine.parse(arguments).read(InputStream.nullInputStream()));

@@ -29,6 +29,7 @@ import io.vedette.runtime.process.StartupFailure;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.journal.DurableDirectory;
@@ -112,6 +113,7 @@ public final class SentinelMain {
 
   private static ActorSystem<Void> start(SentinelSettings settings)
       throws ConfigException, IOException {
+    ServiceDirectives.applyLogLevel(settings.values());
     long incarnation = new SecureRandom().nextLong();
     long pid = ProcessHandle.current().pid();
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);

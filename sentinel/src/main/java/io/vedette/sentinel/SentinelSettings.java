@@ -19,6 +19,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.transport.BindAddress;
@@ -108,6 +109,7 @@ public final class SentinelSettings {
           LoginDirectives.MAXCLIENTS,
           WebDirectives.PORT,
           WebDirectives.OPEN,
+          ServiceDirectives.LOGLEVEL,
           ShutdownGate.MAJORITY_TIMEOUT,
           ShutdownGate.DEADLINE,
           Watchdog.EXIT);

@@ -52,6 +52,8 @@ public final class CopyDirectives {
     }
     all.add(isNode ? ControlDirectives.ZONE : ControlDirectives.STANDALONE_ZONE);
     all.addAll(more);
-    return Directives.of(all).withAliases(NewerDirectives.NAMES);
+    return Directives.of(all)
+        .withAliases(NewerDirectives.NAMES)
+        .withFallbacks(DirectiveFallbacks.byName());
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Directives of Redis 8 and Valkey that Redis 7.2 lacks and that have no effect in Vedette. CONFIG
- * GET finds them by name but not by pattern. A value that would be unsafe to ignore is rejected.
+ * GET finds them by name but not by pattern. CONFIG SET cannot enable a missing feature.
  */
 final class NewerDirectives {
   private static final String EVENT_LOOP = "the event loops choose their own batch sizes";

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Redis directives for unsupported features that would be unsafe to ignore. A value that enables
- * the feature is rejected; Redis's default is accepted.
+ * Redis directives for unsupported features. A value that enables the feature is rejected, unless
+ * {@link DirectiveFallbacks} skips it. Redis's default is accepted.
  */
 final class UnsupportedDirectives {
   private static final String CLUSTER =

@@ -10,8 +10,10 @@ import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.mux.MuxPorts;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Directives specific to a cluster node, such as its identity and the sentinels' addresses. */
 public final class NodeDirectives {
@@ -48,12 +50,40 @@ public final class NodeDirectives {
   private NodeDirectives() {}
 
   public static List<Directive<?>> all() {
+    return Stream.concat(supported().stream(), ignored()).toList();
+  }
+
+  /** The directives of a stock {@code redis.conf} that integrate a server with its host. */
+  private static Stream<Directive<?>> ignored() {
+    return Stream.of(
+            "daemonize",
+            "logfile",
+            "oom-score-adj",
+            "oom-score-adj-values",
+            "pidfile",
+            "supervised",
+            "syslog-enabled",
+            "syslog-facility",
+            "syslog-ident",
+            "unixsocket",
+            "unixsocketgroup",
+            "unixsocketperm")
+        .map(
+            name ->
+                Directive.texts(name)
+                    .onlyInFiles()
+                    .lenientInFiles()
+                    .unless(_ -> "applies only to a standalone server"));
+  }
+
+  private static List<Directive<?>> supported() {
     return List.of(
         NAME,
         DATABASE,
         BIND,
         PORT,
         DIR,
+        ServiceDirectives.LOGLEVEL,
         PORT_BASE,
         CONTROL_PORT,
         ControlDirectives.SECRET_FILE,

@@ -52,6 +52,7 @@ import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
@@ -93,6 +94,7 @@ public final class NodeProcess {
     CommandLine line = commandLine(arguments);
     config.load(line.read(System.in));
     CopyDirectives.check(config);
+    ServiceDirectives.applyLogLevel(config);
     Tls.ofProcess()
         .configure(
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);

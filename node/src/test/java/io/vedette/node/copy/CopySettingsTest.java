@@ -131,7 +131,7 @@ class CopySettingsTest {
   @Test
   void rejectsDirectivesThatAreUnsafeToIgnore() throws ConfigException {
     refused("cluster-enabled yes", "cannot join a cluster");
-    refused("loadmodule search.so", "modules are not supported");
+    refused("loadmodule auth.so", "modules are not supported");
     refused("user anna +nothing", "Unknown command or category name in ACL");
     load("tls-port 0\ntls-cert-file redis.crt\ncluster-enabled no\naclfile \"\"");
   }

@@ -9,6 +9,7 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigReader;
 import io.vedette.runtime.config.ConfigSet;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,9 +47,20 @@ class NewerDirectivesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rdma-port 6379", "import-mode yes", "log-format json"})
-  void valuesThatAreUnsafeToIgnorePreventTheStart(String line) {
-    assertThatThrownBy(() -> load(line)).hasMessageContaining("' is supported: ");
+  @ValueSource(
+      strings = {
+        "import-mode yes",
+        "loadmodule /lib/libvalkey_ldap.so",
+        "maxmemroy 1gb",
+        "databases many",
+        "databases 0",
+        "maxmemory-policy all-lrm",
+        "rename-command flushal x",
+        "user app -@dangerus",
+        "search-timeout 5"
+      })
+  void unsafeOrMisspelledLinesPreventTheStart(String line) {
+    assertThatThrownBy(() -> load(line)).hasMessageContaining(line);
   }
 
   @ParameterizedTest
@@ -63,5 +75,43 @@ class NewerDirectivesTest {
     List<String> pair = List.of(line.split(" "));
     assertThat(config.matching(pair.subList(0, 1))).doesNotContainValue(pair.getLast());
     assertThatThrownBy(() -> config.change(pair, true)).hasMessageContaining("CONFIG SET failed");
+  }
+
+  @Test
+  void onlyUnsafeValuesOfRedisAndValkeyAreRefused() throws Exception {
+    String file = "accepted-values.conf";
+    String text = new String(getClass().getResourceAsStream(file).readAllBytes(), US_ASCII);
+    List<String> refused = new ArrayList<>();
+    for (ConfigLine line : ConfigReader.readText(file, text)) {
+      try {
+        config.load(List.of(line));
+      } catch (ConfigException _) {
+        refused.add(line.text());
+      }
+    }
+    assertThat(refused)
+        .containsExactly("cluster-enabled yes", "import-mode yes", "socket-mark-id 4294967295");
+  }
+
+  @Test
+  void anUnsupportedValueIsReplacedInFilesOnly() throws Exception {
+    load("databases 1025\nproto-max-bulk-len 1gb\nmaxmemory-policy volatile-lrm");
+    load("notify-keyspace-events Exoc\nshutdown-on-sigterm nosave safe");
+    assertThat(
+            config
+                .matching(
+                    List.of("databases", "proto-*", "maxmemory-policy", "notify-*", "*-sigterm"))
+                .values())
+        .containsExactly("1024", "536870912", "volatile-lru", "xE", "nosave");
+    assertThat(config.warnings()).hasSize(5).allMatch(warning -> warning.startsWith("Using '"));
+    assertThatThrownBy(() -> config.change(List.of("proto-max-bulk-len", "1gb"), true))
+        .hasMessageContaining("must be between");
+  }
+
+  @Test
+  void linesAboutMissingFeaturesAreSkipped() throws Exception {
+    load("search-timeout 5\nloadmodule search.so\nrename-command VADD \"\"\nlog-format json");
+    load("user app on +@all -@array -json.set (+@search +vsim)");
+    assertThat(config.warnings()).hasSize(4).allMatch(warning -> warning.startsWith("Ignoring "));
   }
 }

@@ -1,11 +1,14 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.auth.acl.User;
+import io.vedette.auth.file.AclFile;
 import io.vedette.auth.login.AclReplies;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.ReplyBuffer;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Implements ACL, which shows and changes the database's users through a sentinel. */
@@ -50,9 +53,35 @@ final class SentinelAclCommands {
   }
 
   private void answer(SentinelSession session, String[] args, ReplyBuffer out) {
-    answers.answer(session.asked, session);
+    String name = session.asked.spec().ownName();
+    Optional<AclFile> file = context.users().file();
+    if (file.isPresent() && name.equals("load")) {
+      load(file.get(), out);
+    } else if (file.isPresent() && name.equals("save")) {
+      save(file.get(), out);
+    } else {
+      answers.answer(session.asked, session);
+    }
     // A client that deletes its own user still gets the reply.
     session.closing |= session.isForbidden();
     context.closeForbidden();
+  }
+
+  private void load(AclFile file, ReplyBuffer out) {
+    try {
+      file.loadInto(context.users().all());
+      out.ok();
+    } catch (IOException e) {
+      out.error("ERR " + e.getMessage() + ". The users are unchanged.");
+    }
+  }
+
+  private void save(AclFile file, ReplyBuffer out) {
+    try {
+      file.save(context.users().all());
+      out.ok();
+    } catch (IOException e) {
+      out.error("ERR There was an error trying to save the ACLs: " + e.getMessage());
+    }
   }
 }

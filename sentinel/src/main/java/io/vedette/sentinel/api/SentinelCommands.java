@@ -62,7 +62,12 @@ final class SentinelCommands {
     new SentinelPubSubCommands(context).all().forEach(this::add);
     add(new ServerCommands(context, commands.values()).describing());
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
-    Runnable keep = () -> watch.onUsersChanged(context.users().all().lines());
+    Runnable keep =
+        () -> {
+          if (context.users().file().isEmpty()) {
+            watch.onUsersChanged(context.users().all().lines());
+          }
+        };
     add(
         ApiCommand.container(
             "acl", new SentinelAclCommands(context, this::has, keep).ofOwnUsers()));
@@ -128,7 +133,7 @@ final class SentinelCommands {
       return unknown(args);
     }
     CommandSpec spec = command.spec();
-    if (!spec.accepts(args.length)) {
+    if (!spec.accepts(args.length) || hasUnknownFailoverOption(spec, args)) {
       return Refusals.wrongArity(spec.name());
     }
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
@@ -153,6 +158,13 @@ final class SentinelCommands {
               + " this context");
     }
     return null;
+  }
+
+  /** SENTINEL FAILOVER takes only Valkey's COORDINATED after the name. */
+  private static boolean hasUnknownFailoverOption(CommandSpec spec, String[] args) {
+    return spec.name().equals("sentinel|failover")
+        && args.length > 3
+        && (args.length > 4 || !args[3].equalsIgnoreCase("coordinated"));
   }
 
   private static Refusal unknownSubcommand(String[] args) {

@@ -8,6 +8,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.User;
+import io.vedette.auth.file.AclFile;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ConnectionLimiter;
@@ -97,6 +98,16 @@ public final class SentinelPort implements AutoCloseable {
     List<String> all = new ArrayList<>(rules);
     all.addFirst("reset");
     context.users().all().set(name, all);
+  }
+
+  /** Loads the users from an {@code aclfile}. Call it before {@link #bind}. */
+  public void loadUsers(AclFile file) throws IOException {
+    context.users().useFile(file);
+  }
+
+  /** Applies {@code acl-pubsub-default}. Call it before users are added. */
+  public void setAllChannelsByDefault(boolean isOn) {
+    context.users().all().allChannelsByDefault(isOn);
   }
 
   /**

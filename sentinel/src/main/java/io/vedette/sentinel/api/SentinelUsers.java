@@ -4,11 +4,14 @@ import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
+import io.vedette.auth.file.AclFile;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.auth.login.Authenticator;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
@@ -27,6 +30,7 @@ final class SentinelUsers {
   private final UserReplication shared;
   private final AccessGuard access;
   private final DefaultUserGuard defaultUserGuard;
+  private Optional<AclFile> file = Optional.empty();
   private BiConsumer<String, String> changePublisher = (name, rules) -> {};
 
   /**
@@ -46,6 +50,16 @@ final class SentinelUsers {
 
   void setMaxDenials(long maximum) {
     denials.maxEntries(maximum);
+  }
+
+  /** Loads the users from the file that ACL LOAD and ACL SAVE then use. */
+  void useFile(AclFile aclFile) throws IOException {
+    aclFile.loadInto(users);
+    file = Optional.of(aclFile);
+  }
+
+  Optional<AclFile> file() {
+    return file;
   }
 
   Users all() {

@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.logging.LogLevel;
-import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.api.RedisSentinelBackend.Figures;
 import io.vedette.sentinel.redis.core.RedisReply;
@@ -209,7 +209,7 @@ final class RedisSentinelActor {
       }
       case RedisSentinelEffect.LookUp(String host) -> outside.lookUp(host, Optional.empty());
       case RedisSentinelEffect.Log(LogLevel level) -> {
-        ServerLog.level(level);
+        LogThreshold.set(level);
         String name = ServiceDirectives.LOGLEVEL.name();
         file.change(name, List.of(name + " " + level.name().toLowerCase(Locale.ROOT)));
       }

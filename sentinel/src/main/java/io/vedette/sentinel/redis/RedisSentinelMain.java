@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.netty.channel.EventLoop;
 import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.file.AclFile;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ControlPlane;
@@ -87,11 +88,18 @@ public final class RedisSentinelMain {
     FileDescriptorBudget.ofProcess().constrain(settings.values, LoginDirectives.MAXCLIENTS);
     String id = id();
     RedisSentinelCore sentinelCore = sentinelCore(id);
+    settings.warnings.forEach(log()::warn);
+    if (sentinelCore.isPeerPasswordExposed()) {
+      log()
+          .warn(
+              "Any client that may publish hello messages can obtain the sentinels' password;"
+                  + " set 'sentinel allowed-peers'");
+    }
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();
     RedisSentinelAdapter outside = new RedisSentinelAdapter(loop, identity(id));
     // Bind first: if the port is in use, the file may belong to a running sentinel.
     open(outside.port);
-    StateFile file = new StateFile(settings.file);
+    StateFile file = new StateFile(settings.file, settings.externalState);
     file.write(sentinelCore.lines());
     NotificationScripts scripts =
         new NotificationScripts(settings.dir().toFile(), sentinelCore::ms);
@@ -172,6 +180,11 @@ public final class RedisSentinelMain {
   }
 
   private void open(SentinelPort port) throws ConfigException, IOException {
+    port.setAllChannelsByDefault(settings.hasAllChannelsByDefault());
+    String aclFile = settings.get(RedisSentinelSettings.ACL_FILE);
+    if (!aclFile.isEmpty()) {
+      port.loadUsers(new AclFile(settings.dir().resolve(aclFile)));
+    }
     for (ConfigLine user : settings.users) {
       List<String> words = user.arguments();
       try {

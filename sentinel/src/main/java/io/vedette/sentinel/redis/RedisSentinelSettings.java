@@ -6,12 +6,16 @@ import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.config.Fallback;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.sentinel.redis.core.StateLine;
 import io.vedette.transport.tls.TlsDirectives;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Parses a {@code sentinel.conf} in Redis Sentinel's format. */
 final class RedisSentinelSettings {
@@ -21,18 +25,27 @@ final class RedisSentinelSettings {
   static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", false);
   static final Directive<Long> ACLLOG_MAX_LEN =
       Directive.number("acllog-max-len", 128, 0, Long.MAX_VALUE);
+  static final Directive<String> ACL_FILE = Directive.text("aclfile", "");
+  private static final Directive<DefaultChannels> PUBSUB_DEFAULT =
+      Directive.choice("acl-pubsub-default", DefaultChannels.RESETCHANNELS);
   static final String USER = "user";
 
-  /** Server directives that occur in Redis Sentinel's files, where they also have no effect. */
-  private static final List<String> SERVER_ONLY_DIRECTIVES =
+  private enum DefaultChannels {
+    ALLCHANNELS,
+    RESETCHANNELS
+  }
+
+  /** Directives that restrict access, and that are therefore unsafe to ignore. */
+  private static final List<Directive<?>> UNSUPPORTED =
       List.of(
-          "enable-debug-assert",
-          "enable-debug-command",
-          "enable-module-command",
-          "enable-protected-configs",
-          "latency-tracking-info-percentiles",
-          "repl-diskless-sync-delay",
-          "save");
+          Directive.texts("rename-command")
+              .unless(_ -> "a sentinel cannot rename its commands; restrict them with ACL rules"),
+          Directive.text("socket-mark-id", "0")
+              .unless(mark -> mark.equals("0") ? null : "socket marks are not supported"));
+
+  /** The {@code sentinel} lines that Redis accepts although they are incomplete or meaningless. */
+  private static final Pattern UNUSABLE_STATE =
+      Pattern.compile("(?i)|known-sentinel \\S+ \\S+ \\d+|parallel-syncs \\S+ (0|-\\d+)");
 
   private static final String SENTINEL = "sentinel";
 
@@ -45,6 +58,11 @@ final class RedisSentinelSettings {
   /** Lines that begin with {@code user}. */
   final List<ConfigLine> users = new ArrayList<>();
 
+  /** The arguments of the {@code sentinel} lines in included files and on the command line. */
+  final List<List<String>> externalState = new ArrayList<>();
+
+  final List<String> warnings = new ArrayList<>();
+
   /**
    * @param lines of the file and of the command line
    * @throws ConfigException with file, line and reason
@@ -55,29 +73,69 @@ final class RedisSentinelSettings {
     for (ConfigLine line : lines) {
       String name = line.problem() == null ? line.name() : "";
       if (name.equals(SENTINEL)) {
-        if (!line.source().equals(file.toString())) {
-          throw line.refused(
-              "the sentinel stores its state in "
-                  + file
-                  + ", so this directive must be in that file");
-        }
-        state.add(line);
-      } else if (name.equals(USER)) {
+        addState(line);
+      } else if (name.equals(USER) && !line.arguments().isEmpty()) {
         users.add(line);
       } else {
         others.add(line);
       }
     }
     values.load(others);
+    if (!users.isEmpty() && !get(ACL_FILE).isEmpty()) {
+      throw users.getFirst().refused("'aclfile' cannot be combined with 'user' lines");
+    }
+    state.removeAll(state.stream().filter(this::isOutdatedMonitor).toList());
+    warnings.addAll(values.warnings());
+    values
+        .idle()
+        .forEach(
+            (reason, names) ->
+                warnings.add("Ignoring " + String.join(", ", names) + ": " + reason));
+  }
+
+  private void addState(ConfigLine line) {
+    if (UNUSABLE_STATE.matcher(String.join(" ", line.arguments())).matches()) {
+      warnings.add("Ignoring '" + line.text() + "': the value is missing or out of range");
+      return;
+    }
+    state.add(line);
+    if (isExternal(line)) {
+      externalState.add(line.arguments());
+    }
+  }
+
+  private boolean isExternal(ConfigLine line) {
+    return !line.source().equals(file.toString());
+  }
+
+  /** Whether the main file has a newer address for the master of this {@code monitor} line. */
+  private boolean isOutdatedMonitor(ConfigLine line) {
+    List<String> subject = StateLine.subject(line.arguments());
+    return isExternal(line)
+        && subject.getFirst().equals("monitor")
+        && state.stream()
+            .anyMatch(
+                saved ->
+                    !isExternal(saved) && StateLine.subject(saved.arguments()).equals(subject));
+  }
+
+  boolean hasAllChannelsByDefault() {
+    return get(PUBSUB_DEFAULT) == DefaultChannels.ALLCHANNELS;
   }
 
   private static Directives directives() {
     List<Directive<?>> all = new ArrayList<>(ServiceDirectives.ALL);
     all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACLLOG_MAX_LEN, Watchdog.EXIT));
     all.addAll(List.of(LoginDirectives.REQUIREPASS, LoginDirectives.MAXCLIENTS));
-    SERVER_ONLY_DIRECTIVES.forEach(
-        name -> all.add(Directive.texts(name).noOp("applies only to servers")));
-    return TlsDirectives.with(all.toArray(Directive<?>[]::new));
+    all.addAll(List.of(ACL_FILE, PUBSUB_DEFAULT));
+    all.addAll(TlsDirectives.all());
+    all.addAll(UNSUPPORTED);
+    Directives own = Directives.of(all);
+    ServerDirectiveNames.ALL.stream()
+        .filter(name -> own.inFile(name) == null && !name.equals(USER))
+        .forEach(name -> all.add(Directive.texts(name).noOp("not used by a sentinel")));
+    return Directives.of(all)
+        .withFallbacks(Map.of(LoginDirectives.MAXCLIENTS.name(), Fallback.MAXIMUM));
   }
 
   <T> T get(Directive<T> directive) {

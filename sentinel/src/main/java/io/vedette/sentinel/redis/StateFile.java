@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,13 +23,17 @@ final class StateFile {
 
   private final Path file;
 
+  /** The lines of included files and of the command line, by subject. */
+  private final Map<List<String>, List<String>> external = new HashMap<>();
+
   /** Unsaved lines of directives other than {@code sentinel}, by directive name. */
   private final Map<String, List<String>> changed = new LinkedHashMap<>();
 
   /** Set after a failed write, when the file may look current without being durable. */
   private boolean isInDoubt;
 
-  StateFile(Path path) {
+  StateFile(Path path, List<List<String>> externalLines) {
+    externalLines.forEach(words -> external.put(StateLine.subject(words), words));
     file = path.toAbsolutePath();
   }
 
@@ -44,7 +49,18 @@ final class StateFile {
   /** Writes the state to the file, and returns when it is durable. */
   void write(List<StateLine> state) throws IOException {
     String present = Files.readString(file, StandardCharsets.ISO_8859_1);
-    String next = rewrite(present, state);
+    List<StateLine> own = new ArrayList<>();
+    StringBuilder overrides = new StringBuilder();
+    for (StateLine line : state) {
+      List<String> given = external.get(StateLine.subject(line.words()));
+      if (given == null) {
+        own.add(line);
+      } else if (!given.equals(line.words())) {
+        overrides.append(text(line)).append('\n');
+      }
+    }
+    // A changed value must follow the include directive that it overrides.
+    String next = rewrite(present, own) + overrides;
     for (Map.Entry<String, List<String>> directive : changed.entrySet()) {
       next = replace(next, directive.getKey(), directive.getValue());
     }

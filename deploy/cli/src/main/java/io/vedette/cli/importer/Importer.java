@@ -34,17 +34,22 @@ public final class Importer {
   private final ImportVerification verification;
   private final Cutover cutover;
 
-  private Importer(ImportContext context, List<ReconnectingClient> cutoverClients) {
+  private Importer(
+      ImportContext context,
+      List<ReconnectingClient> cutoverClients,
+      List<ReconnectingClient> replicaClients) {
     this.context = context;
     this.end = context.options().end();
     this.verification = new ImportVerification(context);
     this.cutover =
         new Cutover(
-            cutoverClients.stream()
-                .map(client -> new Cutover.Master(client.endpoint().address(), client))
-                .toList(),
-            Timeout::nowMs,
-            context.log());
+            servers(cutoverClients), servers(replicaClients), Timeout::nowMs, context.log());
+  }
+
+  private static List<Cutover.Master> servers(List<ReconnectingClient> clients) {
+    return clients.stream()
+        .map(client -> new Cutover.Master(client.endpoint().address(), client))
+        .toList();
   }
 
   /**
@@ -76,10 +81,17 @@ public final class Importer {
           source.masters().stream()
               .map(master -> new ReconnectingClient(master.endpoint(), CUTOVER_RETRY_TIMEOUT_MS))
               .toList();
+      List<Address> replicas = from.masterName().isPresent() ? source.replicas() : List.of();
+      List<ReconnectingClient> replicaClients =
+          replicas.stream()
+              .map(replica -> new ImportEndpoint("source", replica, fromAccess, log))
+              .map(replica -> new ReconnectingClient(replica, CUTOVER_RETRY_TIMEOUT_MS))
+              .toList();
       try {
-        return new Importer(context, cutoverClients).run();
+        return new Importer(context, cutoverClients, replicaClients).run();
       } finally {
         cutoverClients.forEach(ReconnectingClient::close);
+        replicaClients.forEach(ReconnectingClient::close);
       }
     }
   }

@@ -287,4 +287,34 @@ class RedisSentinelIT {
     Files.move(aside, file);
     awaitTrue(() -> !Files.readString(file).contains("monitor named"));
   }
+
+  @Test
+  void serverWithTheSentinelOptionKeepsItsUsersInAnAclFile() throws Exception {
+    directory = TestDirectory.of("redis-sentinel-aclfile");
+    firstPort = Servers.ports(SERVERS + 1);
+    Path file = sentinelFile(0);
+    Path users =
+        Files.writeString(directory.resolve("users.acl"), "user first on +sentinel|primaries\n");
+    ProcessId process =
+        Launcher.ofCheckout()
+            .start(
+                directory.resolve("log"),
+                List.of("server", file.toString(), "--sentinel", "--aclfile", "users.acl"));
+    running.add(
+        () -> {
+          process.signal("KILL");
+          awaitTrue(() -> !process.isAlive());
+        });
+    Address at = sentinels.getFirst();
+    awaitTrue(() -> Servers.call(at, "ACL", "SETUSER", "second").is("OK"));
+    Servers.call(at, "ACL", "SAVE");
+    Servers.call(at, "SENTINEL", "FLUSHCONFIG");
+    assertThat(users).content().contains("+sentinel|masters", "user second");
+    assertThat(file).content().doesNotContain("user second");
+    Files.writeString(users, "user third\n");
+    Servers.call(at, "ACL", "LOAD");
+    assertThat(Servers.call(at, "ACL", "USERS").toString())
+        .contains("third")
+        .doesNotContain("first");
+  }
 }

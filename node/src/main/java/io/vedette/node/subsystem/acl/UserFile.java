@@ -1,14 +1,11 @@
 package io.vedette.node.subsystem.acl;
 
 import io.vedette.auth.acl.Users;
+import io.vedette.auth.file.AclFile;
 import io.vedette.node.settings.ServerDirectives;
 import io.vedette.runtime.config.ConfigSet;
-import io.vedette.runtime.file.SharedFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,17 +27,13 @@ public record UserFile(Users users, Path path) implements UserStore {
 
   @Override
   public void load() throws IOException {
-    List<String> errors = users.replace(Files.readAllLines(path, StandardCharsets.ISO_8859_1));
-    if (!errors.isEmpty()) {
-      throw new IOException(path + ":" + String.join(". " + path + ":", errors));
-    }
+    new AclFile(path).loadInto(users);
   }
 
   @Override
   public void save() throws IOException {
-    String text = String.join("\n", users.lines()) + "\n";
     try {
-      SharedFile.write(path, text.getBytes(StandardCharsets.ISO_8859_1));
+      new AclFile(path).save(users);
     } catch (IOException e) {
       LOG.warn("ACL SAVE failed: {}", e.toString());
       throw e;

@@ -4,6 +4,7 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.command.ForeignCommands;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -74,6 +75,14 @@ final class AclSelectorRules {
       case 'd', 'D' -> databases = parseDatabases(rule);
       case '+', '-' -> {
         String name = rule.substring(1).toLowerCase(Locale.ROOT);
+        if (ForeignCommands.contains(name)) {
+          // The rule is not recorded, because processes of earlier releases could not parse it.
+          return;
+        }
+        if (name.startsWith("sentinel|")) {
+          // Valkey's aliases share the permissions of the original subcommands.
+          name = name.replace("primaries", "masters").replace("primary", "master");
+        }
         if (name.startsWith("@")) {
           category(name, first == '+');
         } else if (first == '+') {

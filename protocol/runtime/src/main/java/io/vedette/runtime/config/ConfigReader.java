@@ -1,6 +1,7 @@
 package io.vedette.runtime.config;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ public final class ConfigReader {
   private static final String INCLUDE = "include";
 
   private final List<ConfigLine> lines = new ArrayList<>();
+
+  /** The directory that the {@code dir} lines so far have selected. */
+  private Path directory = Path.of("");
 
   private ConfigReader() {}
 
@@ -57,6 +61,9 @@ public final class ConfigReader {
     }
     words.set(0, words.getFirst().toLowerCase(Locale.ROOT));
     ConfigLine parsed = new ConfigLine(source, number, line, words, null);
+    if (parsed.name().equals("dir") && words.size() == 2 && words.get(1).indexOf(0) < 0) {
+      directory = directory.resolve(ByteStrings.decode(words.get(1)));
+    }
     if (!parsed.name().equals(INCLUDE)) {
       lines.add(parsed);
       return;
@@ -76,7 +83,12 @@ public final class ConfigReader {
       throw new ConfigException("include nested deeper than " + MAX_INCLUDE_DEPTH + " files");
     }
     String name = ByteStrings.decode(line.arguments().getFirst());
-    for (Path file : IncludePattern.files(Path.of(name))) {
+    List<Path> files = IncludePattern.files(Path.of(name));
+    if (files.stream().noneMatch(Files::exists) && Files.isDirectory(directory)) {
+      // Redis changes its working directory as soon as it reads dir.
+      files = IncludePattern.files(directory.resolve(name));
+    }
+    for (Path file : files) {
       include(file, depth);
     }
   }

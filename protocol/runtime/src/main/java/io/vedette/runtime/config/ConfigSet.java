@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Holds the current values of a process's configuration directives.
@@ -42,10 +43,14 @@ public final class ConfigSet {
     }
   }
 
+  /** The settings of modules: {@code module.name}, or a prefix of Redis 8's bundled modules. */
+  private static final Pattern MODULE_SETTING =
+      Pattern.compile("([\\w-]+\\.|(search|ts|bf|cf|json)-).+");
+
   private final Directives directives;
   private final List<Application> applications = new ArrayList<>();
   private final List<Listener<?>> listeners = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
   private volatile Map<Directive<?>, Object> values = Map.of();
 
   /** Creates a set in which every directive has its default value. */
@@ -90,7 +95,13 @@ public final class ConfigSet {
   public synchronized void load(List<ConfigLine> lines) throws ConfigException {
     Map<Directive<?>, Object> next = new HashMap<>(values);
     List<ConfigException> refused = new ArrayList<>();
+    boolean loadsModules =
+        lines.stream().anyMatch(line -> line.problem() == null && line.name().equals("loadmodule"));
     for (ConfigLine line : lines) {
+      if (loadsModules && line.problem() == null && MODULE_SETTING.matcher(line.name()).matches()) {
+        warnings.add("Ignoring " + line.name() + ": modules are not supported");
+        continue;
+      }
       try {
         take(next, line);
       } catch (InvalidValueException e) {
@@ -111,23 +122,30 @@ public final class ConfigSet {
     if (directive == null) {
       throw new InvalidValueException("Bad directive or wrong number of arguments");
     }
-    List<String> arguments = line.arguments();
     // A single argument may hold several words, as in --save '900 1'.
+    List<String> arguments =
+        line.arguments().size() == 1
+            ? words(directive, line.arguments().getFirst())
+            : line.arguments();
     try {
-      parseLineInto(
-          next,
-          directive,
-          arguments.size() == 1 ? words(directive, arguments.getFirst()) : arguments);
+      parseLineInto(next, directive, arguments);
     } catch (InvalidValueException e) {
-      if (!directive.isLenientInFiles()) {
+      Fallback fallback = directives.fallbackOf(directive);
+      if (fallback == null || arguments.isEmpty() && !directive.isLenientInFiles()) {
         throw e;
       }
-      warnings.add(
-          "Ignoring '" + line.name() + " " + String.join(" ", arguments) + "': " + e.getMessage());
+      List<String> replacement = fallback.replace(directive, arguments);
+      String rejected = "'" + String.join(" ", line.words()) + "': " + e.getMessage();
+      if (replacement.isEmpty()) {
+        warnings.add("Ignoring " + rejected);
+      } else {
+        parseLineInto(next, directive, replacement);
+        warnings.add("Using '" + String.join(" ", replacement) + "' for " + rejected);
+      }
     }
   }
 
-  /** Returns a message for each {@linkplain Directive#lenientInFiles skipped} line. */
+  /** Returns a message for each line that was skipped or needed a {@link Fallback}. */
   public synchronized List<String> warnings() {
     return List.copyOf(warnings);
   }

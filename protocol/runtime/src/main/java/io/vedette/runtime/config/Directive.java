@@ -145,6 +145,10 @@ public final class Directive<T> {
     return traits.contains(Trait.LENIENT);
   }
 
+  DirectiveType<T> type() {
+    return type;
+  }
+
   boolean isUnlisted() {
     return traits.contains(Trait.UNLISTED);
   }

@@ -16,6 +16,8 @@ public final class Directives {
   /** Directives that CONFIG GET and SET do not accept. */
   private final Map<String, Directive<?>> inFiles = new HashMap<>();
 
+  private final Map<Directive<?>, Fallback> fallbacks = new HashMap<>();
+
   private Directives(List<Directive<?>> all) {
     this.all = List.copyOf(all);
     for (Directive<?> directive : all) {
@@ -42,9 +44,30 @@ public final class Directives {
    * @param names maps each alias to a directive name
    */
   public Directives withAliases(Map<String, String> names) {
-    Directives more = new Directives(all);
+    Directives more = copy();
     names.forEach((name, own) -> add(more.unlisted, name, byName.get(own)));
     return more;
+  }
+
+  /** Returns a copy with fallbacks, by directive name. Unknown names are skipped. */
+  public Directives withFallbacks(Map<String, Fallback> added) {
+    Directives more = copy();
+    all.stream()
+        .filter(directive -> added.containsKey(directive.name()))
+        .forEach(directive -> more.fallbacks.put(directive, added.get(directive.name())));
+    return more;
+  }
+
+  private Directives copy() {
+    Directives copy = new Directives(all);
+    copy.unlisted.putAll(unlisted);
+    copy.fallbacks.putAll(fallbacks);
+    return copy;
+  }
+
+  /** Returns null if the directive has no fallback. */
+  Fallback fallbackOf(Directive<?> directive) {
+    return directive.isLenientInFiles() ? Fallback.IGNORE : fallbacks.get(directive);
   }
 
   private static void add(Map<String, Directive<?>> names, String name, Directive<?> directive) {

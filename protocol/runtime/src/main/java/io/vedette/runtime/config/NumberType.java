@@ -44,6 +44,15 @@ record NumberType<N extends Number>(boolean memory, long min, long max, LongFunc
     return List.of(format(value));
   }
 
+  /** Returns the maximum for a larger number, and any other text unchanged. */
+  String capped(String text) {
+    try {
+      return (memory ? bytes(text) : number(text)) > max ? Long.toString(max) : text;
+    } catch (InvalidValueException _) {
+      return text;
+    }
+  }
+
   private static long number(String text) throws InvalidValueException {
     try {
       long value = Long.parseLong(text);

@@ -41,8 +41,6 @@ public final class ServerLog implements SLF4JServiceProvider {
 
   private static final LogRateLimiter WARNINGS = LogRateLimiter.forAllWarnings();
 
-  private static volatile LogLevel level = LogLevel.NOTICE;
-
   /** Redis's role marker: M for a master, S for a replica, X for a sentinel. */
   private static volatile char role = 'M';
 
@@ -75,10 +73,6 @@ public final class ServerLog implements SLF4JServiceProvider {
   /** Sets the role marker to sentinel. */
   public static void markSentinel() {
     role = 'X';
-  }
-
-  public static void level(LogLevel threshold) {
-    level = threshold;
   }
 
   /**
@@ -172,6 +166,7 @@ public final class ServerLog implements SLF4JServiceProvider {
     }
 
     private boolean isEnabled(Level at) {
+      LogLevel level = LogThreshold.get();
       return level.isEnabled(at)
           && !WarmUpThreads.isCurrent()
           && (!library || at.toInt() >= Level.WARN.toInt() || level == LogLevel.DEBUG);

@@ -53,8 +53,7 @@ public final class Service {
     if (daemon) {
       Daemon.leaveSession();
     }
-    ServerLog.level(config.get(ServiceDirectives.LOGLEVEL));
-    config.onChange(ServiceDirectives.LOGLEVEL, ServerLog::level);
+    ServiceDirectives.applyLogLevel(config);
     if (!config.get(ServiceDirectives.LOGFILE).isEmpty()) {
       try {
         ServerLog.toFile(directory.resolve(config.get(ServiceDirectives.LOGFILE)).toString());

@@ -1,7 +1,9 @@
 package io.vedette.runtime.service;
 
+import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.logging.LogLevel;
+import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.logging.SystemLog;
 import java.util.List;
 
@@ -39,4 +41,10 @@ public final class ServiceDirectives {
           SUPERVISED);
 
   private ServiceDirectives() {}
+
+  /** Applies {@code loglevel} to the process, now and whenever it changes. */
+  public static void applyLogLevel(ConfigSet config) {
+    LogThreshold.set(config.get(LOGLEVEL));
+    config.onChange(LOGLEVEL, LogThreshold::set);
+  }
 }

@@ -6,10 +6,12 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.PrivateKey;
 import java.security.Security;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS protocol versions and ciphers that connections may use.
@@ -24,6 +26,10 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
   private static final List<String> PROTOCOLS = List.of(NEWER, "TLSv1.2");
   private static final List<String> SUITES =
       List.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256");
+
+  /** Names that OpenSSL knows. They are skipped if the list also has a supported one. */
+  private static final List<String> UNSUPPORTED =
+      List.of("TLSv1", "TLSv1.1", "TLS_AES_128_CCM_SHA256", "TLS_AES_128_CCM_8_SHA256");
 
   static {
     // Java disables RSA key exchange even if it is configured explicitly. It reads this property
@@ -53,7 +59,16 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
     if (text.isBlank()) {
       return known;
     }
-    return Stream.of(text.strip().split("[:, ]+"))
+    List<String> names = new ArrayList<>(List.of(text.strip().split("[:, ]+")));
+    List<String> skipped =
+        names.stream()
+            .filter(name -> UNSUPPORTED.stream().anyMatch(name::equalsIgnoreCase))
+            .toList();
+    if (skipped.size() < names.size() && names.removeAll(skipped)) {
+      LoggerFactory.getLogger("Server")
+          .warn("Ignoring {} in {}: not supported", String.join(", ", skipped), directive);
+    }
+    return names.stream()
         .map(
             word ->
                 known.stream()

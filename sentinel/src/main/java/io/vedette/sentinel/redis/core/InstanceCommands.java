@@ -24,6 +24,11 @@ final class InstanceCommands {
   }
 
   void requestInfo(RedisInstance server) {
+    requestInfo(server, () -> {});
+  }
+
+  /** Requests INFO, and runs {@code done} after the reply is processed. */
+  void requestInfo(RedisInstance server, Runnable done) {
     long lastRequestMs = context.nowMs;
     server.infoAskedMs = lastRequestMs;
     context.send(
@@ -32,6 +37,7 @@ final class InstanceCommands {
           if (!reply.isError() && reply.text() != null) {
             listener.onInfo(server, reply.text(), lastRequestMs);
           }
+          done.run();
         },
         name("INFO"));
   }
@@ -62,6 +68,14 @@ final class InstanceCommands {
     context.send(server.link, done, name("CLIENT"), "PAUSE", Long.toString(ms));
   }
 
+  void pauseWrites(RedisInstance server, long ms, Consumer<RedisReply> done) {
+    context.send(server.link, done, name("CLIENT"), "PAUSE", Long.toString(ms), "WRITE");
+  }
+
+  void resumeWrites(RedisInstance server) {
+    send(server, "CLIENT", "UNPAUSE");
+  }
+
   private void send(RedisInstance server, String... words) {
     words[0] = name(words[0]);
     context.send(server.link, reply -> {}, words);
@@ -69,6 +83,10 @@ final class InstanceCommands {
 
   /** Publishes a hello message about this sentinel and the master on an instance. */
   void hello(Instance instance) {
+    if (instance instanceof RedisInstance server && server.isWritePaused) {
+      // PUBLISH would wait for the pause to end, and so would all later commands.
+      return;
+    }
     instance.helloSentMs = context.nowMs;
     Hello hello =
         new Hello(

@@ -11,6 +11,7 @@ import java.util.Set;
 final class LocalSentinelSettings {
   static final String USER = "sentinel-user";
   static final String PASSWORD = "sentinel-pass";
+  static final String ALLOWED_PEERS = "allowed-peers";
 
   /** A top-level directive, without the {@code sentinel} prefix. */
   static final String LOGLEVEL = "loglevel";
@@ -33,10 +34,12 @@ final class LocalSentinelSettings {
     STANDARD.put(ANNOUNCE_PORT, "0");
     STANDARD.put(USER, "");
     STANDARD.put(PASSWORD, "");
+    STANDARD.put(ALLOWED_PEERS, "");
   }
 
   final LocalSentinel self;
   private final Map<String, String> values = new LinkedHashMap<>(STANDARD);
+  private AllowedPeers allowedPeers = new AllowedPeers("");
 
   /** {@code deny-scripts-reconfig}: whether only the configuration file can set scripts. */
   boolean deniesScripts = true;
@@ -72,6 +75,7 @@ final class LocalSentinelSettings {
         }
         yield Integer.toString(number);
       }
+      case ALLOWED_PEERS -> new AllowedPeers(value).isRestricted() ? value : "";
       default -> value;
     };
   }
@@ -89,6 +93,13 @@ final class LocalSentinelSettings {
 
   void set(String option, String value) {
     values.put(option, checked(option, value));
+    if (option.equals(ALLOWED_PEERS)) {
+      allowedPeers = new AllowedPeers(value);
+    }
+  }
+
+  AllowedPeers allowedPeers() {
+    return allowedPeers;
   }
 
   Map<String, String> all() {

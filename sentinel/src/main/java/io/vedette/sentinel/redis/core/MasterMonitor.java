@@ -40,6 +40,7 @@ final class MasterMonitor {
   private final RedisElection election;
   private final ReplicaReconfiguration reconfiguration;
   private final MasterRestartGuard restartGuard;
+  private final HelloVerifier verifier;
   private final Map<Long, MasterMonitor> byLink;
   private long discoveryPausedUntilMs;
 
@@ -54,6 +55,7 @@ final class MasterMonitor {
     this.commands = new InstanceCommands(context, master, this::onInfo);
     this.reconfiguration = new ReplicaReconfiguration(context, master, commands);
     this.restartGuard = new MasterRestartGuard(context, master, commands);
+    this.verifier = new HelloVerifier(context, master);
     this.failover = new RedisFailover(context, master, election, commands, reconfiguration);
   }
 
@@ -86,6 +88,16 @@ final class MasterMonitor {
     master
         .servers()
         .forEach(each -> relink(each, context.connectServer(each.endpoint, master.settings)));
+  }
+
+  /** Forgets the sentinels that {@code allowed-peers} no longer includes. */
+  void dropForbiddenPeers() {
+    for (PeerSentinel peer : List.copyOf(master.peers.values())) {
+      if (!verifier.admitPeer(peer.endpoint)) {
+        master.peers.remove(peer.runId());
+        drop(peer);
+      }
+    }
   }
 
   void reconnectPeers() {
@@ -202,7 +214,7 @@ final class MasterMonitor {
         updateDownState(instance);
       }
     }
-    if (isTilted && !considersMasterDown(true) && failover.step() != RedisFailover.Step.REWIRING) {
+    if (isTilted && !considersMasterDown(true) && !failover.isUrgent()) {
       return;
     }
     if (master.server.isDown()) {
@@ -326,6 +338,9 @@ final class MasterMonitor {
   }
 
   void onHello(Hello hello) {
+    if (!verifier.admitPeer(hello.sentinel())) {
+      return;
+    }
     PeerSentinel peer = master.peers.get(hello.runId());
     if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
       peer = context.names.isKnown(hello.sentinel()) ? registerPeer(hello, peer) : null;
@@ -336,16 +351,28 @@ final class MasterMonitor {
     peer.helloMs = context.nowMs;
     peer.configEpoch = hello.configEpoch();
     context.raiseEpoch(hello.epoch(), master);
-    if (hello.configEpoch() <= master.configEpoch) {
+    if (hello.configEpoch() > master.configEpoch) {
+      onNewerConfiguration(hello, peer);
+    }
+  }
+
+  /** Follows a newer configuration if its master can be verified. Later messages repeat it. */
+  private void onNewerConfiguration(Hello hello, PeerSentinel peer) {
+    if (master.serverAt(hello.master()) != null) {
+      follow(hello.master(), hello.configEpoch(), peer);
+    } else if (context.names.isKnown(hello.master())) {
+      verifier.confirmMaster(
+          hello.master(), peer, address -> follow(address, hello.configEpoch(), peer));
+    }
+  }
+
+  private void follow(Endpoint address, long configEpoch, PeerSentinel peer) {
+    if (configEpoch <= master.configEpoch) {
       return;
     }
-    RedisInstance successor = master.serverAt(hello.master());
-    if (successor == null && !context.names.isKnown(hello.master())) {
-      // The next hello message will repeat this information.
-      return;
-    }
+    RedisInstance successor = master.serverAt(address);
     if (successor == master.server) {
-      master.configEpoch = hello.configEpoch();
+      master.configEpoch = configEpoch;
       context.save();
       return;
     }
@@ -353,9 +380,9 @@ final class MasterMonitor {
     failover.onSuperseded();
     reconfiguration.cancel();
     if (successor == null) {
-      successor = connect(hello.master(), true);
+      successor = connect(address, true);
     }
-    reconfiguration.appoint(successor, hello.configEpoch(), "observer");
+    reconfiguration.appoint(successor, configEpoch, "observer");
     commands.requestInfo(successor);
   }
 

@@ -64,14 +64,20 @@ final class MonitorCommands {
     return null;
   }
 
-  Refusal failover(MasterMonitor masterMonitor) {
+  Refusal failover(MasterMonitor masterMonitor, List<String> args) {
+    boolean isCoordinated = args.size() > FIRST_OPTION;
+
+    if (isCoordinated && !masterMonitor.master.isServing()) {
+      return Refusal.of(ErrorCode.ERR, "The master is down; omit COORDINATED to force a failover");
+    }
     if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
       return Refusal.of(ErrorCode.INPROG, "Failover already in progress");
     }
     if (RedisReplicaSelector.best(masterMonitor.master, sentinelCore.context, true).isEmpty()) {
       return Refusal.of(ErrorCode.NOGOODSLAVE, "No suitable replica to promote");
     }
-    masterMonitor.failover.force();
+    masterMonitor.failover.force(
+        isCoordinated ? RedisFailover.Trigger.COORDINATED : RedisFailover.Trigger.MANUAL);
     return null;
   }
 

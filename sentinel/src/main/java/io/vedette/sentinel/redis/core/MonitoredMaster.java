@@ -58,6 +58,11 @@ final class MonitoredMaster {
     return names.announced(instance.endpoint);
   }
 
+  /** Whether the master is up and reports that role. */
+  boolean isServing() {
+    return !server.isDown() && server.info.isMaster();
+  }
+
   boolean isAt(Endpoint endpoint) {
     return serverAt(endpoint) == server;
   }

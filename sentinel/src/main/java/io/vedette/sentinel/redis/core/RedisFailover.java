@@ -14,7 +14,9 @@ final class RedisFailover {
     NONE("none"),
     ELECTION("wait_start"),
     CHOICE("select_slave"),
+    CATCH_UP("send_slaveof_noone"),
     PROMOTION("wait_promotion"),
+    DEMOTION("wait_promotion"),
     REWIRING("reconf_slaves");
 
     final String text;
@@ -25,8 +27,21 @@ final class RedisFailover {
 
     @Override
     public boolean canTransitionTo(Step next) {
-      return next == NONE || next.ordinal() == ordinal() + 1;
+      // Only a planned handover has the steps CATCH_UP and DEMOTION.
+      return next == NONE
+          || next.ordinal() == ordinal() + 1
+          || this == CHOICE && next == PROMOTION
+          || this == PROMOTION && next == REWIRING;
     }
+  }
+
+  /** What started a failover. */
+  enum Trigger {
+    MASTER_DOWN,
+    /** SENTINEL FAILOVER, which continues if the master cannot be paused. */
+    MANUAL,
+    /** SENTINEL FAILOVER COORDINATED, which does not. */
+    COORDINATED
   }
 
   /**
@@ -65,7 +80,7 @@ final class RedisFailover {
   private final ReplicaReconfiguration reconfiguration;
 
   private Step step = Step.NONE;
-  private boolean isForced;
+  private Trigger trigger = Trigger.MASTER_DOWN;
   private long epoch;
   private long stepMs;
   private int lostElections;
@@ -74,6 +89,9 @@ final class RedisFailover {
   private RedisInstance chosen;
   private boolean chosenHadData;
   private boolean isPromotionAccepted;
+
+  /** Null unless a running master is being replaced. */
+  private PlannedHandover handover;
 
   RedisFailover(
       SentinelContext context,
@@ -93,7 +111,12 @@ final class RedisFailover {
   }
 
   boolean isForced() {
-    return isForced && step != Step.NONE;
+    return trigger != Trigger.MASTER_DOWN && step != Step.NONE;
+  }
+
+  /** Whether clients wait for the remaining steps, which therefore continue in tilt mode. */
+  boolean isUrgent() {
+    return handover != null || step == Step.REWIRING;
   }
 
   RedisInstance chosen() {
@@ -148,6 +171,7 @@ final class RedisFailover {
    * Called when another sentinel has appointed a master. Clears the delay for the next failover.
    */
   void onSuperseded() {
+    closeHandover();
     lostElections = 0;
     notBeforeMs = 0;
     enter(Step.NONE);
@@ -155,8 +179,8 @@ final class RedisFailover {
   }
 
   /** Starts a manual failover, without an election. */
-  void force() {
-    isForced = true;
+  void force(Trigger command) {
+    trigger = command;
     begin();
     choose();
   }
@@ -186,7 +210,7 @@ final class RedisFailover {
         && context.nowMs >= notBeforeMs
         && (context.nowMs >= needsCandidateUntilMs
             || RedisReplicaSelector.best(master, context, false).isPresent())) {
-      isForced = false;
+      trigger = Trigger.MASTER_DOWN;
       begin();
     }
     if (step == Step.ELECTION) {
@@ -195,8 +219,14 @@ final class RedisFailover {
     if (step == Step.CHOICE) {
       pick();
     }
+    if (step == Step.CATCH_UP) {
+      catchUp();
+    }
     if (step == Step.PROMOTION) {
       promote();
+    }
+    if (step == Step.DEMOTION) {
+      demote();
     }
     if (step == Step.REWIRING && master.objectivelyDownSinceMs >= 0) {
       // The new master is down too, so do not wait for the reconfiguration to time out.
@@ -245,7 +275,7 @@ final class RedisFailover {
 
   private void pick() {
     context.checkCrashPoint(CrashPoint.AFTER_ELECTION);
-    if (!isForced && !master.server.isDown()) {
+    if (!isForced() && !master.server.isDown()) {
       abort("-failover-abort-master-is-back");
       return;
     }
@@ -256,7 +286,7 @@ final class RedisFailover {
     if (!allResponded && context.nowMs - stepMs < CHOICE_MS) {
       return;
     }
-    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context, isForced);
+    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context, isForced());
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
       notBeforeMs = context.nowMs + RETRY_DELAY_MS;
@@ -268,6 +298,74 @@ final class RedisFailover {
     chosenHadData = RedisReplicaSelector.hasData(chosen, master);
     isPromotionAccepted = false;
     context.warn(master, "+selected-slave", master.describe(chosen));
+    if (isForced() && master.isServing()) {
+      enter(Step.CATCH_UP);
+      handover = new PlannedHandover(context, master, commands, chosen);
+      handover.pauseWrites();
+    } else {
+      continueWithoutPause();
+    }
+  }
+
+  private void catchUp() {
+    switch (withTimeout(handover.catchUp())) {
+      case WAITING -> {}
+      case DONE -> startPromotion();
+      case FAILED -> abort("-failover-abort-slave-behind");
+      case CANNOT_PAUSE -> {
+        reportPauseFailure();
+        continueWithoutPause();
+      }
+    }
+  }
+
+  private void demote() {
+    switch (withTimeout(handover.demote())) {
+      case WAITING -> {}
+      case DONE -> {
+        handover.resumeWrites();
+        promoted();
+      }
+      case FAILED -> {
+        handover.undo();
+        abort("-failover-abort-master-not-demoted");
+      }
+      case CANNOT_PAUSE -> {
+        // The successor has caught up, and the master may already be its replica.
+        reportPauseFailure();
+        promoted();
+      }
+    }
+  }
+
+  private PlannedHandover.Progress withTimeout(PlannedHandover.Progress progress) {
+    boolean isLate = context.nowMs - stepMs > master.settings.failoverTimeoutMs;
+    return progress == PlannedHandover.Progress.WAITING && isLate
+        ? PlannedHandover.Progress.FAILED
+        : progress;
+  }
+
+  private void reportPauseFailure() {
+    context.warn(master, "-master-pause-failed", master.describe() + " " + handover.obstacle());
+  }
+
+  private void continueWithoutPause() {
+    if (trigger == Trigger.COORDINATED) {
+      abort("-failover-abort-master-not-paused");
+    } else {
+      closeHandover();
+      startPromotion();
+    }
+  }
+
+  private void closeHandover() {
+    if (handover != null) {
+      handover.close();
+      handover = null;
+    }
+  }
+
+  private void startPromotion() {
     context.publishEvent("+failover-state-send-slaveof-noone", master.describe(chosen));
     enter(Step.PROMOTION);
     context.publishEvent("+failover-state-wait-promotion", master.describe(chosen));
@@ -297,7 +395,12 @@ final class RedisFailover {
       // have the data.
       abort("-failover-abort-no-good-slave");
     } else if (chosen.info.isMaster() && chosen.hasInfoSince(stepMs)) {
-      promoted();
+      if (handover == null) {
+        promoted();
+      } else {
+        enter(Step.DEMOTION);
+        handover.pauseWrites();
+      }
     } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");
     } else if (context.nowMs - chosen.reconfiguredMs
@@ -313,7 +416,10 @@ final class RedisFailover {
   }
 
   private void promoted() {
+    closeHandover();
     RedisInstance promoted = chosen;
+    RedisInstance former = master.server;
+    boolean acceptsWrites = master.isServing();
     context.warn(master, "+promoted-slave", master.describe(promoted));
     context.warn(master, "+failover-state-reconf-slaves", master.describe());
     enter(Step.REWIRING);
@@ -321,10 +427,17 @@ final class RedisFailover {
     notBeforeMs = 0;
     reconfiguration.appoint(promoted, epoch, "leader");
     reconfiguration.begin();
+    if (isForced() && acceptsWrites) {
+      reconfiguration.demote(former);
+    }
     context.checkCrashPoint(CrashPoint.AFTER_PROMOTION);
   }
 
   private void abort(String event) {
+    if (handover != null) {
+      handover.resumeWrites();
+    }
+    closeHandover();
     context.warn(master, event, master.describe());
     enter(Step.NONE);
     chosen = null;

@@ -40,6 +40,9 @@ final class RedisInstance extends Instance {
   /** When a restart was detected, while the server is still loading; otherwise -1. */
   long rebootedMs = -1;
 
+  /** Whether this sentinel may have paused the server's writes. */
+  boolean isWritePaused;
+
   Rewiring rewiring = Rewiring.NONE;
   long reconfiguredMs;
 

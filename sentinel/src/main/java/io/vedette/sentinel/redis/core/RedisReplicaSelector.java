@@ -42,6 +42,12 @@ final class RedisReplicaSelector {
     if (candidates.isEmpty() && isForced && master.server.isDown()) {
       candidates = available;
     }
+    if (isForced
+        && master.isServing()
+        && candidates.stream().anyMatch(replica -> replica.info.linkUp())) {
+      // Only a connected replica can catch up.
+      candidates = candidates.stream().filter(replica -> replica.info.linkUp()).toList();
+    }
     return best(candidates, master.trusted.dataset());
   }
 

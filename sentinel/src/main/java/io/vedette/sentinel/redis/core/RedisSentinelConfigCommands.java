@@ -68,6 +68,9 @@ final class RedisSentinelConfigCommands {
       }
     }
     wanted.forEach(settings::set);
+    if (wanted.containsKey(LocalSentinelSettings.ALLOWED_PEERS)) {
+      sentinelCore.masterMonitors.values().forEach(MasterMonitor::dropForbiddenPeers);
+    }
     if (wanted.containsKey(LocalSentinelSettings.LOGLEVEL)) {
       sentinelCore.context.order(
           new RedisSentinelEffect.Log(

@@ -186,6 +186,12 @@ public final class RedisSentinelCore {
     return replies.infoLines();
   }
 
+  /** Whether any address that a hello message announces as a sentinel receives a password. */
+  public boolean isPeerPasswordExposed() {
+    return !context.settings.passwordOfSentinels().isEmpty()
+        && !context.settings.allowedPeers().isRestricted();
+  }
+
   public Collection<String> names() {
     return masterMonitors.keySet();
   }

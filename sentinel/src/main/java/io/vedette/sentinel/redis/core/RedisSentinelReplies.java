@@ -84,7 +84,7 @@ final class RedisSentinelReplies {
                   .toList(),
               out);
       case "ckquorum" -> masterMonitor.checkQuorum().writeTo(out);
-      case "failover" -> result(commands.failover(masterMonitor), out);
+      case "failover" -> result(commands.failover(masterMonitor, args), out);
       case "remove" -> result(commands.remove(masterMonitor), out);
       case "set" -> result(commands.set(masterMonitor, args), out);
       default -> throw new IllegalArgumentException("unknown subcommand " + args.get(1));

@@ -67,6 +67,11 @@ final class ReplicaReconfiguration {
     isReconfiguring = true;
   }
 
+  /** Reconfigures the former master ahead of the replicas, because its new writes are lost. */
+  void demote(RedisInstance former) {
+    startReconfiguration(former, "+slave-reconf-sent");
+  }
+
   /** Stops reconfiguring, as when another sentinel has appointed a master. */
   void cancel() {
     isReconfiguring = false;

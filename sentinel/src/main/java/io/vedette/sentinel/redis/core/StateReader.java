@@ -79,6 +79,10 @@ final class StateReader {
 
   private void read(String option, List<String> line) {
     LocalSentinelSettings self = sentinelCore.context.settings;
+    if (option.equals(LocalSentinelSettings.ALLOWED_PEERS) && line.size() > 2) {
+      self.set(option, String.join(" ", line.subList(1, line.size())));
+      return;
+    }
     int length =
         LocalSentinelSettings.isGlobalOption(option)
             ? 2
@@ -161,7 +165,8 @@ final class StateReader {
     draft.replicas.forEach(masterMonitor::addReplica);
     draft.sentinels.forEach(
         (runId, endpoint) -> {
-          if (!runId.equals(sentinelCore.context.id)) {
+          if (!runId.equals(sentinelCore.context.id)
+              && sentinelCore.context.settings.allowedPeers().allows(endpoint)) {
             masterMonitor.addPeer(runId, endpoint);
           }
         });

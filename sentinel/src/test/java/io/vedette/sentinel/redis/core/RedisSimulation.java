@@ -77,6 +77,11 @@ final class RedisSimulation {
     boolean allowsPause = true;
 
     long pausedUntilMs;
+    long writesPausedUntilMs;
+
+    /** Whether this replica is connected but applies no writes. */
+    boolean isStuck;
+
     long loadingUntilMs;
     private long startedMs = nowMs;
     private long unlinkedMs;
@@ -154,7 +159,9 @@ final class RedisSimulation {
     void write(int count) {
       keys += count;
       offset += count;
-      replicas().stream().filter(node -> node.isLinked).forEach(node -> node.copy(this));
+      replicas().stream()
+          .filter(node -> node.isLinked && !node.isStuck)
+          .forEach(node -> node.copy(this));
     }
 
     void delete(int count) {
@@ -226,7 +233,14 @@ final class RedisSimulation {
             if (!allowsPause) {
               yield "-NOPERM\r\n";
             }
-            pausedUntilMs = nowMs + Long.parseLong(words.get(2));
+            long untilMs = nowMs + Long.parseLong(words.get(2));
+            if (words.getLast().equals("WRITE")) {
+              writesPausedUntilMs = untilMs;
+            } else {
+              pausedUntilMs = untilMs;
+            }
+          } else if (words.get(1).equals("UNPAUSE")) {
+            writesPausedUntilMs = 0;
           } else if (words.getLast().equals("slave")) {
             replicas().forEach(Node::unlink);
           }
@@ -470,6 +484,12 @@ final class RedisSimulation {
         if (isOpen && command.opening() == openings && isReachable()) {
           if (node() != null && nowMs < node().pausedUntilMs) {
             after(node().pausedUntilMs - nowMs, this::execute);
+            return;
+          }
+          if (node() != null
+              && nowMs < node().writesPausedUntilMs
+              && command.words().getFirst().equals("PUBLISH")) {
+            after(TICK_MS, this::execute);
             return;
           }
           byte[] reply = reply(command.words());

@@ -5,7 +5,7 @@ import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.runtime.state.ProtocolState;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +26,9 @@ import java.util.function.LongSupplier;
  * REJECTING         COMPLETE   every master rejects writes, and the pause has not timed out
  * all but COMPLETE  ABORTED    any failure, or a signal
  * </pre>
+ *
+ * <p>Sentinels may promote a replica at any time, and the pause itself can cause that. Their
+ * replicas therefore get the settings that reject writes before the pause begins.
  *
  * <p>Each state is entered before its commands are sent, because a command may take effect although
  * its reply is lost. Any thread may call {@link #abort}.
@@ -65,20 +68,26 @@ public final class Cutover {
     }
   }
 
-  /** A master of the source, with a connection that no other thread uses. */
+  /** A current or possible master of the source, with a connection that no other thread uses. */
   public record Master(Address address, CommandChannel channel) {}
 
   private final List<Master> masters;
+  private final List<Master> replicas;
   private final LongSupplier clockMs;
   private final Consumer<String> log;
 
   /** The original values of the settings that the cutover changes. */
-  private final Map<Master, Map<String, String>> originals = new HashMap<>();
+  private final Map<Master, Map<String, String>> originals = new LinkedHashMap<>();
 
   private State state = State.READY;
   private long pausedAtMs;
 
-  public Cutover(List<Master> masters, LongSupplier clockMs, Consumer<String> log) {
+  /**
+   * @param replicas the replicas that sentinels may promote
+   */
+  public Cutover(
+      List<Master> masters, List<Master> replicas, LongSupplier clockMs, Consumer<String> log) {
+    this.replicas = new ArrayList<>(replicas);
     this.masters = masters;
     this.clockMs = clockMs;
     this.log = log;
@@ -174,9 +183,28 @@ public final class Cutover {
 
   private synchronized void pause() {
     masters.forEach(master -> originals.put(master, readSettings(master)));
+    for (Master replica : List.copyOf(replicas)) {
+      try {
+        originals.put(replica, readSettings(replica));
+      } catch (ClusterException e) {
+        replicas.remove(replica);
+        log.accept(
+            "warning: the replica at "
+                + replica.address
+                + " will accept writes if it is promoted: "
+                + e.getMessage());
+      }
+    }
     advanceTo(State.PAUSED);
     // Printed in advance, because the process cannot undo anything if it is killed.
     log.accept("pausing writes on the source. If the import is killed now, run " + undoCommands());
+    for (Master replica : replicas) {
+      configureRejection(replica);
+      if (!isReplica(replica)) {
+        throw new ClusterException(
+            "the source has failed over to " + replica.address + "; run the import again");
+      }
+    }
     pausedAtMs = clockMs.getAsLong();
     masters.forEach(
         master -> require(master, "CLIENT", "PAUSE", Integer.toString(PAUSE_MS), "WRITE"));
@@ -196,16 +224,24 @@ public final class Cutover {
     checkPause();
     advanceTo(State.REJECTING);
     for (Master master : masters) {
-      for (String name : originals.get(master).keySet()) {
-        require(master, "CONFIG", "SET", name, name.equals(MAX_LAG) ? "10" : UNREACHABLE_REPLICAS);
-      }
-      if (require(master, "INFO", "replication").text().contains("role:slave")) {
+      configureRejection(master);
+      if (isReplica(master)) {
         throw new ClusterException(
             "the source at "
                 + master.address
                 + " has become a replica; import from its new master");
       }
     }
+  }
+
+  private void configureRejection(Master server) {
+    for (String name : originals.get(server).keySet()) {
+      require(server, "CONFIG", "SET", name, name.equals(MAX_LAG) ? "10" : UNREACHABLE_REPLICAS);
+    }
+  }
+
+  private static boolean isReplica(Master server) {
+    return require(server, "INFO", "replication").text().contains("role:slave");
   }
 
   private synchronized void complete(Address target) {
@@ -238,6 +274,9 @@ public final class Cutover {
         isRestored &= restore(master);
       }
       unpause(master);
+    }
+    for (Master replica : replicas) {
+      isRestored &= restore(replica);
     }
     log.accept(
         isRestored
@@ -272,7 +311,7 @@ public final class Cutover {
 
   private String undoCommands() {
     StringJoiner commands = new StringJoiner(", and ");
-    for (Master master : masters) {
+    for (Master master : originals.keySet()) {
       originals
           .get(master)
           .forEach(

@@ -20,11 +20,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Discovers and holds the masters from which data is imported. */
 public record ImportSource(List<SourceMaster> masters) implements AutoCloseable {
   private static final int SENTINEL_TIMEOUT_MS = 5_000;
+
+  /** A replica in INFO. Tools that replicate, such as an import, have port 0. */
+  private static final Pattern REPLICA = Pattern.compile("ip=([^,]+),port=([1-9]\\d*),");
 
   /**
    * @param sentinelLogin the credentials for the sentinels, if they differ from the master's
@@ -124,6 +129,16 @@ public record ImportSource(List<SourceMaster> masters) implements AutoCloseable 
 
   private static int number(Reply reply) {
     return Integer.parseInt(reply.text());
+  }
+
+  /** Returns the replicas that are connected to the masters. */
+  public List<Address> replicas() {
+    return masters.stream()
+        .flatMap(master -> master.client().info("replication").values().stream())
+        .map(REPLICA::matcher)
+        .filter(Matcher::lookingAt)
+        .map(match -> new Address(match.group(1), Integer.parseInt(match.group(2))))
+        .toList();
   }
 
   public long keyCount() {

@@ -21,12 +21,14 @@ class CutoverTest {
   private final List<String> log = new ArrayList<>();
   private final FakeMaster first = new FakeMaster();
   private final FakeMaster second = new FakeMaster();
+  private final FakeMaster replica = new FakeMaster();
   private long nowMs;
   private final Cutover cutover =
       new Cutover(
           List.of(
               new Cutover.Master(Address.local(1), first),
               new Cutover.Master(Address.local(2), second)),
+          List.of(new Cutover.Master(Address.local(3), replica)),
           () -> nowMs,
           log::add);
 
@@ -67,8 +69,12 @@ class CutoverTest {
     }
   }
 
+  CutoverTest() {
+    replica.role = "slave";
+  }
+
   private void assertSourceUnchanged() {
-    for (FakeMaster master : List.of(first, second)) {
+    for (FakeMaster master : List.of(first, second, replica)) {
       assertThat(master.settings).isEqualTo(FakeMaster.ORIGINAL);
       assertThat(master.isPaused).isFalse();
     }
@@ -179,5 +185,27 @@ class CutoverTest {
     assertThat(second.settings).isEqualTo(FakeMaster.ORIGINAL);
     assertThat(log.getLast())
         .contains("may still reject writes", "min-replicas-to-write 2 on 127.0.0.1:1");
+  }
+
+  @Test
+  void aReplicaThatIsPromotedDuringThePauseRejectsWrites() {
+    assertThat(cutover.run(() -> replica.settings.containsValue("1000000"), () -> {}, TARGET))
+        .isTrue();
+    assertThat(log.getLast()).contains("min-replicas-to-write 2 on 127.0.0.1:3");
+  }
+
+  @Test
+  void aReplicaThatIsAlreadyPromotedPreventsTheCutover() {
+    replica.role = "master";
+    assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
+        .hasMessageContaining("failed over");
+    assertSourceUnchanged();
+  }
+
+  @Test
+  void aReplicaThatCannotBeConfiguredIsReported() {
+    replica.denied = "CONFIG";
+    assertThat(cutover.run(() -> true, () -> {}, TARGET)).isTrue();
+    assertThat(log.getFirst()).startsWith("warning: the replica at 127.0.0.1:3");
   }
 }

@@ -14,6 +14,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.RequestCoalescing;
@@ -119,6 +120,7 @@ public final class ProxyDirectives {
           TAKE_OVER,
           WebDirectives.PORT,
           WebDirectives.OPEN,
+          ServiceDirectives.LOGLEVEL,
           Watchdog.EXIT);
 
   private ProxyDirectives() {}
@@ -137,6 +139,7 @@ public final class ProxyDirectives {
       }
     }
     SentinelDiscovery.check(values, SENTINELS);
+    ServiceDirectives.applyLogLevel(values);
     return values;
   }
 

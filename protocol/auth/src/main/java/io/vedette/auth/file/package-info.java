@@ -1,0 +1,2 @@
+/** The file that {@code aclfile} names. */
+package io.vedette.auth.file;

@@ -1,0 +1,74 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The value of {@code sentinel allowed-peers}: the hosts at which other sentinels may run.
+ *
+ * <p>Host names are not resolved, because the owner of a name could change its address between the
+ * check and the connection.
+ */
+final class AllowedPeers {
+  private static final Pattern NAME = Pattern.compile("(\\*\\.)?[\\w.-]*[a-z][\\w.-]*");
+
+  private final List<Predicate<String>> rules;
+
+  /**
+   * @param text IP addresses, CIDR networks, host names and {@code *.domain}, separated by spaces
+   * @throws IllegalArgumentException if an entry is invalid
+   */
+  AllowedPeers(String text) {
+    rules =
+        Stream.of(text.toLowerCase(Locale.ROOT).split(" "))
+            .filter(entry -> !entry.isEmpty())
+            .map(AllowedPeers::parseRule)
+            .toList();
+  }
+
+  boolean isRestricted() {
+    return !rules.isEmpty();
+  }
+
+  boolean allows(Endpoint peer) {
+    String host = peer.host().toLowerCase(Locale.ROOT);
+    return !isRestricted() || rules.stream().anyMatch(rule -> rule.test(host));
+  }
+
+  private static Predicate<String> parseRule(String entry) {
+    if (NAME.matcher(entry).matches()) {
+      return entry.startsWith("*")
+          ? host -> NAME.matcher(host).matches() && host.endsWith(entry.substring(1))
+          : entry::equals;
+    }
+    String[] parts = entry.split("/", 2);
+    byte[] network = addressBytes(parts[0]);
+    int bits = Byte.SIZE * network.length;
+    String prefix = parts.length == 1 ? Integer.toString(bits) : parts[1];
+    if (bits == 0 || !prefix.matches("\\d{1,3}") || Integer.parseInt(prefix) > bits) {
+      throw new IllegalArgumentException(
+          "'" + entry + "' is not an IP address, a CIDR network or a host name");
+    }
+    int hostBits = bits - Integer.parseInt(prefix);
+    return host -> {
+      byte[] address = addressBytes(host);
+      return address.length == network.length
+          && new BigInteger(1, address).xor(new BigInteger(1, network)).bitLength() <= hostBits;
+    };
+  }
+
+  /** Returns no bytes if the host is not an IP address. */
+  private static byte[] addressBytes(String host) {
+    try {
+      return HostNameCache.isAddress(host) ? InetAddress.ofLiteral(host).getAddress() : new byte[0];
+    } catch (IllegalArgumentException _) {
+      return new byte[0];
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Checks the addresses in hello messages before the sentinel connects and logs in to them. Any
+ * client that may publish on a monitored server can forge such a message.
+ */
+final class HelloVerifier {
+  private static final long REPORT_INTERVAL_MS = 60_000;
+
+  private final SentinelContext context;
+  private final MonitoredMaster master;
+  private long nextReportMs = Long.MIN_VALUE;
+
+  HelloVerifier(SentinelContext context, MonitoredMaster master) {
+    this.context = context;
+    this.master = master;
+  }
+
+  /** Returns whether a sentinel may run at this address, and reports it if not. */
+  boolean admitPeer(Endpoint peer) {
+    boolean isAllowed = context.settings.allowedPeers().allows(peer);
+    if (!isAllowed) {
+      report("sentinel " + peer + " is not in allowed-peers");
+    }
+    return isAllowed;
+  }
+
+  /**
+   * Looks for a second source for the address of a master that is not a known server.
+   *
+   * @param confirmed receives the address as that source spells it, now, later or never
+   */
+  void confirmMaster(Endpoint claimed, PeerSentinel sender, Consumer<Endpoint> confirmed) {
+    Optional<Endpoint> reported =
+        master.servers().stream()
+            .flatMap(
+                server ->
+                    Stream.concat(
+                        Stream.ofNullable(server.info.master()), server.info.replicas().stream()))
+            .filter(endpoint -> context.names.areSame(endpoint, claimed))
+            .findFirst();
+    if (reported.isPresent()) {
+      confirmed.accept(reported.get());
+    } else if (context.settings.allowedPeers().isRestricted() || areAllServersGone()) {
+      context.send(
+          sender.link,
+          reply -> {
+            if (claimed.equals(addressIn(reply))) {
+              confirmed.accept(claimed);
+            }
+          },
+          "SENTINEL",
+          "get-master-addr-by-name",
+          master.name);
+    } else {
+      report("no known server reports the master " + claimed);
+    }
+  }
+
+  /** Whether hello messages can arrive only on the sentinel's own port, which has its own users. */
+  private boolean areAllServersGone() {
+    return master.servers().stream().allMatch(server -> server.isDown() && !server.link.isOpen());
+  }
+
+  private static Endpoint addressIn(RedisReply reply) {
+    List<RedisReply> items = reply.items();
+    return items.size() == 2
+        ? ReplicationStatus.endpoint(items.get(0).text(), items.get(1).text())
+        : null;
+  }
+
+  private void report(String reason) {
+    if (context.nowMs >= nextReportMs) {
+      nextReportMs = context.nowMs + REPORT_INTERVAL_MS;
+      context.warn(
+          master, "-hello-refused", master.describe() + " " + reason.replaceAll("\\p{Cntrl}", "?"));
+    }
+  }
+}
