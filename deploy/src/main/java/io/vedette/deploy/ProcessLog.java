@@ -69,8 +69,12 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     Logger root = log.getLogger(Logger.ROOT_LOGGER_NAME);
 
     root.addAppender(out);
-    LogThreshold.setBackend(level -> setLevels(log, level));
+    followLogLevel(log);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  static void followLogLevel(LoggerContext log) {
+    LogThreshold.setBackend(level -> setLevels(log, level));
   }
 
   private static void setLevels(LoggerContext log, LogLevel threshold) {

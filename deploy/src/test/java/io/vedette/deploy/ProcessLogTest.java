@@ -64,7 +64,7 @@ class ProcessLogTest {
   @Test
   void followsTheLogLevel() {
     LoggerContext log = new LoggerContext();
-    new ProcessLog().configure(log);
+    ProcessLog.followLogLevel(log);
     try {
       LogThreshold.set(LogLevel.WARNING);
       assertThat(log.getLogger("Node").getEffectiveLevel()).isEqualTo(Level.WARN);

@@ -9,7 +9,6 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
-import io.vedette.runtime.service.ServiceDirectives;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,11 +40,7 @@ public final class DatabaseSettings {
   /** Lazy holder: loaded on first use. */
   private static final class Known {
     static final Directives DIRECTIVES =
-        CopyDirectives.with(
-            List.of(
-                ClusterDirectives.CLUSTER_CLIENTS,
-                SiteGuard.MAX_ARCHIVE_LAG,
-                ServiceDirectives.LOGLEVEL));
+        CopyDirectives.with(List.of(ClusterDirectives.CLUSTER_CLIENTS, SiteGuard.MAX_ARCHIVE_LAG));
   }
 
   private final ConfigSet config;
