@@ -130,6 +130,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   private final ActorRef<LedgerActor.Write> ledger;
   private final List<MembershipChanged> earlyEvents = new ArrayList<>();
+  private final List<Input> earlyQueries = new ArrayList<>();
   private SentinelCore core;
 
   /** The time for which the tick timer is set. */
@@ -197,9 +198,17 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       }
     }
     if (core != null) {
+      answerEarlyQueries();
       awaitTick();
     }
     return this;
+  }
+
+  private void answerEarlyQueries() {
+    if (!earlyQueries.isEmpty() && !core.isDiscovering(config.database())) {
+      earlyQueries.forEach(query -> onInput(query, clockMs.getAsLong()));
+      earlyQueries.clear();
+    }
   }
 
   private void onInput(Input input, long nowMs) {
@@ -221,6 +230,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
           perform(core.onLivenessConnectionRefused(copy, nowMs));
       case DiskChanged(JournalDiskEvent(String reason)) ->
           perform(core.onDiskHealthChanged(reason, nowMs));
+      case GetViews query when query.master().filter(core::isDiscovering).isPresent() ->
+          earlyQueries.add(query);
+      case GetMasterAddress query when core.isDiscovering(query.master()) ->
+          earlyQueries.add(query);
       case GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) ->
           replyTo.tell(
               ViewSnapshot.of(

@@ -247,6 +247,14 @@ public final class SentinelCore {
     monitor.journalLatency().tick(isWriting || awaitsPeers || election.awaitsLeader(nowMs), nowMs);
   }
 
+  /**
+   * Returns whether a query for this master name should wait. A sentinel that has just started
+   * would report its own database as unknown, which clients such as Predis treat as fatal.
+   */
+  public boolean isDiscovering(String name) {
+    return name.equals(config.database()) && monitor.advertisedProxy().isDiscovering();
+  }
+
   /** Returns when {@link #tick} must be called next. Any input can make that time earlier. */
   public long tickDueMs() {
     return tickScheduler.dueMs();
@@ -275,23 +283,31 @@ public final class SentinelCore {
   /**
    * Requests a handover (a planned, lossless master switch), or returns why it is rejected. The
    * effects are returned by the next {@link #tick}.
+   *
+   * @param name a shard, or the database for all shards; if one is rejected, none is handed over
    */
-  public FailoverResult requestFailover(String shardName, long nowMs) {
-    Optional<Shard> shard = ledger.committed().shard(shardName);
-    if (shard.isEmpty()) {
+  public FailoverResult requestFailover(String name, long nowMs) {
+    List<Shard> shards =
+        name.equals(config.database())
+            ? ledger.committed().shards()
+            : ledger.committed().shard(name).stream().toList();
+    if (shards.isEmpty()) {
       return FailoverResult.UNKNOWN_SHARD;
     }
-    boolean running =
-        leader.flatMap(l -> l.machine(shardName)).map(m -> m.isActive()).orElse(false);
-    if (running || reconciler.isHandoverRequested(shardName)) {
+    if (shards.stream().map(Shard::name).anyMatch(this::isChangingMaster)) {
       return FailoverResult.IN_PROGRESS;
     }
-    if (!monitor.replicas().hasHandoverCandidate(shard.get())) {
+    if (!shards.stream().allMatch(monitor.replicas()::hasHandoverCandidate)) {
       return FailoverResult.NO_GOOD_REPLICA;
     }
-    reconciler.requestHandover(shardName, Optional.empty(), nowMs);
+    shards.forEach(shard -> reconciler.requestHandover(shard.name(), Optional.empty(), nowMs));
     tickScheduler.alert(nowMs);
     return FailoverResult.STARTED;
+  }
+
+  private boolean isChangingMaster(String shard) {
+    return leader.flatMap(it -> it.machine(shard)).filter(it -> it.isActive()).isPresent()
+        || reconciler.isHandoverRequested(shard);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.control.message.Announce;
@@ -18,12 +19,15 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.monitor.Members;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,6 +70,8 @@ class SentinelActorTest {
   @TempDir Path dir;
   private ActorTestKit kit;
   private RecordingWorld world;
+  private volatile ActorRef<SentinelActor.Command> commands;
+  private long startedMs;
   private ActorRef<ToSentinel> sentinel;
 
   /** Records each effect and the size of the journal on disk at that moment. */
@@ -126,10 +132,17 @@ class SentinelActorTest {
                 .withFallback(ConfigFactory.parseString("akka.actor.provider = local"))
                 .withFallback(ConfigFactory.load()));
     world = new RecordingWorld();
+    startedMs = SentinelGuardian.monotonicMs();
     sentinel =
         kit.spawn(
             SentinelActor.create(
-                config(sentinels), new Random(1), SentinelGuardian::monotonicMs, self -> world));
+                config(sentinels),
+                new Random(1),
+                SentinelGuardian::monotonicMs,
+                self -> {
+                  commands = self;
+                  return world;
+                }));
   }
 
   @AfterEach
@@ -171,6 +184,15 @@ class SentinelActorTest {
     LedgerState after = recovered();
     assertThat(after.committed()).isEqualTo(topology);
     assertThat(after.epoch()).isEqualTo(topology.version().epoch());
+  }
+
+  @Test
+  void reportsItsDatabaseAsUnknownOnlyAfterWaitingForAProxy() throws Exception {
+    recovered();
+    TestProbe<Optional<Endpoint>> client = kit.createTestProbe();
+    commands.tell(new SentinelActor.GetMasterAddress("vedette", client.ref()));
+    assertThat(client.receiveMessage(Duration.ofMinutes(2))).isEmpty();
+    assertThat(SentinelGuardian.monotonicMs() - startedMs).isGreaterThanOrEqualTo(Members.FRESH_MS);
   }
 
   @Test

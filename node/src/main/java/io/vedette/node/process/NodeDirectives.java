@@ -103,6 +103,7 @@ public final class NodeDirectives {
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.COALESCE_US,
         ProxyDirectives.ATOMIC,
+        ProxyDirectives.REPLICA_PORT,
         ProxyDirectives.CLOSE_SUBSCRIBERS);
   }
 

@@ -47,6 +47,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
           "server_cpulist",
           "proxy-coalesce-requests-us",
           "proxy-protected-mode",
+          "proxy-replica-port",
           "proxy-park-*");
 
   /**
@@ -71,6 +72,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(NodeDirectives.BIND),
             node.host(),
             port,
+            config.get(ProxyDirectives.REPLICA_PORT),
             node.control(),
             sentinels,
             config.get(LoginDirectives.REQUIREPASS),

@@ -17,7 +17,7 @@ final class SentinelHelp {
         "CONFIG GET <param> [<param> ...]",
         "    Get this sentinel's configuration parameters.",
         "FAILOVER <master-name>",
-        "    Hand a shard over to its best replica without losing writes.",
+        "    Hand a shard, or every shard of the database, over to its best replica without losing writes.",
         "FLUSHCONFIG",
         "    Accepted for compatibility. Sentinels always persist their state.",
         "GET-MASTER-ADDR-BY-NAME <master-name>",

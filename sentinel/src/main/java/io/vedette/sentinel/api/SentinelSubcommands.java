@@ -128,10 +128,7 @@ final class SentinelSubcommands {
   }
 
   private void failover(SentinelSession session, String[] args, ReplyBuffer out) {
-    if (args[2].equals(context.identity().database())) {
-      out.error("ERR " + args[2] + " is the name of the database: specify the shard to fail over");
-      return;
-    }
+
     session.defer();
     control.failover(
         args[2],

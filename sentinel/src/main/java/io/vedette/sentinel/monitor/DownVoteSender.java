@@ -3,6 +3,7 @@ package io.vedette.sentinel.monitor;
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.ProcessRelease;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -26,12 +27,16 @@ final class DownVoteSender {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final MemberReleases releases;
+  private final AdvertisedProxy proxy;
+  private Optional<Endpoint> lastProxyVote = Optional.empty();
   private List<DownVote> sent = List.of();
   private boolean isEmpty;
   private LedgerState reported = LedgerState.EMPTY;
   private long dueMs = Long.MIN_VALUE;
 
-  DownVoteSender(SentinelConfig config, VoteLedger ledger, MemberReleases releases) {
+  DownVoteSender(
+      SentinelConfig config, VoteLedger ledger, MemberReleases releases, AdvertisedProxy proxy) {
+    this.proxy = proxy;
     this.releases = releases;
     this.config = config;
     this.ledger = ledger;
@@ -64,11 +69,16 @@ final class DownVoteSender {
     // A sentinel that has missed the first proposal cannot vote until it learns that this sentinel
     // has accepted it.
     boolean hasFirstTopology = isEmpty && !ledger.accepted().isNone();
-    if (nowMs < dueMs && down.equals(sent) && !hasFirstTopology) {
+    boolean switchesProxy =
+        lastProxyVote.isPresent()
+            && proxy.vote().isPresent()
+            && !proxy.vote().equals(lastProxyVote);
+    if (nowMs < dueMs && down.equals(sent) && !hasFirstTopology && !switchesProxy) {
       return;
     }
     isEmpty = ledger.accepted().isNone();
     sent = down;
+    lastProxyVote = proxy.vote();
     reported = ledger.state();
     // Send an empty list at the next periodic review, so that it shares a wake-up with the
     // heartbeats.
@@ -95,7 +105,8 @@ final class DownVoteSender {
                 config.sentinels(),
                 ledger.accepted().version(),
                 ProcessRelease.OWN,
-                releases.readyLevel(nowMs)));
+                releases.readyLevel(nowMs),
+                lastProxyVote));
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

@@ -82,13 +82,13 @@ public final class HealthMonitor {
     this.failoverVotes = new FailoverVotes(ledger);
     this.awake = new AwakeClock(nowMs);
     this.journalLatency = new JournalLatency(nowMs);
-    this.advertisedProxy = new AdvertisedProxy(config.database());
+    this.advertisedProxy = new AdvertisedProxy(config.database(), members, nowMs);
     this.electorate = new Electorate(config, ledger);
     this.peers = new SentinelPeers(config, ledger, electorate);
     this.releases = new MemberReleases(config, ledger, members, peers, nowMs);
     this.notGrantingMs = nowMs;
     this.detector = new DownQuorum(electorate);
-    this.downVoteSender = new DownVoteSender(config, ledger, releases);
+    this.downVoteSender = new DownVoteSender(config, ledger, releases, advertisedProxy);
     this.checks = new HealthCheckSender(config, ledger, leaseGrants, failoverVotes, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
     this.desiredState = new DesiredState(config, ledger);
@@ -128,9 +128,8 @@ public final class HealthMonitor {
     return desiredState;
   }
 
-  /** Returns the proxy advertised to clients, which may be down; empty until one is known. */
-  public Optional<Member> advertisedProxy() {
-    return advertisedProxy.member(members);
+  public AdvertisedProxy advertisedProxy() {
+    return advertisedProxy;
   }
 
   /** Returns the other voting sentinels. */
@@ -309,6 +308,7 @@ public final class HealthMonitor {
       downVoteSender.sendSoon();
     }
     peer.onDownVotes(newReport, awake.at(nowMs), nowMs);
+    countProxyVotes(nowMs, out);
     if (first) {
       for (Shard shard : ledger.committed().shards()) {
         out.emit("+sentinel", MemberNames.sentinel(shard, newReport));
@@ -317,6 +317,11 @@ public final class HealthMonitor {
     if (isOutdated(newReport.committed()) && peers.isKnown(newReport.from())) {
       out.toSentinel(newReport.from(), new TopologyUpdate(config.control(), ledger.committed()));
     }
+  }
+
+  private void countProxyVotes(long nowMs, Outbox out) {
+    advertisedProxy.update(
+        peers.proxyVotes(nowMs), peers.isMajorityRunning(electorate.voters(), nowMs), nowMs, out);
   }
 
   public void onLivenessConnectionOpened(Endpoint endpoint) {
@@ -411,7 +416,7 @@ public final class HealthMonitor {
    */
   public boolean tick(boolean isIdle, long nowMs, Outbox out) {
     awake.tick(nowMs);
-    advertisedProxy.tick(members, nowMs, out);
+    countProxyVotes(nowMs, out);
     if (!desiredState.leaving().incarnations().isEmpty()) {
       Topology topology = ledger.committed();
       members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);

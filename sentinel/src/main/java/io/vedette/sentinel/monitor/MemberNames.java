@@ -17,8 +17,11 @@ public final class MemberNames {
   }
 
   public static String replica(Shard shard, CopyLocation copy) {
-    Endpoint endpoint = copy.endpoint();
-    return "slave " + endpoint + " " + endpoint.host() + " " + endpoint.port() + " @ " + at(shard);
+    return replica(copy.endpoint(), shard.name(), shard.masterCopy().endpoint());
+  }
+
+  static String replica(Endpoint replica, String masterName, Endpoint master) {
+    return "slave " + at(replica.toString(), replica) + " @ " + at(masterName, master);
   }
 
   public static String copy(Shard shard, CopyLocation copy) {
@@ -42,7 +45,10 @@ public final class MemberNames {
   }
 
   private static String at(Shard shard) {
-    Endpoint endpoint = shard.masterCopy().endpoint();
-    return shard.name() + " " + endpoint.host() + " " + endpoint.port();
+    return at(shard.name(), shard.masterCopy().endpoint());
+  }
+
+  private static String at(String name, Endpoint endpoint) {
+    return name + " " + endpoint.host() + " " + endpoint.port();
   }
 }

@@ -45,6 +45,15 @@ public final class Members {
       return !hasLeft && nowMs - lastSeenMs < FRESH_MS;
     }
 
+    Endpoint address() {
+      return new Endpoint(announce.host(), announce.port());
+    }
+
+    /** Returns the read-only address of a proxy that has one. */
+    public Endpoint replicaAddress() {
+      return new Endpoint(announce.host(), announce.replicaPort());
+    }
+
     Member withLeftStatus() {
       return new Member(announce, firstSeenMs, lastSeenMs, true);
     }

@@ -55,6 +55,11 @@ public final class SentinelPeers {
         .toList();
   }
 
+  /** Returns the proxies that the running peers want to advertise. */
+  List<Endpoint> proxyVotes(long nowMs) {
+    return running(nowMs).stream().flatMap(peer -> peer.standing().proxyVote().stream()).toList();
+  }
+
   /** Returns the running peers that report this vote. It may not be on their disks yet. */
   public List<Endpoint> votingFor(Endpoint candidate, long epoch, long nowMs) {
     return running(nowMs).stream()

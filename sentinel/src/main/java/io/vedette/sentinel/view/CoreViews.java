@@ -19,6 +19,7 @@ import io.vedette.sentinel.failover.FailoverStateMachine;
 import io.vedette.sentinel.failover.Leader;
 import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
+import io.vedette.sentinel.monitor.AdvertisedProxy;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -81,9 +82,7 @@ public final class CoreViews implements SentinelViews {
    * Returns the address of a shard's master, or of the advertised proxy for the database's name.
    */
   public Optional<Endpoint> masterAddress(String name) {
-    return isDatabase(name)
-        ? monitor.advertisedProxy().map(proxy -> endpoint(proxy.announce()))
-        : topology().masterOf(name);
+    return isDatabase(name) ? monitor.advertisedProxy().address() : topology().masterOf(name);
   }
 
   private boolean isDatabase(String name) {
@@ -105,31 +104,10 @@ public final class CoreViews implements SentinelViews {
   @Override
   public Optional<SequencedMap<String, String>> master(String name) {
     if (isDatabase(name)) {
-      return monitor
-          .advertisedProxy()
-          .map(
-              proxy ->
-                  maps.proxy(
-                      endpoint(proxy.announce()),
-                      proxy.announce().incarnation(),
-                      proxy.lastSeenMs(),
-                      !proxy.isFresh(nowMs),
-                      responders(proxy).size(),
-                      knownPeers()));
+      return masterAddress(name)
+          .map(address -> maps.proxy(address, monitor.advertisedProxy(), knownPeers()));
     }
     return topology().shard(name).map(this::describe);
-  }
-
-  /**
-   * Returns the other live proxies, which are listed as the database's replicas. A single proxy is
-   * listed as its own replica, because clients would otherwise assume unreplicated data.
-   */
-  private List<Member> responders(Member front) {
-    List<Member> others =
-        monitor.members().proxies().stream()
-            .filter(proxy -> proxy.isFresh(nowMs) && proxy != front)
-            .toList();
-    return others.isEmpty() && front.isFresh(nowMs) ? List.of(front) : others;
   }
 
   private SequencedMap<String, String> describe(Shard shard) {
@@ -166,7 +144,7 @@ public final class CoreViews implements SentinelViews {
 
   private boolean isKnown(String name) {
     return topology().shard(name).isPresent()
-        || (isDatabase(name) && monitor.advertisedProxy().isPresent());
+        || (isDatabase(name) && masterAddress(name).isPresent());
   }
 
   @Override
@@ -175,9 +153,9 @@ public final class CoreViews implements SentinelViews {
       return Optional.empty();
     }
     if (isDatabase(name)) {
-      return monitor
-          .advertisedProxy()
-          .map(front -> responders(front).stream().map(proxy -> responder(proxy, front)).toList());
+      List<Member> proxies = monitor.advertisedProxy().replicas(nowMs);
+      return masterAddress(name)
+          .map(master -> proxies.stream().map(proxy -> maps.replicaPort(proxy, master)).toList());
     }
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
     topology()
@@ -194,12 +172,6 @@ public final class CoreViews implements SentinelViews {
                           }
                         }));
     return Optional.of(replicas);
-  }
-
-  private SequencedMap<String, String> responder(Member proxy, Member front) {
-    Announce announce = proxy.announce();
-    return maps.responder(
-        endpoint(announce), announce.incarnation(), proxy.lastSeenMs(), endpoint(front.announce()));
   }
 
   @Override
@@ -266,16 +238,17 @@ public final class CoreViews implements SentinelViews {
               shard.copies().size() - 1,
               sentinels));
     }
-    monitor
-        .advertisedProxy()
+    AdvertisedProxy proxy = monitor.advertisedProxy();
+    proxy
+        .address()
         .ifPresent(
-            proxy ->
+            address ->
                 lines.add(
                     infoLine(
                         config.database(),
-                        proxy.isFresh(nowMs) ? "ok" : "sdown",
-                        endpoint(proxy.announce()),
-                        responders(proxy).size(),
+                        proxy.isDown() ? "sdown" : "ok",
+                        address,
+                        proxy.replicas(nowMs).size(),
                         sentinels)));
     return lines;
   }

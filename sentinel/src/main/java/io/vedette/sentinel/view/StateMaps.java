@@ -8,7 +8,9 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.monitor.AdvertisedProxy;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
+import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,21 +76,16 @@ final class StateMaps {
   }
 
   /** Describes the whole database as a master with the proxy's address. */
-  SequencedMap<String, String> proxy(
-      Endpoint endpoint,
-      long incarnation,
-      long lastSeenMs,
-      boolean down,
-      int responders,
-      int otherSentinels) {
+  SequencedMap<String, String> proxy(Endpoint endpoint, AdvertisedProxy proxy, int otherSentinels) {
+    boolean down = proxy.isDown();
     SequencedMap<String, String> map = new LinkedHashMap<>();
     identity(
         map,
         config.database(),
         endpoint,
-        proxyRunId(incarnation),
+        proxy.member().map(it -> proxyRunId(it.announce().incarnation())).orElse(NO_RUN_ID),
         down ? "s_down,master,disconnected" : "master");
-    String ago = Long.toString(nowMs - lastSeenMs);
+    String ago = Long.toString(nowMs - proxy.member().map(Member::lastSeenMs).orElse(nowMs));
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);
@@ -100,7 +97,7 @@ final class StateMaps {
     map.put("role-reported", "master");
     map.put("role-reported-time", ago);
     map.put("config-epoch", "0");
-    map.put("num-slaves", Integer.toString(responders));
+    map.put("num-slaves", Integer.toString(proxy.replicas(nowMs).size()));
     map.put("num-other-sentinels", Integer.toString(otherSentinels));
     map.put("quorum", Integer.toString(quorum));
     map.put("failover-timeout", Integer.toString(config.failoverTimeoutMs()));
@@ -108,12 +105,13 @@ final class StateMaps {
     return map;
   }
 
-  /** Describes a standby proxy as a replica of the advertised one. */
-  SequencedMap<String, String> responder(
-      Endpoint endpoint, long incarnation, long lastSeenMs, Endpoint front) {
+  /** Describes a proxy's read-only port as a replica of the advertised proxy. */
+  SequencedMap<String, String> replicaPort(Member proxy, Endpoint master) {
+    Endpoint endpoint = proxy.replicaAddress();
     SequencedMap<String, String> map = new LinkedHashMap<>();
-    identity(map, endpoint.toString(), endpoint, proxyRunId(incarnation), "slave");
-    String ago = Long.toString(nowMs - lastSeenMs);
+    identity(
+        map, endpoint.toString(), endpoint, proxyRunId(proxy.announce().incarnation()), "slave");
+    String ago = Long.toString(nowMs - proxy.lastSeenMs());
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);
@@ -123,8 +121,8 @@ final class StateMaps {
     map.put("role-reported-time", ago);
     map.put("master-link-down-time", "0");
     map.put("master-link-status", "ok");
-    map.put("master-host", front.host());
-    map.put("master-port", Integer.toString(front.port()));
+    map.put("master-host", master.host());
+    map.put("master-port", Integer.toString(master.port()));
     map.put("slave-priority", "100");
     map.put("slave-repl-offset", "0");
     map.put("replica-announced", "1");

@@ -96,8 +96,9 @@ class SentinelApiTest {
     fixture.sentinel.failoverAnswer = FailoverResult.UNKNOWN_SHARD;
     assertThat(client.call("SENTINEL FAILOVER shard-9"))
         .isEqualTo("-ERR No such master with that name");
-    assertThat(client.call("SENTINEL FAILOVER vedette"))
-        .startsWith("-ERR vedette is the name of the database");
+    fixture.sentinel.failoverAnswer = FailoverResult.STARTED;
+    assertThat(client.call("SENTINEL FAILOVER vedette")).isEqualTo("+OK");
+    assertThat(fixture.sentinel.failedOver).isEqualTo("vedette");
   }
 
   @Test

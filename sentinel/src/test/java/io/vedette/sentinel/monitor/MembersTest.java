@@ -147,17 +147,18 @@ class MembersTest {
 
   @Test
   void publishesSwitchMasterAsSoonAsTheAdvertisedProxyLeaves() {
-    AdvertisedProxy advertised = new AdvertisedProxy("db");
+    AdvertisedProxy advertised = new AdvertisedProxy("db", members, nowMs);
     Outbox out = new Outbox();
     heartbeat(1, 10);
     heartbeat(2, 20);
-    advertised.tick(members, nowMs, out);
+    advertised.update(List.of(), true, nowMs, out);
     event(1, 0, 10L, LEFT);
-    advertised.tick(members, nowMs, out);
+    advertised.update(List.of(), true, nowMs, out);
     event(2, 0, 20L, LEFT);
-    advertised.tick(members, nowMs, out);
+    advertised.update(List.of(), true, nowMs, out);
     assertThat(out.drain())
         .containsExactly(new Effect.Emit(new SentinelEvent("+switch-master", "db h 6001 h 6002")));
-    assertThat(advertised.member(members)).get().matches(last -> !last.isFresh(nowMs));
+    assertThat(advertised.address()).contains(new Endpoint("h", 6002));
+    assertThat(advertised.isDown()).isTrue();
   }
 }

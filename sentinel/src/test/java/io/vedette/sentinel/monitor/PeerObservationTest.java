@@ -43,7 +43,8 @@ class PeerObservationTest {
               List.of(),
               TopologyVersion.NONE,
               ProcessRelease.OWN,
-              FeatureLevel.SUPPORTED));
+              FeatureLevel.SUPPORTED,
+              Optional.empty()));
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

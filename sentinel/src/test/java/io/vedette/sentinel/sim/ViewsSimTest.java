@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.Release;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.ProcessView;
@@ -136,9 +138,12 @@ class ViewsSimTest {
   }
 
   private void announceProxy(String name, int port) {
-    sentinel()
-        .receive(
-            new Announce(
+    announceProxy(sentinel(), name, port, 0);
+  }
+
+  private void announceProxy(SimSentinel to, String name, int port, int replicaPort) {
+    to.receive(
+        new Announce(
                 new Endpoint("proxy", port + 1),
                 Cluster.DATABASE,
                 Role.PROXY,
@@ -147,7 +152,8 @@ class ViewsSimTest {
                 "proxy",
                 port,
                 1,
-                cluster.topology().version()));
+                cluster.topology().version())
+            .withReplicaPort(replicaPort));
   }
 
   @Test
@@ -170,19 +176,102 @@ class ViewsSimTest {
   }
 
   @Test
-  void theDatabaseListsProxiesAsItsReplicas() {
+  void theDatabaseListsOnlyReadOnlyPortsAsItsReplicas() {
     start();
     announceProxy("proxy-1", 6001);
     cluster.world.runFor(500);
-    assertThat(portsOfStandIns()).as("one proxy stands in for itself").containsExactly("6001");
-    announceProxy("proxy-1", 6001);
+    assertThat(replicaPorts()).isEmpty();
+    announceProxy(sentinel(), "proxy-1", 6001, 7001);
     announceProxy("proxy-2", 6002);
-    announceProxy("proxy-3", 6003);
+    announceProxy(sentinel(), "proxy-3", 6003, 7003);
     cluster.world.runFor(500);
-    assertThat(portsOfStandIns()).containsExactly("6002", "6003");
+    assertThat(replicaPorts()).containsExactly("7001", "7003");
     assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("num-slaves", "2");
     assertThat(views().infoLines().getLast())
         .isEqualTo("name=sim,status=ok,address=proxy:6001,slaves=2,sentinels=3");
+    cluster.world.runFor(4_000);
+    assertThat(replicaPorts()).isEmpty();
+    assertThat(sentinel().events)
+        .filteredOn(it -> it.payload().equals("slave proxy:7003 proxy 7003 @ sim proxy 6001"))
+        .extracting(SentinelEvent::name)
+        .containsExactly("+slave", "+sdown");
+  }
+
+  /** Runs for five seconds, in which the first sentinel and the others hear these proxies. */
+  private void runWithProxies(List<Integer> atFirst, List<Integer> atOthers) {
+    for (int second = 0; second < 5; second++) {
+      for (SimSentinel each : cluster.sentinels.values()) {
+        for (int port : each == sentinel() ? atFirst : atOthers) {
+          announceProxy(each, "proxy-" + port, port, 0);
+        }
+      }
+      cluster.world.runFor(1_000);
+    }
+  }
+
+  private List<Integer> advertisedPorts() {
+    return cluster.sentinels.values().stream()
+        .map(it -> it.core.views(it.clockMs()).masterAddress(Cluster.DATABASE).orElseThrow().port())
+        .toList();
+  }
+
+  @Test
+  void sentinelsThatFirstHearDifferentProxiesAgree() {
+    start();
+    runWithProxies(List.of(6001), List.of(6002));
+    assertThat(advertisedPorts()).containsOnly(6002);
+    assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("flags", "master");
+  }
+
+  @Test
+  void aRestartedSentinelAwaitsTheProxyForALimitedTime() {
+    start();
+    for (boolean hasProxy : List.of(false, true)) {
+      sentinel().crash();
+      sentinel().start();
+      cluster.world.runFor(1_000);
+      assertThat(sentinel().core.isDiscovering(Cluster.DATABASE)).isTrue();
+      assertThat(sentinel().core.isDiscovering("shard-0")).isFalse();
+      if (hasProxy) {
+        announceProxy("proxy-1", 6001);
+      }
+      cluster.world.runFor(hasProxy ? 700 : 3_000);
+      assertThat(sentinel().core.isDiscovering(Cluster.DATABASE)).isFalse();
+    }
+  }
+
+  @Test
+  void returningProxiesAndSentinelsCauseNoSwitch() {
+    List<Integer> both = List.of(6001, 6002);
+    start();
+    runWithProxies(both, both);
+    assertThat(advertisedPorts()).containsOnly(6001);
+    runWithProxies(List.of(6002), List.of(6002));
+    cluster.sentinels.values().forEach(it -> it.events.clear());
+    for (SimSentinel each : cluster.sentinels.values()) {
+      each.crash();
+      each.start();
+      runWithProxies(both, both);
+      assertThat(advertisedPorts()).containsOnly(6002);
+    }
+    runWithProxies(List.of(6001), both);
+    assertThat(cluster.sentinels.values())
+        .flatExtracting(it -> it.events)
+        .noneMatch(it -> it.name().equals("+switch-master") && it.payload().startsWith("sim "));
+  }
+
+  @Test
+  void aFailoverOfTheDatabaseHandsOverEveryShard() {
+    start();
+    Topology before = cluster.topology();
+    assertThat(sentinel().core.requestFailover(Cluster.DATABASE, sentinel().clockMs()))
+        .isEqualTo(FailoverResult.STARTED);
+    assertThat(sentinel().core.requestFailover(Cluster.DATABASE, sentinel().clockMs()))
+        .isEqualTo(FailoverResult.IN_PROGRESS);
+    cluster.world.runFor(2_000);
+    assertThat(before.shards())
+        .hasSize(3)
+        .noneMatch(it -> cluster.topology().masterOf(it.name()).equals(before.masterOf(it.name())));
   }
 
   @Test
@@ -201,7 +290,7 @@ class ViewsSimTest {
     assertThat(snapshot).hasToString(before);
   }
 
-  private List<String> portsOfStandIns() {
+  private List<String> replicaPorts() {
     return views().replicas(Cluster.DATABASE).orElseThrow().stream()
         .map(replica -> replica.get("port"))
         .toList();

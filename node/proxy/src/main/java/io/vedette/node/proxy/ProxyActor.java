@@ -143,7 +143,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   }
 
   private void updateWarnings() {
-    List<String> updated = new ArrayList<>();
+    List<String> updated = new ArrayList<>(port.warnings());
     if (acceptsRemoteClients && !isLoginRequired()) {
       updated.add("accepts clients from other machines without a password; set 'requirepass'");
     }
@@ -184,6 +184,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 topology.version())
             .withProblem(Watchdog.ofProcess().problemReason())
             .withZone(config.zone())
+            .withReplicaPort(port.replicaPort())
             .withNotices(
                 Notices.ofProcess(warnings)
                     .withUnreachableShards(port.unreachableShards())

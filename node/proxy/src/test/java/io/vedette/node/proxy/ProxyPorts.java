@@ -78,12 +78,39 @@ public final class ProxyPorts {
       boolean isProtected,
       Endpoint control,
       List<Endpoint> sentinels) {
+    return config(bind, port, 0, eventLoops, password, isProtected, control, sentinels);
+  }
+
+  public static ProxyPort createWithReplicaPort(int port, int replicaPort) {
+    ProxyConfig config =
+        config(
+            List.of("127.0.0.1"),
+            port,
+            replicaPort,
+            1,
+            "",
+            false,
+            new Endpoint("127.0.0.1", 1),
+            List.of());
+    return ProxyPort.create(config, Map.of(), "0".repeat(40), true);
+  }
+
+  private static ProxyConfig config(
+      List<String> bind,
+      int port,
+      int replicaPort,
+      int eventLoops,
+      String password,
+      boolean isProtected,
+      Endpoint control,
+      List<Endpoint> sentinels) {
     return new ProxyConfig(
         "proxy-1",
         "vedette",
         bind,
         "127.0.0.1",
         port,
+        replicaPort,
         control,
         new SentinelDirectory(sentinels),
         password,

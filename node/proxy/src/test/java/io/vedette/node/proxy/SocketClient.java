@@ -29,7 +29,7 @@ public final class SocketClient implements AutoCloseable {
   /** The next reply: its line, or the string after it; null at the end of the connection. */
   public String reply() throws IOException {
     String line = in.readLine();
-    return line == null || line.charAt(0) != '$' || line.equals("$-1") ? line : in.readLine();
+    return line == null || !line.startsWith("$") || line.equals("$-1") ? line : in.readLine();
   }
 
   public String ask(String command) throws IOException {

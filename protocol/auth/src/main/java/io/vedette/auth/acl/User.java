@@ -89,9 +89,18 @@ public record User(
 
   /** Returns only the permission rules, without flags and passwords. */
   public String rights() {
-    StringBuilder line = new StringBuilder(selectors.getFirst().rules());
+    return rightsWith("");
+  }
+
+  /** Like {@link #rights}, but no selector permits a write command. */
+  public String readOnlyRights() {
+    return rightsWith(" -@write");
+  }
+
+  private String rightsWith(String suffix) {
+    StringBuilder line = new StringBuilder(selectors.getFirst().rules()).append(suffix);
     for (AclSelector each : selectors.subList(1, selectors.size())) {
-      line.append(" (").append(each.rules()).append(')');
+      line.append(" (").append(each.rules()).append(suffix).append(')');
     }
     return line.toString();
   }

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param zone the value of {@code availability-zone}; empty if not set
  * @param stored the newest topology that a node has, which may be from before its restart; none for
  *     a proxy
+ * @param replicaPort a proxy's read-only port; 0 for none
  */
 public record Announce(
     Endpoint from,
@@ -45,7 +46,8 @@ public record Announce(
     Optional<AnnouncedAddress> clientAddress,
     String zone,
     TopologyStamp stored,
-    Notices notices)
+    Notices notices,
+    int replicaPort)
     implements ToSentinel {
 
   /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
@@ -75,7 +77,8 @@ public record Announce(
         Optional.empty(),
         "",
         Topology.none().stamp(),
-        Notices.NONE);
+        Notices.NONE,
+        0);
   }
 
   public Announce withLeaving(boolean newLeaving) {
@@ -109,6 +112,27 @@ public record Announce(
     return with(leaving, problem, capacityBytes, clientAddress, zone, stored, newNotices);
   }
 
+  public Announce withReplicaPort(int newPort) {
+    return new Announce(
+        from,
+        database,
+        role,
+        name,
+        incarnation,
+        host,
+        port,
+        pid,
+        known,
+        leaving,
+        problem,
+        capacityBytes,
+        clientAddress,
+        zone,
+        stored,
+        notices,
+        newPort);
+  }
+
   private Announce with(
       boolean nowLeaving,
       Optional<ProcessProblem> newProblem,
@@ -133,6 +157,7 @@ public record Announce(
         address,
         newZone,
         newStored,
-        newNotices);
+        newNotices,
+        replicaPort);
   }
 }

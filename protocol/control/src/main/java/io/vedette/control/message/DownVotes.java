@@ -37,7 +37,7 @@ public record DownVotes(
     Standing standing)
     implements ToSentinel {
   /**
-   * What the other sentinels need to know to change their group.
+   * What the other sentinels need to know to change their group, and to advertise the same proxy.
    *
    * @param databaseId that of the sender's committed topology
    * @param requestsToJoin whether the sender is not a voter, and is ready to become one
@@ -46,6 +46,8 @@ public record DownVotes(
    * @param accepted the newest topology version that the sender has accepted
    * @param readyLevel the highest feature level that all processes support, as far as the sender
    *     knows
+   * @param proxyVote the client address of the proxy that the sender wants to advertise; empty if
+   *     it abstains, as release 0.7 always does
    */
   public record Standing(
       long databaseId,
@@ -54,7 +56,8 @@ public record DownVotes(
       List<Endpoint> configured,
       TopologyVersion accepted,
       ProcessRelease release,
-      FeatureLevel readyLevel) {}
+      FeatureLevel readyLevel,
+      Optional<Endpoint> proxyVote) {}
 
   public DownVotes {
     down = List.copyOf(down);

@@ -32,6 +32,9 @@ final class MemberMessages {
       TopologyCodec.write(out, m.stored().version());
     }
     m.notices().write(out);
+    if (m.role() == Role.PROXY) {
+      out.writeLong(m.replicaPort());
+    }
   }
 
   static Announce readAnnounce(Endpoint from, WireReader in) {
@@ -60,7 +63,11 @@ final class MemberMessages {
       announce =
           announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
     }
-    return announce.withNotices(Notices.read(in));
+    announce = announce.withNotices(Notices.read(in));
+    // Release 0.7 has no replica port.
+    return announce.role() == Role.PROXY && in.hasMore()
+        ? announce.withReplicaPort(in.readInt())
+        : announce;
   }
 
   static void write(WireWriter out, HealthCheck m) {

@@ -182,6 +182,7 @@ public final class MessageCodec {
     TopologyCodec.write(out, m.standing().accepted());
     m.standing().release().write(out);
     out.writeLong(m.standing().readyLevel().number());
+    writeOptional(out, m.standing().proxyVote());
   }
 
   /** Writes a flag that is always set, and that a process at feature level 1 checks. */
@@ -232,7 +233,8 @@ public final class MessageCodec {
             in.readList(TopologyCodec::readEndpoint),
             TopologyCodec.readVersion(in),
             ProcessRelease.read(in),
-            in.hasMore() ? new FeatureLevel(in.readInt()) : FeatureLevel.RELEASE_0_6);
+            in.hasMore() ? new FeatureLevel(in.readInt()) : FeatureLevel.RELEASE_0_6,
+            in.hasMore() ? readOptional(in) : Optional.empty());
     return new DownVotes(
         from,
         database,

@@ -109,6 +109,16 @@ class MessageCodecTest {
       case TopologyUpdate m -> writeAfterZones(out, m.topology());
       default -> {}
     }
+    return out.toByteArray().length + bytesAfterRelease07(message);
+  }
+
+  private static int bytesAfterRelease07(ControlMessage message) {
+    WireWriter out = new WireWriter();
+    switch (message) {
+      case Announce m when m.role() == Role.PROXY -> out.writeLong(m.replicaPort());
+      case DownVotes m -> MessageCodec.writeOptional(out, m.standing().proxyVote());
+      default -> {}
+    }
     return out.toByteArray().length;
   }
 
@@ -181,6 +191,20 @@ class MessageCodecTest {
                 .version());
         byte[] older = Arrays.copyOf(previous, previous.length - version.toByteArray().length);
         assertThatThrownBy(() -> MessageCodec.decode(older)).hasMessageContaining("too old");
+      }
+    }
+  }
+
+  @Test
+  void release07ReportsNoReplicaPortAndNoProxyVote() {
+    for (ControlMessage message : new Samples(3).all()) {
+      byte[] bytes = MessageCodec.encode(message);
+      ControlMessage read =
+          MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - bytesAfterRelease07(message)));
+      if (message instanceof Announce sent) {
+        assertThat(read).isEqualTo(sent.withReplicaPort(0));
+      } else if (read instanceof DownVotes votes) {
+        assertThat(votes.standing().proxyVote()).isEmpty();
       }
     }
   }

@@ -45,6 +45,7 @@ final class Samples {
             .withStored(new TopologyStamp(random.nextLong(), version()))
             .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), release(), false)),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
+            .withReplicaPort(6390)
             .withNotices(
                 new Notices(
                     List.of(text()), OptionalLong.empty(), List.of(text()), release(), true)),
@@ -102,7 +103,8 @@ final class Samples {
                 List.of(from),
                 version(),
                 release(),
-                new FeatureLevel(random.nextInt(1, 9)))),
+                new FeatureLevel(random.nextInt(1, 9)),
+                Optional.of(from))),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(
             from,

@@ -202,10 +202,17 @@ public final class Tls {
   }
 
   private Entry entry(Channel accepted) {
-    if (contexts == null || !(accepted.localAddress() instanceof InetSocketAddress here)) {
+    return accepted.localAddress() instanceof InetSocketAddress here
+        ? entryOf(here.getPort())
+        : Entry.PLAIN;
+  }
+
+  /** Returns what a port of this process accepts. */
+  public Entry entryOf(int port) {
+    if (contexts == null) {
       return Entry.PLAIN;
     }
-    return here.getPort() == config.get(TlsDirectives.PORT) ? Entry.TLS : otherPorts.get();
+    return port == config.get(TlsDirectives.PORT) ? Entry.TLS : otherPorts.get();
   }
 
   /**

@@ -104,6 +104,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             List.of(host()),
             host(),
             PORT,
+            0,
             controlAddress(),
             new SentinelDirectory(layout.sentinels()),
             "",

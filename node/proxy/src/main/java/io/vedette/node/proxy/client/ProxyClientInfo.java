@@ -39,6 +39,8 @@ public final class ProxyClientInfo extends ClientState {
   /** False after CLIENT NO-TOUCH ON. */
   boolean touchesKeys = true;
 
+  private boolean isReadOnly;
+
   String lastCommand = "NULL";
   int db;
   int queuedCommands = -1;
@@ -69,6 +71,15 @@ public final class ProxyClientInfo extends ClientState {
     this.kill = kill;
     this.loop = loop;
     this.wait = new ClientWait(loop);
+  }
+
+  /** Whether the client has connected to the replica port. */
+  public boolean isReadOnly() {
+    return isReadOnly;
+  }
+
+  public void setReadOnly(boolean readOnly) {
+    isReadOnly = readOnly;
   }
 
   public void setLastCommand(String name) {

@@ -22,6 +22,7 @@ import java.util.Objects;
  * @param confirmedBy the policy set with CLIENT CONFIRM; null for none
  * @param readFrom the mode set with CLIENT READ-FROM; null for none
  * @param unapplied the shards that may not have applied a cross-shard write of the client
+ * @param isReadOnly whether the client has connected to the replica port
  */
 public record SessionSnapshot(
     long id,
@@ -40,7 +41,8 @@ public record SessionSnapshot(
     boolean maintenanceNoticesEnabled,
     ReadFrom readFrom,
     boolean touchesKeys,
-    List<String> unapplied) {
+    List<String> unapplied,
+    boolean isReadOnly) {
 
   public SessionSnapshot {
     // Release 0.6 does not send this field.
@@ -69,9 +71,8 @@ public record SessionSnapshot(
         info.wantsMaintenanceNotices(),
         info.readFrom,
         info.touchesKeys,
-        session.crossShard.hasUnapplied()
-            ? List.copyOf(session.crossShard.unapplied())
-            : List.of());
+        session.crossShard.hasUnapplied() ? List.copyOf(session.crossShard.unapplied()) : List.of(),
+        info.isReadOnly());
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -94,7 +95,8 @@ public record SessionSnapshot(
         in.hasMore() && in.readBoolean(),
         in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null,
         !in.hasMore() || in.readBoolean(),
-        in.hasMore() ? in.readList(WireReader::readString) : null);
+        in.hasMore() ? in.readList(WireReader::readString) : null,
+        in.hasMore() && in.readBoolean());
   }
 
   public byte[] toBytes() {
@@ -116,6 +118,7 @@ public record SessionSnapshot(
     out.writeString(readFrom == null ? "" : readFrom.word());
     out.writeBoolean(touchesKeys);
     out.writeList(unapplied, WireWriter::writeString);
+    out.writeBoolean(isReadOnly);
     return out.toByteArray();
   }
 

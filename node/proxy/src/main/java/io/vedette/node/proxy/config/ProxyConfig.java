@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param bind the addresses to listen on
  * @param host the address at which clients and other processes reach this proxy
  * @param port the RESP port for clients; 0 lets the operating system choose
+ * @param replicaPort the read-only port, which the sentinels list as a replica; 0 for none
  * @param control the control address of this process
  * @param sentinels shared with the node, if the proxy is embedded in one
  * @param requirePass the password for clients; empty for none
@@ -41,6 +42,7 @@ public record ProxyConfig(
     List<String> bind,
     String host,
     int port,
+    int replicaPort,
     Endpoint control,
     SentinelDirectory sentinels,
     String requirePass,

@@ -69,6 +69,10 @@ public final class ProxyDirectives {
   public static final Directive<Boolean> TAKE_OVER =
       Directive.yesNo("take-over", false).immutable();
 
+  /** The read-only port, which the sentinels list as a replica; 0 for none. */
+  public static final Directive<Integer> REPLICA_PORT =
+      Directive.integer("proxy-replica-port", 0, 0, 65_535).immutable();
+
   /** Longest time that a command waits for a master. */
   public static final Directive<Long> PARK_TIMEOUT =
       Directive.number("proxy-park-timeout-ms", 10_000, 1, 3_600_000).immutable();
@@ -96,6 +100,7 @@ public final class ProxyDirectives {
           BIND,
           ANNOUNCE,
           PORT,
+          REPLICA_PORT,
           CONTROL_PORT,
           ControlDirectives.SECRET_FILE,
           ControlDirectives.OPEN,
@@ -174,6 +179,7 @@ public final class ProxyDirectives {
           values.get(BIND),
           host(values),
           values.get(PORT) == 0 ? values.get(TlsDirectives.PORT) : values.get(PORT),
+          values.get(REPLICA_PORT),
           control,
           sentinels,
           values.get(PASSWORD),

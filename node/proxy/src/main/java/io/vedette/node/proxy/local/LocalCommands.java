@@ -44,7 +44,8 @@ public final class LocalCommands {
   private final Executor loop;
   private final PausedClients paused;
   private final ProxyUsers users;
-  private final Login login;
+  private final Login masterLogin;
+  private final Login replicaLogin;
   private final AclReplies acl;
   private final ProxyClientCommands clients;
   private final ProxyInfo info;
@@ -58,7 +59,8 @@ public final class LocalCommands {
     this.loop = loop;
     this.paused = new PausedClients(core, processInfo.clients());
     this.users = new ProxyUsers(processInfo.config(), processInfo.clients(), core);
-    this.login = users.login();
+    this.masterLogin = users.login("master");
+    this.replicaLogin = users.login("replica");
     this.acl = users.acl();
     this.clients = new ProxyClientCommands(core, processInfo.clients(), users.users());
     core.trackers().setBroadcastPrefixes(processInfo.clients().broadcastPrefixes());
@@ -177,6 +179,7 @@ public final class LocalCommands {
   private void answer(LocalCall call, String family) {
     ReplyBuffer out = call.out();
     ProxyClientInfo client = call.session().info();
+    Login login = client.isReadOnly() ? replicaLogin : masterLogin;
     switch (family) {
       case "ping" -> ping(call);
       case "echo" -> call.bulk(1);
@@ -285,8 +288,17 @@ public final class LocalCommands {
     call.out().bulkLong(micros % 1_000_000);
   }
 
-  /** A proxy has no replication offset and no replicas of its own. */
-  private static void role(LocalCall call) {
+  /** A proxy has no replication offset. Its replica port names its client port as the master. */
+  private void role(LocalCall call) {
+    if (call.session().info().isReadOnly()) {
+      call.out().array(5);
+      call.out().bulk("slave");
+      call.out().bulk(atStart.host());
+      call.out().integer(processInfo.port().getAsInt());
+      call.out().bulk("connected");
+      call.out().integer(0);
+      return;
+    }
     call.out().array(3);
     call.out().bulk("master");
     call.out().integer(0);

@@ -61,6 +61,9 @@ final class ProxyInfo {
         own.put(capitalized(section), fields(section));
       }
     }
+    if (call.session().info().isReadOnly() && own.containsKey("Replication")) {
+      reportAsReplica(own.get("Replication"));
+    }
     if (core.routing().shards() == 0 || !all && OWN.containsAll(wanted)) {
       call.out().verbatim(InfoMerge.text(own));
     } else {
@@ -146,6 +149,15 @@ final class ProxyInfo {
       default -> throw new IllegalArgumentException(section);
     }
     return fields;
+  }
+
+  private void reportAsReplica(Map<String, Object> fields) {
+    fields.put("role", "slave");
+    fields.put("master_host", processInfo.config().host());
+    fields.put("master_port", processInfo.port().getAsInt());
+    fields.put("master_link_status", core.routing().shards() == 0 ? "down" : "up");
+    fields.put("master_sync_in_progress", 0);
+    fields.put("slave_read_only", 1);
   }
 
   /** The shards see only shared connections, so the counts come from the proxies. */

@@ -53,10 +53,9 @@ public final class ProxyUsers {
     return users;
   }
 
-  /** Returns the handler for AUTH and HELLO. */
-  Login login() {
-    return new Login(
-        authenticator, access, version, () -> "standalone", () -> "master", () -> zone);
+  /** Returns the handler for AUTH and HELLO, which reports this role. */
+  Login login(String role) {
+    return new Login(authenticator, access, version, () -> "standalone", () -> role, () -> zone);
   }
 
   /** Returns the handler for ACL. */
@@ -105,15 +104,16 @@ public final class ProxyUsers {
   }
 
   /**
-   * Wraps a command with the client's ACL rules for the shard to enforce. Returns null if the user
-   * is unrestricted.
+   * Wraps a command with the client's ACL rules for the shard to enforce. Returns null if the
+   * client is unrestricted. On the replica port, the rules also keep a script from writing.
    */
   public static CommandBatch wrapForAclCheck(
       ProxyClientInfo client, CommandBatch batch, int command) {
     User user = client.account().user();
-    if (user.isUnlimited()) {
+    if (user.isUnlimited() && !client.isReadOnly()) {
       return null;
     }
+    String rights = client.isReadOnly() ? user.readOnlyRights() : user.rights();
     if (batch.hasPages()) {
       batch.inlineLargeValues(command);
     }
@@ -121,7 +121,7 @@ public final class ProxyUsers {
     wrapForAclCheck.add(ProxyCommands.VEDETTE.getBytes(StandardCharsets.ISO_8859_1));
     wrapForAclCheck.add(ProxyCommands.FOR.getBytes(StandardCharsets.ISO_8859_1));
     wrapForAclCheck.add(user.name().getBytes(StandardCharsets.ISO_8859_1));
-    wrapForAclCheck.add(user.rights().getBytes(StandardCharsets.ISO_8859_1));
+    wrapForAclCheck.add(rights.getBytes(StandardCharsets.ISO_8859_1));
     for (int i = 0; i < batch.argumentCount(command); i++) {
       int from = batch.offset(command, i);
       wrapForAclCheck.add(Arrays.copyOfRange(batch.bytes(), from, from + batch.length(command, i)));

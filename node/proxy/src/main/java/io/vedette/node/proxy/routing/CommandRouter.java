@@ -28,6 +28,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryBudgets;
@@ -116,6 +117,10 @@ public final class CommandRouter implements CommandDispatch {
         session.transaction.refuse(refusal.reply());
         return true;
       }
+    }
+    if (info.isReadOnly() && spec.isWrite()) {
+      session.transaction.refuse(Refusals.READ_ONLY_REPLICA.reply());
+      return true;
     }
     if (local.paused().isActive()
         && local.paused().tryPostpone(session, RouteTable.writes(session, spec))) {

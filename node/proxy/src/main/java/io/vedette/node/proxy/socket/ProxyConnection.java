@@ -51,6 +51,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private static final int READ_QUIESCE_MS = 10;
 
   private final ProxyLoop loop;
+  private final boolean isReadOnly;
   private final InputGroup inputGroup = new InputGroup();
 
   /** The session state handed over by another process; null for a newly connected client. */
@@ -77,9 +78,10 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   /** When reading was stopped in preparation for a handoff; 0 if it is not stopped. */
   private long stoppedMs;
 
-  ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot) {
+  ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot, boolean isReadOnly) {
     super(LOG, MemoryLedger.ofProcess(), MemoryKind.PROXY_INPUT);
     this.loop = loop;
+    this.isReadOnly = isReadOnly;
     this.handoffSnapshot = handoffSnapshot;
   }
 
@@ -109,6 +111,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
             loop.core().nowMs() - (handoffSnapshot == null ? 0 : handoffSnapshot.ageMs()),
             channel::close,
             this::inLoop);
+    info.setReadOnly(isReadOnly);
     session = new ProxySession(loop.core(), loop.router(), this, info);
     loop.users().onConnected(info);
     registry.add(info);

@@ -90,6 +90,8 @@ public final class ProxyPort implements AutoCloseable {
   private final List<Channel> channels = new ArrayList<>();
   private volatile Optional<PeerProxiesAdapter> peers = Optional.empty();
   private volatile int number;
+  private volatile int replicaPort;
+  private volatile List<String> warnings = List.of();
   private volatile String takeoverListener = "";
   private volatile boolean isListening;
   private volatile boolean isShuttingDown;
@@ -101,6 +103,7 @@ public final class ProxyPort implements AutoCloseable {
   private ProxyPort(ProxyConfig config) {
     this.config = config;
     this.number = config.port();
+    this.replicaPort = config.replicaPort();
     String threadName = WarmUpThreads.isCurrent() ? WarmUpThreads.NAME : "proxy";
     Transport.Loops started =
         Transport.best().startEventLoops(config.eventLoops(), threadName, config.processors());
@@ -184,6 +187,30 @@ public final class ProxyPort implements AutoCloseable {
           "cannot listen on " + config.bind() + " port " + config.port() + ": " + e.getMessage(),
           e);
     }
+    if (replicaPort != 0) {
+      listenAsReplica(bootstrap.clone().childHandler(initializer(true)));
+    }
+  }
+
+  /** A failure is only a warning, because it must not take the client port or a node down. */
+  private void listenAsReplica(ServerBootstrap bootstrap) {
+    try {
+      // In a takeover, the kernel would let both listeners share one port.
+      if (replicaPort == number || replicaPort == Tls.ofProcess().port()) {
+        throw new IOException("it is the client port");
+      }
+      BindAddress.openAll(
+          BindAddress.parse(config.bind()), host -> open(bootstrap, host, replicaPort));
+    } catch (IOException e) {
+      warnings =
+          List.of(
+              "is not listed as a replica, because it cannot listen on port "
+                  + replicaPort
+                  + " ("
+                  + e.getMessage()
+                  + "); change 'proxy-replica-port'");
+      replicaPort = 0;
+    }
   }
 
   /** Records that the start or takeover can no longer fail, so no old process goes on serving. */
@@ -201,24 +228,34 @@ public final class ProxyPort implements AutoCloseable {
         .handler(new ConnectionLimiter(Peers.CLIENTS, processInfo.rejected()::increment))
         .option(ChannelOption.SO_BACKLOG, config.backlog())
         .childOption(ChannelOption.SO_KEEPALIVE, true)
-        .childHandler(
-            new ChannelInitializer<>() {
-              @Override
-              protected void initChannel(Channel client) {
-                ProxyConnection connection = connection(client, null);
-                Tls.ofProcess()
-                    .accept(client, () -> ReceiveBuffers.install(client, connection::incomplete));
-                client.pipeline().addLast(connection);
-              }
-            });
+        .childHandler(initializer(false));
   }
 
-  private ProxyConnection connection(Channel client, SessionSnapshot handedOffSession) {
+  private ChannelInitializer<Channel> initializer(boolean isReadOnly) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel client) {
+        ProxyConnection connection = connection(client, null, isReadOnly);
+        Runnable plain = () -> ReceiveBuffers.install(client, connection::incomplete);
+        Tls tls = Tls.ofProcess();
+        if (isReadOnly) {
+          // The replica port requires TLS whenever the advertised port does.
+          tls.accept(client, tls.entryOf(number), plain);
+        } else {
+          tls.accept(client, plain);
+        }
+        client.pipeline().addLast(connection);
+      }
+    };
+  }
+
+  private ProxyConnection connection(
+      Channel client, SessionSnapshot handedOffSession, boolean isReadOnly) {
     // Read all input, even after the client disconnects or half-closes.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
     client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(OUTPUT_LOW, OUTPUT_HIGH));
-    return new ProxyConnection(loops.get(client.eventLoop()), handedOffSession);
+    return new ProxyConnection(loops.get(client.eventLoop()), handedOffSession, isReadOnly);
   }
 
   /** Adopts a connection that another process has {@linkplain HandoffSender handed off}. */
@@ -232,7 +269,8 @@ public final class ProxyPort implements AutoCloseable {
               @Override
               protected void initChannel(Channel adopted) {
                 FileDescriptorBudget.ofProcess().addConnection(adopted);
-                ProxyConnection connection = connection(adopted, handedOffSession);
+                ProxyConnection connection =
+                    connection(adopted, handedOffSession, handedOffSession.isReadOnly());
                 ReceiveBuffers.install(adopted, connection::incomplete);
                 adopted.pipeline().addLast(connection);
               }
@@ -268,6 +306,16 @@ public final class ProxyPort implements AutoCloseable {
 
   public int port() {
     return number;
+  }
+
+  /** Returns the read-only port; 0 if there is none. Thread-safe. */
+  public int replicaPort() {
+    return replicaPort;
+  }
+
+  /** Returns the listeners' problems, as phrases that follow the proxy's name. Thread-safe. */
+  public List<String> warnings() {
+    return warnings;
   }
 
   /** Returns the number of commands that clients have sent. Thread-safe. */

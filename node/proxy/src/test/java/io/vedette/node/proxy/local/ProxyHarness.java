@@ -110,6 +110,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             List.of("127.0.0.1"),
             "127.0.0.1",
             0,
+            0,
             control,
             new SentinelDirectory(List.of()),
             password,

@@ -144,6 +144,75 @@ class ProxyPortTest {
     }
   }
 
+  private static List<String> linesOf(SocketClient client, String command) throws IOException {
+    client.send(command + "\r\nPING\r\n");
+    List<String> lines = new ArrayList<>();
+    for (String line = client.reply(); !line.equals("+PONG"); line = client.reply()) {
+      lines.add(line);
+    }
+    return lines;
+  }
+
+  /** Opens a proxy with a replica port. Another test can take a free port first. */
+  private static ProxyPort openWithReplicaPort() throws IOException {
+    while (true) {
+      ProxyPort opened = ProxyPorts.createWithReplicaPort(0, ProxyPorts.free());
+      opened.listen();
+      if (opened.replicaPort() != 0) {
+        return opened;
+      }
+      opened.close();
+    }
+  }
+
+  @Test
+  void theReplicaPortReportsItsRoleServesReadsAndRefusesWrites() throws IOException {
+    try (ProxyPort both = openWithReplicaPort();
+        SocketClient master = new SocketClient(both.port());
+        SocketClient replica = new SocketClient(both.replicaPort())) {
+      assertThat(linesOf(replica, "ROLE")).contains("slave", ":" + both.port(), "connected");
+      assertThat(linesOf(replica, "HELLO 2")).contains("replica").doesNotContain("master");
+      assertThat(linesOf(replica, "INFO replication")).contains("role:slave");
+      assertThat(linesOf(master, "INFO replication")).contains("role:master");
+      both.onTopology(ProxyPorts.topology(shards, 1));
+      await().until(() -> master.ask("SET foo v").equals("+OK"));
+      assertThat(replica.ask("RESET")).isEqualTo("+RESET");
+      for (String write : List.of("DEL foo bar", "FLUSHALL", "BLPOP list 0", "FUNCTION FLUSH")) {
+        assertThat(replica.ask(write)).as(write).startsWith("-READONLY");
+      }
+      assertThat(replica.ask("MULTI")).isEqualTo("+OK");
+      assertThat(replica.ask("SET foo w")).startsWith("-READONLY");
+      assertThat(replica.ask("EXEC")).startsWith("-EXECABORT");
+      assertThat(replica.ask("GET foo")).isEqualTo("v");
+    }
+  }
+
+  @Test
+  void aReplicaPortThatIsInUseIsReportedAndNotAnnounced() throws IOException {
+    try (ProxyPort second = ProxyPorts.createWithReplicaPort(0, proxy.port())) {
+      second.listen();
+      assertThat(second.replicaPort()).isZero();
+      assertThat(second.warnings()).singleElement().asString().contains("proxy-replica-port");
+    }
+  }
+
+  @Test
+  void aClientOfTheReplicaPortStaysReadOnlyAfterATakeover() throws Exception {
+    Optional<SocketHandoffChannel.Listener> acceptor = SocketHandoffChannel.open(Transport.best());
+    assumeThat(acceptor).as("a transport that can give sockets away").isPresent();
+    ProxyPort old = openWithReplicaPort();
+    try (SocketClient client = new SocketClient(old.replicaPort());
+        ProxyPort young = ProxyPorts.createWithReplicaPort(old.port(), old.replicaPort())) {
+      assertThat(client.ask("PING")).isEqualTo("+PONG");
+      old.share(acceptor.get().path().toString());
+      young.listenForTakeover();
+      HandoffReceiver.expect(acceptor.get(), young);
+      old.closeAfterTakeover();
+      assertThat(young.replicaPort()).isEqualTo(old.replicaPort());
+      assertThat(client.ask("SET foo 1")).startsWith("-READONLY");
+    }
+  }
+
   /** Both proxies run in one process, which makes no difference to the kernel. */
   @Test
   void aNewProxyTakesOverThePortAndClientsWithTheirSessionState() throws Exception {
