@@ -2,6 +2,8 @@
 #
 #   printf 'CONTROL_SECRET=%s\nPASSWORD=%s\n' "$(openssl rand -hex 32)" "$(openssl rand -hex 24)" >.env
 #   podman compose up          (or docker compose up)
+#
+# Sentinel clients ask for the master `vedette`. For another name, add DATABASE_NAME to .env before the first start.
 x-process: &process
   image: vedette
   # To also start at boot with podman, run `systemctl enable podman-restart`.
@@ -19,6 +21,7 @@ services:
     hostname: node-1
     command: [node, --config, /etc/vedette/node.conf, --name, node-1, --announce-host, node-1, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --database, "${DATABASE_NAME:-vedette}", --proxy-replica-port, "6390",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6379:6379"]
     volumes: ["node-1:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
@@ -27,6 +30,7 @@ services:
     hostname: node-2
     command: [node, --config, /etc/vedette/node.conf, --name, node-2, --announce-host, node-2, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --database, "${DATABASE_NAME:-vedette}", --proxy-replica-port, "6390",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6380:6379"]
     volumes: ["node-2:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
@@ -35,6 +39,7 @@ services:
     hostname: node-3
     command: [node, --config, /etc/vedette/node.conf, --name, node-3, --announce-host, node-3, --bind, "*",
               --include, /dev/shm/vedette-password.conf, --proxy-port, "6379", --proxy-protected-mode, "yes",
+              --database, "${DATABASE_NAME:-vedette}", --proxy-replica-port, "6390",
               --confirm-writes, in-sync, --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     ports: ["6381:6379"]
     volumes: ["node-3:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
@@ -42,6 +47,7 @@ services:
     <<: *process
     hostname: sentinel-1
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-1, --announce-ip, sentinel-1, --bind, "*",
+              --database, "${DATABASE_NAME:-vedette}",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
     volumes: ["sentinel-1:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
@@ -49,6 +55,7 @@ services:
     <<: *process
     hostname: sentinel-2
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-2, --announce-ip, sentinel-2, --bind, "*",
+              --database, "${DATABASE_NAME:-vedette}",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
     volumes: ["sentinel-2:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]
@@ -56,6 +63,7 @@ services:
     <<: *process
     hostname: sentinel-3
     command: [sentinel, --config, /etc/vedette/sentinel.conf, --name, sentinel-3, --announce-ip, sentinel-3, --bind, "*",
+              --database, "${DATABASE_NAME:-vedette}",
               --quorum, "2", --nodes, "3", --replicas, "2", --sentinels, "sentinel-1:7200", "sentinel-2:7200", "sentinel-3:7200"]
     healthcheck: {test: [CMD, vedette, ping, "26379"]}
     volumes: ["sentinel-3:/var/lib/vedette", "crash-records:/run/vedette-crash-records"]

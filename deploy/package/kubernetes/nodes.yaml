@@ -63,6 +63,8 @@ spec:
             - "120"
             - --proxy-port
             - "6379"
+            - --proxy-replica-port
+            - "6390"
             - --http-port
             - "8080"
             - --sentinels

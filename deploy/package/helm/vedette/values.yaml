@@ -1,5 +1,7 @@
 # docs/INSTALLATION.md describes what `helm upgrade` does when a value changes.
 
+# The name of the new database, which Sentinel clients use as the master's name. It cannot change later.
+database: vedette
 # Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
 shards: 1
 # Replicas per shard, fewer than nodes.count.

@@ -3,6 +3,7 @@
 {{- define "vedette.commonConfig" -}}
 {{- $name := include "vedette.name" . -}}
 bind *
+database {{ include "vedette.database" . }}
 http-port 8080
 control-secret-file /dev/shm/vedette-control.secret
 sentinels{{ range until (int .Values.sentinels.count) }} {{ $name }}-sentinels-{{ . }}.{{ $name }}-sentinels.{{ $.Release.Namespace }}.svc:7200{{ end }}
@@ -23,6 +24,14 @@ tls-auth-clients no
 {{- end }}
 {{- end }}
 
+{{/* An upgrade opens no new port: a network policy could block it, and clients would still be sent there. */}}
+{{- define "vedette.replicaPort" -}}
+{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-nodes" (include "vedette.name" .)) | dig "data" "node.conf" "" }}
+{{- if or .Release.IsInstall (contains "\nproxy-replica-port 6390\n" $installed) }}
+proxy-replica-port 6390
+{{- end }}
+{{- end }}
+
 {{- define "vedette.directives" -}}
 {{- range $directive, $value := . }}
 {{- range ternary $value (list $value) (kindIs "slice" $value) }}
@@ -37,6 +46,7 @@ dir /var/lib/vedette/node
 control-port 7100
 port-base 10000
 proxy-port 6379
+{{- include "vedette.replicaPort" . }}
 protected-mode no
 {{- if .Values.nodes.persistence.enabled }}
 appendonly yes
@@ -56,6 +66,7 @@ save ""
 dir /var/lib/vedette/proxy
 control-port 7300
 {{ ternary "tls-port" "port" .Values.tls.enabled }} 6379
+{{- include "vedette.replicaPort" . }}
 protected-mode {{ ternary "yes" "no" .Values.auth.enabled }}
 {{- include "vedette.directives" .Values.proxies.config }}
 {{ end }}

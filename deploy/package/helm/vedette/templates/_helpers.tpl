@@ -18,6 +18,10 @@ that an earlier chart lacks. Any other new value must be optional. Renders nothi
 {{- end }}
 {{- end }}
 
+{{- define "vedette.database" -}}
+{{ .Values.database | default "vedette" }}
+{{- end }}
+
 {{- define "vedette.serviceAccount" -}}
 {{ .Values.serviceAccount.name | default (ternary (include "vedette.name" .) "default" .Values.serviceAccount.create) }}
 {{- end }}

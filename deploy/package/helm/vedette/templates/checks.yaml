@@ -38,6 +38,7 @@
 
 {{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
 {{- $replacements := dict "sentinels" "sentinels.count" "quorum" "sentinels.count" "nodes" "nodes.count" "shards" "shards" "replicas" "replicas" "requirepass" "auth.existingSecret" "appendonly" "nodes.persistence.enabled" }}
+{{- $_ := set $replacements "database" "database" }}
 {{- $_ := set $replacements "shutdown-majority-timeout" "rollout.majorityTimeoutSeconds" }}
 {{- $_ := set $replacements "shutdown-deadline" "terminationGracePeriodSeconds" }}
 {{- range list "tls-cert-file" "tls-key-file" "tls-ca-cert-file" "tls-replication" }}
@@ -53,13 +54,17 @@
 {{- fail (printf "%s.config.tls-auth-clients cannot be changed, because the kubelet's probes have no client certificate" $role) }}
 {{- else if and (eq $directive "availability-zone") $.Values.zones.enabled }}
 {{- fail (printf "%s.config.availability-zone conflicts with zones.enabled" $role) }}
-{{- else if eq $directive "database" }}
-{{- fail (printf "%s.config.database cannot be changed: the chart's database is always named vedette" $role) }}
 {{- end }}
 {{- end }}
 {{- end }}
 
 {{- /* The remaining checks compare the values with the installed database. */}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-nodes" $name) | dig "data" "node.conf" "" }}
+{{- $database := regexFind "(?m)^database .*$" . | trimPrefix "database " | default "vedette" }}
+{{- if ne $database (include "vedette.database" $) }}
+{{- fail (printf "a database cannot be renamed: keep database=%s" $database) }}
+{{- end }}
+{{- end }}
 {{- with lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-sentinels-0" $name) | dig "metadata" "annotations" dict }}
 {{- $shards := get . "vedette.io/shards" }}
 {{- if and $shards (ne (int $shards) (int $.Values.shards)) }}

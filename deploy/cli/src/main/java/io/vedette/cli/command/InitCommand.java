@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import java.nio.file.Path;
@@ -51,6 +52,9 @@ final class InitCommand implements Callable<Integer> {
       defaultValue = "1",
       description = "Number of shards (default: ${DEFAULT-VALUE}).")
   private int shards;
+
+  @Option(names = "--database", paramLabel = "NAME", description = DatabaseName.HELP)
+  private String database = DatabaseName.DEFAULT.text();
 
   @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
   private boolean tls;
@@ -110,7 +114,8 @@ final class InitCommand implements Callable<Integer> {
             data,
             zones,
             isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE,
-            standby.directives());
+            standby.directives(),
+            new DatabaseName(database));
     System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;

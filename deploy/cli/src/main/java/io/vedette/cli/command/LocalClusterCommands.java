@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
@@ -50,6 +51,9 @@ public final class LocalClusterCommands {
       description = "Start a local cluster in the background and wait until it is ready.")
   static final class Up implements Callable<Integer> {
     @Mixin private ClusterDirectory directory;
+
+    @Option(names = "--database", paramLabel = "NAME", description = DatabaseName.HELP)
+    private String database;
 
     @Option(names = "--nodes", description = "Number of nodes (default: 3).")
     private Integer nodes;
@@ -150,7 +154,8 @@ public final class LocalClusterCommands {
 
     private int revive(LocalCluster cluster) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
-      if (Stream.of(nodes, shards, replicas, sentinels, zones, port).anyMatch(Objects::nonNull)
+      if (Stream.of(nodes, shards, replicas, sentinels, zones, port, database)
+              .anyMatch(Objects::nonNull)
           || !settings.isEmpty()
           || isCache
           || !standby.directives().isEmpty()) {
@@ -234,7 +239,11 @@ public final class LocalClusterCommands {
           or(port, former.flatMap(PreviousCluster::proxyPort), usual.port()),
           port != null,
           all,
-          or(zones, former.map(PreviousCluster::zones), usual.zones()));
+          or(zones, former.map(PreviousCluster::zones), usual.zones()),
+          Optional.ofNullable(database)
+              .or(() -> former.map(PreviousCluster::database))
+              .map(DatabaseName::new)
+              .orElse(usual.database()));
     }
 
     private List<Setting> durability(Optional<PreviousCluster> former) {

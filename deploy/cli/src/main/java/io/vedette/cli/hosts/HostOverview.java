@@ -1,6 +1,7 @@
 package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,10 @@ final class HostOverview {
               "Sentinels run on %s (an odd number, because decisions need a majority).%n",
               String.join(", ", plan.sentinelHosts())));
     }
+    if (!plan.database().equals(DatabaseName.DEFAULT)) {
+      out.append(
+          "To add a host later, run 'vedette join' with --database " + plan.database() + ".\n");
+    }
     if (plan.idleNodes() > 0) {
       out.append(
           String.format(
@@ -59,6 +64,7 @@ final class HostOverview {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("TCP PORT", "PROCESS", "FROM"));
     rows.add(row(HostPlan.PROXY_PORT, "proxy", "clients"));
+    rows.add(row(HostPlan.REPLICA_PORT, "proxy", "Sentinel clients"));
     rows.add(row(HostPlan.SENTINEL_PORT, "sentinel", "operators, Sentinel clients"));
     String copies = HostPlan.COPY_PORT + (plan.shards() > 1 ? "-" + lastCopy : "");
     rows.add(row(copies, "node", "cluster hosts, operators, Sentinel clients"));

@@ -2,6 +2,7 @@ package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.protocol.topology.Zones;
@@ -35,8 +36,10 @@ public record HostPlan(
     String data,
     List<String> zones,
     DurabilityPreset durability,
-    Map<String, String> sentinelDirectives) {
+    Map<String, String> sentinelDirectives,
+    DatabaseName database) {
   static final int PROXY_PORT = 6379;
+  static final int REPLICA_PORT = 6390;
   static final int COPY_PORT = 7000;
   static final int SENTINEL_PORT = 26379;
 
@@ -142,6 +145,8 @@ public record HostPlan(
             + " proxy.");
     lines.addAll(common("proxy", host, "announce-host", PROXY_PORT, HTTP_PORT + 1));
     lines.addAll(port(PROXY_PORT));
+    lines.add("# A read-only port, which the sentinels list as a replica.");
+    lines.add("proxy-replica-port " + REPLICA_PORT);
     lines.add("# Reject clients on other machines if the password is ever removed.");
     lines.add("protected-mode yes");
     lines.add("# The proxy remembers the voting sentinels here.");
@@ -175,6 +180,7 @@ public record HostPlan(
   private List<String> common(String role, String host, String announce, int port, int httpPort) {
     List<String> lines = new ArrayList<>();
     lines.add("name " + role + "-" + number(host));
+    lines.add("database " + database);
     if (!zones.isEmpty()) {
       lines.add(zoneLine(zoneOf(host)));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import java.io.IOException;
@@ -31,13 +32,23 @@ class HostPlanTest {
         DATA,
         List.of(),
         DurabilityPreset.SAFE,
-        Map.of());
+        Map.of(),
+        new DatabaseName("mymaster"));
   }
 
   private static HostPlan inZones(String... zones) {
     List<String> hosts = List.of("h1", "h2", "h3", "h4", "h5");
     return new HostPlan(
-        hosts, 1, false, "pass", INSTALLED, DATA, List.of(zones), DurabilityPreset.SAFE, Map.of());
+        hosts,
+        1,
+        false,
+        "pass",
+        INSTALLED,
+        DATA,
+        List.of(zones),
+        DurabilityPreset.SAFE,
+        Map.of(),
+        new DatabaseName("mymaster"));
   }
 
   @Test
@@ -102,7 +113,8 @@ class HostPlanTest {
                     DATA,
                     List.of(),
                     DurabilityPreset.SAFE,
-                    Map.of()))
+                    Map.of(),
+                    new DatabaseName("mymaster")))
         .hasMessageContaining("--shards");
   }
 
@@ -127,5 +139,14 @@ class HostPlanTest {
         .content()
         .contains("port 0", "tls-port 6379", "include /etc/vedette/closed.conf");
     assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("is not empty");
+  }
+
+  @Test
+  void everyProcessGetsTheDatabaseNameAndTheProxyAReplicaPort() {
+    HostPlan plan = plan(false, "a");
+    assertThat(plan.node("a")).contains("database mymaster");
+    assertThat(plan.sentinel("a")).contains("database mymaster");
+    assertThat(plan.proxy("a")).contains("database mymaster", "proxy-replica-port 6390");
+    assertThat(HostOverview.of(plan)).contains("6390", "--database mymaster");
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.cluster.local;
 import static io.vedette.cluster.ClusterException.require;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
@@ -30,7 +31,8 @@ public record ClusterOptions(
     int port,
     boolean portFixed,
     List<Setting> settings,
-    int zones) {
+    int zones,
+    DatabaseName database) {
   private static final int MAX_NODES = 64;
   private static final int MAX_SHARDS = 256;
   private static final int MAX_SENTINELS = 15;
@@ -39,7 +41,6 @@ public record ClusterOptions(
   private static final Set<String> LAYOUT_DIRECTIVES =
       Set.of(
           "name",
-          "database",
           "bind",
           "port",
           "port-base",
@@ -146,9 +147,25 @@ public record ClusterOptions(
     }
     for (Setting setting : settings) {
       require(
+          !setting.directive().equals("database"), "--set database is not allowed: use --database");
+      require(
           setting.equals(CLOSED) || !LAYOUT_DIRECTIVES.contains(setting.directive()),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
+  }
+
+  /** Creates the options of a database with the default name. */
+  public ClusterOptions(
+      int nodes,
+      int shards,
+      int replicas,
+      int sentinels,
+      int port,
+      boolean portFixed,
+      List<Setting> settings,
+      int zones) {
+    this(
+        nodes, shards, replicas, sentinels, port, portFixed, settings, zones, DatabaseName.DEFAULT);
   }
 
   /** Creates the options of a cluster without zones. */
@@ -178,7 +195,8 @@ public record ClusterOptions(
     }
     List<Setting> all = new ArrayList<>(settings);
     all.add(setting);
-    return new ClusterOptions(nodes, shards, replicas, sentinels, port, portFixed, all, zones);
+    return new ClusterOptions(
+        nodes, shards, replicas, sentinels, port, portFixed, all, zones, database);
   }
 
   /** Returns these options with each of the settings whose directive is not set yet. */

@@ -262,6 +262,7 @@ public final class LocalCluster {
       ClusterOptions options, Timeout timeout, Consumer<String> progress) throws IOException {
     stopLeftovers(progress);
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
+    former.ifPresent(previous -> previous.requireName(options.database(), dir));
     if (former.isPresent() && !former.get().shape().equals(options.shape())) {
       former.get().requireNoData(options.shape(), dir);
       // No node has data. Only sentinel state for a different cluster layout is left.

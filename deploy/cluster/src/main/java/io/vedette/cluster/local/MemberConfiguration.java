@@ -4,6 +4,7 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.runtime.config.ByteStrings;
@@ -60,7 +61,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       List<Login> logins = new ArrayList<>();
       String secret = directives.get("control-secret-file");
       if (secret != null) {
-        String database = directives.getOrDefault("database", ClusterLayout.DATABASE);
+        String database = directives.getOrDefault("database", DatabaseName.DEFAULT.text());
         PeerAuthentication member = PeerAuthentication.of(secret, Openness.NO, database, LOOPBACK);
         logins.add(new Login("", member.loginPassword("")));
       }

@@ -3,6 +3,7 @@ package io.vedette.cluster.local;
 import static java.util.stream.Collectors.joining;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
@@ -26,13 +27,16 @@ import java.util.TreeMap;
  * @param hasData whether any node has a shard file
  * @param zones the number of availability zones; 0 for none
  * @param durability the settings of a {@link DurabilityPreset}, which the next start keeps
+ * @param replicaPort the proxy's read-only port; 0 for none
  */
 public record PreviousCluster(
     Shape shape,
     Map<String, ClusterMember> members,
     boolean hasData,
     int zones,
-    List<ClusterOptions.Setting> durability) {
+    List<ClusterOptions.Setting> durability,
+    String database,
+    int replicaPort) {
   private static final String CONFIG = ".conf";
   private static final String OFF = "no";
 
@@ -72,6 +76,21 @@ public record PreviousCluster(
               + ", not "
               + wanted
               + ".\nOmit these options to keep using it, choose another directory with --dir, or"
+              + " delete the data with --delete-data");
+    }
+  }
+
+  /**
+   * Rejects another name, because the data directories belong to the database that created them.
+   */
+  void requireName(DatabaseName wanted, Path dir) {
+    if (!database.equals(wanted.text())) {
+      throw new ClusterException(
+          "the database in "
+              + dir
+              + " is named "
+              + database
+              + " and cannot be renamed.\nOmit --database, choose another directory with --dir, or"
               + " delete the data with --delete-data");
     }
   }
@@ -144,7 +163,13 @@ public record PreviousCluster(
               sentinels.size());
       return Optional.of(
           new PreviousCluster(
-              shape, members, hasData, LocalZones.count(configurations.values()), durability));
+              shape,
+              members,
+              hasData,
+              LocalZones.count(configurations.values()),
+              durability,
+              told.getOrDefault("database", DatabaseName.DEFAULT.text()),
+              replicaPort(configurations)));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
           "config/"
@@ -152,6 +177,15 @@ public record PreviousCluster(
               + ".conf lacks valid nodes, shards and replicas directives",
           e);
     }
+  }
+
+  /** Ignores an invalid value, which a failed start with {@code --set} leaves in the file. */
+  private static int replicaPort(Map<String, Map<String, String>> configurations) {
+    String port =
+        configurations
+            .getOrDefault("proxy-1", Map.of())
+            .getOrDefault(ClusterLayout.REPLICA_PORT, "");
+    return port.matches("\\d{1,5}") && Integer.parseInt(port) <= 65535 ? Integer.parseInt(port) : 0;
   }
 
   private static Optional<ClusterMember> member(String name, Map<String, String> directives) {

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
+import io.vedette.cluster.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,5 +128,33 @@ class PreviousClusterTest {
         .hasMessageContainingAll("--shards 3", "--shards 1", "/cluster", "--delete-data", "--dir");
     assertThatCode(() -> PreviousCluster.of(WRITTEN, false).orElseThrow().requireNoData(other, DIR))
         .doesNotThrowAnyException();
+  }
+
+  @Test
+  void theDatabaseKeepsItsName() {
+    PreviousCluster former = PreviousCluster.of(WRITTEN, true).orElseThrow();
+    former.requireName(DatabaseName.DEFAULT, DIR);
+    assertThatThrownBy(() -> former.requireName(new DatabaseName("mymaster"), DIR))
+        .hasMessageContaining("is named vedette");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "shard-0", "two words", "a=b", "-a"})
+  void ambiguousDatabaseNamesAreRejected(String name) {
+    assertThatThrownBy(() -> new DatabaseName(name)).hasMessageContaining("--database");
+  }
+
+  @Test
+  void onlyANewClusterGetsAReplicaPort(@TempDir Path dir) throws IOException {
+    ClusterOptions options =
+        new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, new DatabaseName("mymaster"));
+    Function<Optional<PreviousCluster>, ClusterLayout> choose =
+        former -> ClusterLayout.choose(options, 21_001, FreePorts.search(), former);
+    choose.apply(Optional.empty()).write(dir, _ -> {});
+    Optional<PreviousCluster> created = PreviousCluster.in(dir);
+    assertThat(created.orElseThrow().database()).isEqualTo("mymaster");
+    assertThat(choose.apply(created).options().sets("proxy-replica-port")).isTrue();
+    assertThat(choose.apply(PreviousCluster.of(WRITTEN, true)).options().sets("proxy-replica-port"))
+        .isFalse();
   }
 }
