@@ -13,6 +13,7 @@ install_test_tools() {
   unpack_from_debian haproxy haproxy haproxy
   has_php_service || unpack_from_debian php php "${php_packages[@]}"
   install_from_conda_forge seaweedfs seaweedfs weed
+  unpack_predis
   unpack_from_debian prometheus promtool prometheus
   [ "$1" != release ] || install_from_conda_forge helm kubernetes-helm helm
 }
@@ -67,24 +68,37 @@ install_from_conda_forge() {
 unpack_from_debian() {
   local prefix=$tool_cache/vedette-$1 first=${2%% *}
   ! PATH=$PATH:/usr/sbin type -P "$first" >/dev/null || return 0
-  if ! can_start "$prefix/bin/$first" && [ "${VEDETTE_INSTALL:-}" != never ] && type -P apt-get >/dev/null; then
-    say "unpacking $1 into $prefix (set VEDETTE_INSTALL=never to prevent this)"
-    ! may_install || update_package_lists
-    unpack_packages "$prefix" "${@:2}"
-  fi
+  can_start "$prefix/bin/$first" || try_unpacking "$@"
   if can_start "$prefix/bin/$first"; then PATH=$PATH:$prefix/bin; else say "not installed: $first (package $3). $without_tool"; fi
+}
+
+# Predis is plain PHP, so its files work with the system's PHP and with the unpacked one.
+unpack_predis() {
+  local prefix=$tool_cache/vedette-predis
+  [ ! -d "$prefix" ] && [ ! -d /usr/share/php/Predis ] || return 0
+  try_unpacking predis '' php-predis
+  [ -d "$prefix" ] || say "not installed: php-predis. $without_tool"
+}
+
+# NAME PROGRAMS PACKAGE...
+try_unpacking() {
+  [ "${VEDETTE_INSTALL:-}" != never ] && type -P apt-get >/dev/null || return 0
+  say "unpacking $1 into $tool_cache/vedette-$1 (set VEDETTE_INSTALL=never to prevent this)"
+  ! may_install || update_package_lists
+  unpack_packages "$tool_cache/vedette-$1" "${@:2}"
 }
 
 # A cached program fails if the system has lost a library since it was unpacked.
 can_start() { { "$1" --version || "$1" -v; } >/dev/null 2>&1; }
 
-# PREFIX PROGRAMS PACKAGE...: unpacks the packages and their missing dependencies into PREFIX/root.
+# PREFIX PROGRAMS PACKAGE...: unpacks the packages, and the missing dependencies of their programs, into PREFIX/root.
 unpack_packages() (
-  local prefix=$1 programs=$2 staging dependencies file program
+  local prefix=$1 programs=$2 staging dependencies=() file program
   shift 2
   mkdir -p "$tool_cache" && staging=$(mktemp -d "$prefix.XXXXXX") && cd "$staging" || exit
   trap 'rm -rf "$staging"' EXIT
-  mapfile -t dependencies < <(apt-get install --simulate --no-install-recommends "$@" | awk '$1 == "Inst" { print $2 }')
+  [ -z "$programs" ] ||
+    mapfile -t dependencies < <(apt-get install --simulate --no-install-recommends "$@" | awk '$1 == "Inst" { print $2 }')
   # As root, a successful download prints a warning about the owner of this directory.
   apt-get download -qq "$@" "${dependencies[@]}" >apt.log 2>&1 || { cat apt.log >&2; exit 1; }
   mkdir -p new/bin

@@ -78,7 +78,8 @@ final class ApplicationProgram implements Application {
     process.destroyForcibly();
   }
 
-  private String said() {
+  /** Returns the last lines of output, without the progress reports. */
+  String said() {
     synchronized (said) {
       return String.join("\n", said);
     }

@@ -81,8 +81,15 @@ class ApplicationsIT {
     }
   }
 
-  /** Runs last, because it leaves the cluster degraded. */
   @Order(3)
+  @Test
+  void sentinelClientsFollowARollingRestartAndAFailover() throws IOException {
+    startCluster();
+    new SentinelClientScenario(cluster).run();
+  }
+
+  /** Runs last, because it leaves the cluster degraded. */
+  @Order(4)
   @Test
   void applicationsKeepWorkingWhileMastersAreKilled() {
     startCluster();

@@ -22,6 +22,7 @@ final class JavaScript {
           "leaderboard.js",
           "mails.js",
           "thumbnails.js",
+          "sentinel/ioredis.js",
           "scripted/bullmq.js",
           "scripted/bull.js",
           "scripted/redlock.js",
@@ -46,8 +47,9 @@ final class JavaScript {
     // Test JVMs run in parallel, and each one empties its directory first.
     Path directory = TestDirectory.of("applications-javascript-" + ProcessHandle.current().pid());
     try {
-      Files.createDirectories(directory.resolve("scripted"));
+
       for (String file : FILES) {
+        Files.createDirectories(directory.resolve(file).getParent());
         Files.copy(resources().resolve(file), directory.resolve(file));
       }
     } catch (IOException e) {

@@ -116,7 +116,11 @@ final class DocumentedInstallation implements AutoCloseable {
   }
 
   private void compose() throws IOException {
-    JsonObject file = documents(Files.readString(PACKAGE.resolve("image/compose.yaml"))).getFirst();
+    JsonObject file =
+        documents(
+                Files.readString(PACKAGE.resolve("image/compose.yaml"))
+                    .replace("${DATABASE_NAME:-vedette}", "mymaster"))
+            .getFirst();
     for (JsonElement service : file.getAsJsonObject("services").asMap().values()) {
       add(
           texts(service.getAsJsonObject().get("command")),
@@ -174,7 +178,10 @@ final class DocumentedInstallation implements AutoCloseable {
     return array.getAsJsonArray().asList().stream().map(JsonElement::getAsString).toList();
   }
 
-  /** Returns the first port of a role: RESP, then HTTP, control, and the embedded proxy. */
+  /**
+   * Returns the first port of a role: RESP, then HTTP, control, the embedded proxy, and the replica
+   * port.
+   */
   private int port(String role) {
     return firstPort + 10 * List.of("node", "proxy", "sentinel").indexOf(role);
   }
@@ -184,7 +191,9 @@ final class DocumentedInstallation implements AutoCloseable {
   }
 
   List<Address> respPorts() {
-    return Stream.concat(programs.keySet().stream().map(this::port), Stream.of(port("node") + 3))
+    return Stream.concat(
+            programs.keySet().stream().map(this::port),
+            Stream.of(port("node") + 3, port("node") + 4))
         .map(Address::local)
         .toList();
   }
@@ -216,6 +225,7 @@ final class DocumentedInstallation implements AutoCloseable {
             });
     wrapper.addAll(List.of("bash", directory.resolve("start").toString()));
     int port = port(role);
+    String replicaPort = " --proxy-replica-port " + (port + 4);
     String local =
         String.format(
                 Locale.ROOT,
@@ -226,8 +236,12 @@ final class DocumentedInstallation implements AutoCloseable {
                 port("sentinel") + 2)
             + switch (role) {
               case "node" ->
-                  "--announce-host 127.0.0.1 --port-base " + port + " --proxy-port " + (port + 3);
-              case "proxy" -> "--announce-host 127.0.0.1 --port " + port;
+                  "--announce-host 127.0.0.1 --port-base "
+                      + port
+                      + " --proxy-port "
+                      + (port + 3)
+                      + replicaPort;
+              case "proxy" -> "--announce-host 127.0.0.1 --port " + port + replicaPort;
               default -> "--announce-ip 127.0.0.1 --quorum 1 --nodes 1 --replicas 0 --port " + port;
             };
     processes.put(

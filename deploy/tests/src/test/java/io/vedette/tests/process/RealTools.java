@@ -100,7 +100,7 @@ public final class RealTools {
   }
 
   /** Returns a directory in the user's cache, which all clones share. */
-  static Path cacheDirectory(String name) {
+  public static Path cacheDirectory(String name) {
     String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
     return Path.of(cache.isEmpty() ? System.getenv("HOME") + "/.cache" : cache, "vedette-" + name);
   }

@@ -19,6 +19,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
@@ -124,6 +125,17 @@ class SecuredClusterIT {
 
   private static List<ClusterMember> members() {
     return cluster.state().processes().stream().map(Running::member).toList();
+  }
+
+  @Test
+  @Order(1)
+  void theReplicaPortRequiresTls() {
+    Address at =
+        Address.local(PreviousCluster.in(cluster.state().dir()).orElseThrow().replicaPort());
+    assertThatThrownBy(() -> Servers.call(at, "PING")).isInstanceOf(IOException.class);
+    try (Jedis replica = connect(at, "first")) {
+      assertThat(replica.role().getFirst()).isEqualTo("slave");
+    }
   }
 
   @Test

@@ -57,7 +57,7 @@ public final class Servers {
   }
 
   /** Sends one command on a new connection. */
-  static Reply call(Address at, String... command) throws IOException {
+  public static Reply call(Address at, String... command) throws IOException {
     try (RespClient client = connect(at)) {
       return client.call(command);
     }

@@ -105,7 +105,7 @@ public final class TestDeployment implements AutoCloseable {
     return cluster;
   }
 
-  ClusterStateFile state() {
+  public ClusterStateFile state() {
     return state;
   }
 
@@ -162,7 +162,7 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** A connection through the proxy. */
-  RespClient connect() throws IOException {
+  public RespClient connect() throws IOException {
     return RespClient.connect(proxy(), TIMEOUT_MS, state.password());
   }
 
@@ -192,12 +192,12 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Performs a rolling restart, like {@code vedette restart NAMES}. */
-  void restart(List<String> names) {
+  public void restart(List<String> names) {
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
   }
 
   /** Resumes the paused processes, restarts the dead ones, and waits until the cluster is ready. */
-  void revive() {
+  public void revive() {
     ProcessId.signal("CONT", cluster.require().processes().stream().map(Running::id).toList());
     state = cluster.restartStopped(Timeout.whileProgressing(), System.out::println);
   }
