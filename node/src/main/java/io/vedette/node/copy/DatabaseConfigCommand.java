@@ -1,18 +1,21 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.engine.Subsystem;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Implements {@code VEDETTE CONFIG directive value ...}, the CONFIG SET for database-wide settings.
  * The reply contains the canonical directive names. Sentinels do not know the directives, so they
- * send this command before they distribute a setting.
+ * send this command before they distribute a setting. {@link ProxyCommands#UNSET} undoes the
+ * change.
  */
 public final class DatabaseConfigCommand implements Subsystem {
   private final ConfigSet config;
@@ -23,15 +26,35 @@ public final class DatabaseConfigCommand implements Subsystem {
 
   static DatabaseConfigCommand of(Commands commands, ConfigSet config) {
     DatabaseConfigCommand command = new DatabaseConfigCommand(config);
-    commands.register("vedette|config", command::run);
+    commands.register("vedette|config", command::run).register("vedette|unset", command::unset);
     return command;
   }
 
-  private void run(Execution x) {
+  private static void requireAllPermissions(Execution x) {
     if (!x.session().account().user().isUnlimited()) {
       throw new CommandError(
           "NOPERM changing database-wide settings requires a user with all permissions");
     }
+  }
+
+  private void unset(Execution x) {
+    requireAllPermissions(x);
+    String name = canonicalName(x.text(2));
+    try {
+      config.revert(name);
+    } catch (InvalidValueException e) {
+      throw new CommandError("ERR " + e.getMessage());
+    }
+    x.reply()
+        .bulk(
+            config
+                .matching(List.of(name))
+                .getOrDefault(name, "")
+                .getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private void run(Execution x) {
+    requireAllPermissions(x);
     List<String> names = new ArrayList<>();
     List<String> pairs = new ArrayList<>();
     for (int i = 2; i < x.argumentCount(); i++) {

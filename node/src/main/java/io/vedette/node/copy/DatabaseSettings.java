@@ -85,7 +85,16 @@ public final class DatabaseSettings {
             take(name, value);
           }
         });
+    known.keySet().stream().filter(name -> !settings.containsKey(name)).forEach(this::revert);
     known = Map.copyOf(settings);
+  }
+
+  private void revert(String name) {
+    try {
+      config.revert(name);
+    } catch (InvalidValueException e) {
+      log.accept("Cannot restore the configured value of " + name + ": " + e.getMessage());
+    }
   }
 
   private void take(String name, String value) {

@@ -2,6 +2,7 @@ package io.vedette.node.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.runtime.config.ConfigReader;
 import io.vedette.runtime.config.ConfigSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,5 +44,16 @@ class DatabaseSettingsTest {
     settings.applySettings(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
     assertThat(value("hll-sparse-max-bytes")).isEqualTo("100");
     assertThat(log).singleElement().asString().startsWith("of-a-later-release 1 is set for");
+  }
+
+  @Test
+  void aRemovedSettingReturnsToTheConfiguredValueOrToNone() throws Exception {
+    config.load(ConfigReader.readText("node.conf", "slowlog-max-len 5"));
+    settings.applySettings(Map.of("slowlog-max-len", "7", "repl-backlog-size", "2mb"));
+    settings.applySettings(Map.of("slowlog-max-len", "8", "backup-interval", "1h"));
+    settings.applySettings(Map.of());
+    assertThat(value("slowlog-max-len")).isEqualTo("5");
+    assertThat(config.isExplicitlySet(config.directives().find("repl-backlog-size"))).isFalse();
+    assertThat(log).isEmpty();
   }
 }

@@ -27,6 +27,9 @@ public final class BackupQueries {
   /** Takes names and values, and returns {@code OK} or an error reply. */
   public static final String SET = "backup-config-set";
 
+  /** Takes a name, removes its database-wide value, and returns {@code OK}. */
+  public static final String UNSET = "backup-config-unset";
+
   /** Returns the status of the backup job as one sentinel sees it. */
   public static final String STATUS = "backup-status";
 

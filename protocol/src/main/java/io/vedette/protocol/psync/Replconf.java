@@ -135,9 +135,11 @@ public sealed interface Replconf {
       String name = arguments.get(i).toLowerCase(Locale.ROOT);
       Replconf option = option(name, arguments.get(i), arguments.get(i + 1));
       int last = options.size() - 1;
-      if (name.equals("fack") && last >= 0 && options.get(last) instanceof Acknowledge ack) {
-        options.set(
-            last, new Acknowledge(ack.appliedBytes(), ((Acknowledge) option).fsyncedBytes()));
+      if (name.equals("fack")
+          && option instanceof Acknowledge fsynced
+          && last >= 0
+          && options.get(last) instanceof Acknowledge ack) {
+        options.set(last, new Acknowledge(ack.appliedBytes(), fsynced.fsyncedBytes()));
       } else if (option instanceof Refused) {
         return List.of(option);
       } else {

@@ -31,7 +31,7 @@ public final class HelpReply {
       out.simple(line);
     }
     out.simple("HELP");
-    out.simple("    Prints this help.");
+    out.simple("    Print this help.");
   }
 
   /** Writes the reply to OBJECT HELP, which masters and proxies share. */

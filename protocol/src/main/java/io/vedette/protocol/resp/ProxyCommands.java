@@ -329,6 +329,24 @@ public final class ProxyCommands {
   /** Error prefix of a copy that is not, or no longer, master at the proxy's epoch. */
   public static final String STALE_PROXY = "STALEPROXY";
 
+  /**
+   * {@code VEDETTE SAVE lastsave} requests a background save of the current data, and returns its
+   * number. Until it has succeeded, the master reports the given time to proxies as its last save.
+   */
+  public static final String SAVE = "SAVE";
+
+  /**
+   * {@code VEDETTE SAVED number} returns 1 if that save has succeeded, 0 if it is pending, or its
+   * error.
+   */
+  public static final String SAVED = "SAVED";
+
+  /**
+   * {@code VEDETTE UNSET directive} returns a node to its configured value, and replies with that
+   * value.
+   */
+  public static final String UNSET = "UNSET";
+
   private ProxyCommands() {}
 
   /**

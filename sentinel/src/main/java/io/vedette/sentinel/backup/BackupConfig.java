@@ -61,6 +61,13 @@ public final class BackupConfig {
     return found;
   }
 
+  /** Returns the settings that match a pattern, as they would be without database-wide values. */
+  Map<String, String> configured(String pattern) {
+    Map<String, String> found = new ConfigSet(DIRECTIVES).matching(List.of(pattern));
+    found.replaceAll(configured::getOrDefault);
+    return found;
+  }
+
   private String value(String name, String defaultValue) {
     return databaseSettings.get().getOrDefault(name, configured.getOrDefault(name, defaultValue));
   }

@@ -117,7 +117,7 @@ final class BackupSource implements BackupJob.Database {
     users.values().removeIf(UserReplication.DELETED::equals);
     Map<String, String> settings = new HashMap<>(wire.settings().texts());
     settings.putAll(backupSettings.get(List.of("*")));
-    return Optional.of(new ArchivedConfiguration(users, settings));
+    return Optional.of(new ArchivedConfiguration(users, settings, wire.settings().tombstones()));
   }
 
   @Override
@@ -141,6 +141,14 @@ final class BackupSource implements BackupJob.Database {
   /** Gives a standby the primary's users and settings. It never removes the standby's password. */
   void adopt(ArchivedConfiguration primary) {
     publishDifferences(primary.settings(), wire.settings());
+    primary
+        .removedSettings()
+        .forEach(
+            (name, fallback) -> {
+              if (wire.settings().texts().containsKey(name)) {
+                wire.settings().remove(name, fallback);
+              }
+            });
     Map<String, String> users = new HashMap<>();
     wire.users().texts().keySet().forEach(name -> users.put(name, UserReplication.DELETED));
     users.putAll(primary.users());

@@ -140,6 +140,12 @@ public final class BackupSupervisor {
     answer(BackupQueries.STATUS, _ -> own.text());
     answer(BackupQueries.GET, text -> lines(settings.get(BackupQueries.decode(text)), " "));
     answer(BackupQueries.SET, text -> settings.set(BackupQueries.decode(text)));
+    answer(
+        BackupQueries.UNSET,
+        name -> {
+          settings.configured(name).forEach(wire.settings()::remove);
+          return BackupConfig.OK;
+        });
     wire.settings()
         .subscribe(
             _ -> {

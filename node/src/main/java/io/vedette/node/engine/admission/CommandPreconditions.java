@@ -17,6 +17,7 @@ import io.vedette.store.command.SubscriberRules;
 import io.vedette.store.command.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Checks whether a command may be executed or queued, in Redis's order: the command exists, its
@@ -121,7 +122,7 @@ public final class CommandPreconditions {
       return null;
     }
     Refusal misrouted = routingRefusal(spec, session, batch, command);
-    return misrouted == null ? refusalByCopy(spec, session, transaction) : misrouted;
+    return misrouted == null ? refusalByCopy(spec, session, batch, command) : misrouted;
   }
 
   /** Returns the error for a command that another copy must serve, or null. */
@@ -157,12 +158,16 @@ public final class CommandPreconditions {
     };
   }
 
-  private Refusal refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
+  private Refusal refusalByCopy(
+      CommandSpec spec, Session session, CommandBatch batch, int command) {
+    Transaction transaction = session.transaction();
     // EXEC is checked against the commands that it will execute.
     Transaction executed =
         transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
     if (copy.lacksMemory()
-        && (needsMemory(spec, transaction, executed)
+        && (spec.has(CommandFlag.DENYOOM)
+            || transaction != null && needsMemory(spec, batch, command)
+            || executed != null && needsMemory(executed)
             || addsClientState(spec) && copy.lacksMemoryForClientState())) {
       return Refusals.OUT_OF_MEMORY;
     }
@@ -230,12 +235,22 @@ public final class CommandPreconditions {
     return executed != null ? executed.runsScript() : spec.runsScript();
   }
 
-  /** Whether the command may allocate memory. Queuing any command in a transaction does. */
-  private static boolean needsMemory(
-      CommandSpec spec, Transaction transaction, Transaction executed) {
+  /**
+   * Whether a command of a transaction is refused above maxmemory, so that none of the others may
+   * run.
+   */
+  private boolean needsMemory(CommandSpec spec, CommandBatch batch, int command) {
     return spec.has(CommandFlag.DENYOOM)
-        || executed != null && executed.anyHas(CommandFlag.DENYOOM)
-        || transaction != null && !TransactionCommands.runsAtOnce(spec);
+        || spec.runsScript() && commands.scriptMemoryCheck().needsMemory(spec, batch, command);
+  }
+
+  private boolean needsMemory(Transaction transaction) {
+    if (!transaction.runsScript()) {
+      return transaction.anyHas(CommandFlag.DENYOOM);
+    }
+    CommandBatch queued = transaction.commands();
+    return IntStream.range(0, queued.size())
+        .anyMatch(i -> needsMemory(transaction.spec(i), queued, i));
   }
 
   /**
@@ -246,7 +261,7 @@ public final class CommandPreconditions {
     return switch (spec.name()) {
       case "subscribe", "psubscribe", "ssubscribe", "watch", "client|tracking" -> true;
       case "script|load", "eval", "eval_ro" -> true;
-      default -> spec.has(CommandFlag.BLOCKING);
+      default -> spec.has(CommandFlag.BLOCKING) && !spec.keySpecs().isEmpty();
     };
   }
 
@@ -262,7 +277,8 @@ public final class CommandPreconditions {
 
   private static Refusal unknownCommand(CommandBatch batch, int command) {
     StringBuilder text = new StringBuilder("unknown command '");
-    text.append(shown(batch, command, 0)).append("', with args beginning with: ");
+    text.append(shown(batch, command, 0))
+        .append(batch.argumentCount(command) > 1 ? "', with args beginning with: " : "'");
     int shownBytes = 0;
     for (int i = 1; i < batch.argumentCount(command) && shownBytes < SHOWN_BYTES; i++) {
       int from = batch.offset(command, i);

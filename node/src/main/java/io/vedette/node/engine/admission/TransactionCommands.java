@@ -3,6 +3,7 @@ package io.vedette.node.engine.admission;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.Refusals;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -49,7 +50,7 @@ public final class TransactionCommands {
       return refusalOfExec(refusal);
     }
     if (transaction != null) {
-      transaction.abort();
+      transaction.abort(refusal);
     }
     return refusal;
   }
@@ -87,6 +88,10 @@ public final class TransactionCommands {
     }
     end(session);
     if (transaction.isAborted()) {
+      if (session.proxy() != null && transaction.isOutOfMemory()) {
+        // The proxy has answered QUEUED, so this is the only error that its client sees.
+        throw new CommandError(refusalOfExec(Refusals.OUT_OF_MEMORY).reply());
+      }
       throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
     }
     if (broken) {

@@ -208,7 +208,7 @@ final class RedisLibrary {
       throw raised("ERR First argument must be a number (log level).");
     }
     if (level.intValue() < LOG_DEBUG || level.intValue() > LOG_WARNING) {
-      throw raised("ERR Invalid debug level.");
+      throw raised("ERR Invalid log level.");
     }
     StringBuilder line = new StringBuilder();
     for (int i = 1; i < arguments.length; i++) {

@@ -77,6 +77,7 @@ public final class ScriptEngine implements RunningScripts {
     FunctionRegistry functions = new FunctionRegistry(redis, watch, execution.keyspace());
     FunctionReporter reporter = new FunctionReporter(functions, run, proxies);
     commands.register("vedette|functions", reporter::subscribe);
+    commands.setScriptMemoryCheck(new DeclaredFlagsCheck(commands.table(), cache, functions));
     commands.registerLazily(
         CommandCategory.SCRIPTING,
         all -> {

@@ -55,9 +55,16 @@ public final class ConfigCommands {
     commands
         .register("config|get", own::get)
         .register("config|set", own::set)
+        .register("config|overrides", ConfigCommands::referToProxy)
+        .register("config|unset", ConfigCommands::referToProxy)
         .register("config|rewrite", own::rewrite)
         .register("config|resetstat", own::resetStat)
         .register("config|help", HelpText.handler(HELP));
+  }
+
+  private static void referToProxy(Execution x) {
+    throw new CommandError(
+        "ERR only a cluster has database-wide settings; send this command to its proxy");
   }
 
   private void get(Execution x) {

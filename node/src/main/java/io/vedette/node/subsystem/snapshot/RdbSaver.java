@@ -48,6 +48,7 @@ public final class RdbSaver implements SnapshotSaver {
   private final SaveSettings settings;
   private final Copy copy;
   private final SaveSchedule saving;
+  private final RequestedSaves requests = new RequestedSaves();
 
   /** The callbacks of foreground saves. Only the first one's save can be in progress. */
   private final Queue<Consumer<Optional<String>>> waiting = new ArrayDeque<>();
@@ -114,6 +115,21 @@ public final class RdbSaver implements SnapshotSaver {
   public void foreground(Consumer<Optional<String>> done) {
     waiting.add(done);
     tryForeground();
+  }
+
+  RequestedSaves requests() {
+    return requests;
+  }
+
+  /**
+   * Starts a background save as soon as possible, and returns its number. A running save lacks the
+   * latest writes.
+   */
+  long request(long lastDatabaseSaveSeconds) {
+    long number = saving.saves() + 1;
+    requests.add(number, lastDatabaseSaveSeconds);
+    tick();
+    return number;
   }
 
   /** Refuses SAVE during another save or a snapshot transfer, which may take long. */
@@ -216,7 +232,7 @@ public final class RdbSaver implements SnapshotSaver {
     if (snapshots.isOpen()) {
       return;
     }
-    if (saving.scheduledIsDue(nowMs)) {
+    if (requests.isPending() || saving.scheduledIsDue(nowMs)) {
       begin(true);
       return;
     }
@@ -257,6 +273,7 @@ public final class RdbSaver implements SnapshotSaver {
     @Override
     public void completed(long bytes, long entries) {
       saved = started;
+      requests.onSaved(saving.saves());
       lastFailure = "";
       saving.completed(
           snapshots.peakUnwrittenBytes(), copy.monotonicMs.getAsLong(), copy.wallMs.getAsLong());
@@ -268,6 +285,7 @@ public final class RdbSaver implements SnapshotSaver {
     public void failed(String reason) {
       if (saving.isInProgress()) {
         lastFailure = reason;
+        requests.onFailed(saving.saves());
         saving.failed(copy.monotonicMs.getAsLong());
         copy.log.accept("Error trying to save the DB to " + settings.path() + ": " + reason);
       } else {

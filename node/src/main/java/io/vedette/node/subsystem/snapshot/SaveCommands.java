@@ -7,7 +7,7 @@ import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
-/** Implements SAVE, BGSAVE and LASTSAVE. */
+/** Implements SAVE, BGSAVE and LASTSAVE, and the saves that proxies request. */
 public final class SaveCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -25,7 +25,9 @@ public final class SaveCommands {
     commands
         .register("save", own::save)
         .register("bgsave", own::bgsave)
-        .register("lastsave", own::lastSave);
+        .register("lastsave", own::lastSave)
+        .register("vedette|save", own::request)
+        .register("vedette|saved", own::reportOutcome);
   }
 
   private void save(Execution x) {
@@ -45,6 +47,22 @@ public final class SaveCommands {
   }
 
   private void lastSave(Execution x) {
-    x.reply().integer(saves.saving().savedWallMs() / 1000);
+    long ownSeconds = saves.saving().savedWallMs() / 1000;
+    boolean isProxy = x.session().proxy() != null;
+    x.reply()
+        .integer(isProxy ? saves.requests().heldLastSaveSeconds().orElse(ownSeconds) : ownSeconds);
+  }
+
+  private void request(Execution x) {
+    x.requireProxy();
+    x.reply().integer(saves.request(x.integer(2)));
+  }
+
+  private void reportOutcome(Execution x) {
+    switch (saves.requests().outcomeOf(x.integer(2))) {
+      case PENDING -> x.reply().integer(0);
+      case SAVED -> x.reply().integer(1);
+      case FAILED -> throw new CommandError("ERR " + saves.lastFailure());
+    }
   }
 }

@@ -35,8 +35,13 @@ final class SnapshotInfo {
     out.count("current_save_keys_processed", done);
     out.count("current_save_keys_total", total);
     out.count("rdb_changes_since_last_save", saves.unsavedChanges());
-    out.count("rdb_bgsave_in_progress", saving.isBackground() ? 1 : 0);
+    out.count(
+        "rdb_bgsave_in_progress", saving.isBackground() || saves.requests().isPending() ? 1 : 0);
     out.count("rdb_last_save_time", saving.savedWallMs() / 1000);
+    saves
+        .requests()
+        .heldLastSaveSeconds()
+        .ifPresent(time -> out.count("rdb_last_database_save_time", time));
     out.text("rdb_last_bgsave_status", saving.lastWasOk() ? "ok" : "err");
     out.count("rdb_last_bgsave_time_sec", seconds(saving.lastTookMs()));
     out.count("rdb_current_bgsave_time_sec", seconds(saving.currentSaveDurationMs(nowMs)));

@@ -171,4 +171,34 @@ class ProxyConfigCommandsTest {
                 .map(Directive::name)
                 .toList());
   }
+
+  @Test
+  void unsetGivesEarlierReleasesTheConfiguredValue() {
+    client.send("CONFIG UNSET Lua-Time-Limit");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNSET busy-reply-threshold");
+    proxy.link(0).reply("$4|5000");
+    proxy.accept();
+    proxy.link(0).reply("-ERR unknown subcommand 'UNSET'. Try VEDETTE HELP.");
+    proxy.link(1).reply("$4|5000");
+    assertThat(client.replies()).isEqualTo("+OK");
+    assertThat(proxy.told).isEqualTo(Map.of("busy-reply-threshold", "removed: 5000"));
+  }
+
+  @Test
+  void existingRulesAlsoDenyTheNewCommands() {
+    client
+        .send("ACL SETUSER u on nopass +@all -config|set -config|get -save -sync", "AUTH u x")
+        .replies();
+    for (String command : List.of("CONFIG UNSET timeout", "CONFIG OVERRIDES", "SAVE", "SYNC")) {
+      assertThat(client.send(command).replies()).startsWith("-NOPERM");
+    }
+  }
+
+  @Test
+  void aUserWithoutBlockingCommandsKeepsWait() {
+    client.send("ACL SETUSER u on nopass ~* +@all -@blocking").replies();
+    assertThat(client.send("ACL DRYRUN u WAIT 1 0").replies()).isEqualTo("+OK");
+    assertThat(client.send("ACL DRYRUN u BLPOP k 0").replies()).contains("no permissions");
+  }
 }

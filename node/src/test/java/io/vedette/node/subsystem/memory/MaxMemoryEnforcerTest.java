@@ -55,7 +55,8 @@ class MaxMemoryEnforcerTest {
     assertThat(client.send("EXEC"))
         .isEqualTo("-EXECABORT Transaction discarded because of: " + OOM.substring(1));
     assertThat(client.send("MULTI")).isEqualTo("+OK");
-    assertThat(client.send("GET k1")).isEqualTo(OOM);
+    assertThat(client.send("GET k1")).isEqualTo("+QUEUED");
+    assertThat(client.send("SET k v")).isEqualTo(OOM);
     assertThat(client.send("EXEC"))
         .isEqualTo("-EXECABORT Transaction discarded because of previous errors.");
   }

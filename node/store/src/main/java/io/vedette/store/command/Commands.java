@@ -32,6 +32,7 @@ public final class Commands {
   private final List<Group> groups = new ArrayList<>();
 
   private boolean allInScripts;
+  private ScriptMemoryCheck scriptMemoryCheck = (_, _, _) -> false;
   private RedisVersion reportedVersion = RedisVersion.CURRENT;
 
   /**
@@ -217,5 +218,13 @@ public final class Commands {
 
   public void reportedVersion(RedisVersion version) {
     reportedVersion = version;
+  }
+
+  public ScriptMemoryCheck scriptMemoryCheck() {
+    return scriptMemoryCheck;
+  }
+
+  public void setScriptMemoryCheck(ScriptMemoryCheck check) {
+    scriptMemoryCheck = check;
   }
 }

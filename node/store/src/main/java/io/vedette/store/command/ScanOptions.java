@@ -29,6 +29,8 @@ public record ScanOptions(long count, byte[] pattern, String type, boolean names
   public static long cursor(String text) {
     int end = text.indexOf(0);
     String number = end < 0 ? text : text.substring(0, end);
+    // Only a number may have leading spaces.
+    number = number.isBlank() ? number : number.stripLeading();
     if (number.isEmpty()) {
       return 0;
     }

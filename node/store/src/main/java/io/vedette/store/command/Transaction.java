@@ -5,6 +5,8 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryBudgets;
@@ -28,6 +30,7 @@ public final class Transaction {
   private final List<CommandSpec> specs = new ArrayList<>();
   private long queuedBytes;
   private boolean aborted;
+  private boolean isOutOfMemory;
 
   /** The database of the last queued SELECT; negative for none. */
   private int selectedDatabase = -1;
@@ -89,8 +92,19 @@ public final class Transaction {
     aborted = true;
   }
 
+  /** Like {@link #abort()}, for a refusal. */
+  public void abort(Refusal cause) {
+    abort();
+    isOutOfMemory |= cause.is(ErrorCode.OOM);
+  }
+
   public boolean isAborted() {
     return aborted;
+  }
+
+  /** Whether a command was refused because of {@code maxmemory}. */
+  public boolean isOutOfMemory() {
+    return isOutOfMemory;
   }
 
   public int size() {

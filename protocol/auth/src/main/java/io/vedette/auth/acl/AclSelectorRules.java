@@ -200,8 +200,12 @@ final class AclSelectorRules {
     }
     remember(name, allowed);
     for (int id = 0; id < TABLE.size(); id++) {
-      if (TABLE.byId(id).has(category)) {
-        change(TABLE.byId(id), allowed);
+      CommandSpec spec = TABLE.byId(id);
+      // Up to release 0.7, WAIT and WAITAOF were not in @blocking. Stored users must not lose them.
+      boolean isKept =
+          !allowed && category == CommandCategory.BLOCKING && spec.keySpecs().isEmpty();
+      if (spec.has(category) && !isKept) {
+        change(spec, allowed);
       }
     }
   }

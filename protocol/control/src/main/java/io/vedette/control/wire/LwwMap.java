@@ -5,13 +5,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
  * A last-writer-wins (LWW) map of the users or settings that were changed at runtime, in any
  * process. Processes exchange their full maps. For each name the entry with the higher version
  * wins, and ties are broken by comparing the values, so all processes converge regardless of
- * message order (a state-based CRDT). Entries are never removed. Not thread-safe.
+ * message order (a state-based CRDT). Not thread-safe.
+ *
+ * <p>A removed entry stays as a tombstone, which is marked only by its version. Release 0.7 knows
+ * no tombstones. It stores and forwards one as an ordinary entry, and applies its text.
  */
 public final class LwwMap {
   private static final int FIELDS = 3;
@@ -19,9 +23,18 @@ public final class LwwMap {
   private static final long FNV_PRIME = 0x100000001B3L;
 
   /**
+   * The versions of tombstones are the multiples of this number, which no count of changes reaches.
+   */
+  private static final long TOMBSTONE_STEP = 1_000_000_000;
+
+  /**
    * @param version counts the changes of the name, starting at 1
    */
   private record Entry(long version, String text) {
+    boolean isTombstone() {
+      return version > 0 && version % TOMBSTONE_STEP == 0;
+    }
+
     boolean isNewerThan(Entry other) {
       return other == null
           || version > other.version
@@ -41,10 +54,26 @@ public final class LwwMap {
    */
   public boolean update(String name, String text) {
     Entry before = entries.get(name);
-    if (before != null && before.text.equals(text)) {
+    if (before != null && !before.isTombstone() && before.text.equals(text)) {
       return false;
     }
     entries.put(name, new Entry(before == null ? 1 : before.version + 1, text));
+    digest = computeDigest();
+    return true;
+  }
+
+  /**
+   * Removes an entry.
+   *
+   * @param fallback the value for processes that know no tombstones
+   * @return whether the map has changed
+   */
+  public boolean remove(String name, String fallback) {
+    Entry before = entries.get(name);
+    if (before == null || before.isTombstone()) {
+      return false;
+    }
+    entries.put(name, new Entry((before.version / TOMBSTONE_STEP + 1) * TOMBSTONE_STEP, fallback));
     digest = computeDigest();
     return true;
   }
@@ -82,8 +111,22 @@ public final class LwwMap {
 
   /** Returns the values by name. */
   public Map<String, String> texts() {
+    return textsOf(entry -> !entry.isTombstone());
+  }
+
+  /** Returns the fallback values of the removed entries by name. */
+  public Map<String, String> tombstones() {
+    return textsOf(Entry::isTombstone);
+  }
+
+  private Map<String, String> textsOf(Predicate<Entry> isWanted) {
     Map<String, String> texts = new HashMap<>();
-    entries.forEach((name, entry) -> texts.put(name, entry.text));
+    entries.forEach(
+        (name, entry) -> {
+          if (isWanted.test(entry)) {
+            texts.put(name, entry.text);
+          }
+        });
     return texts;
   }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -53,6 +54,7 @@ public final class SettingsReplication {
   private LwwStore store = LwwStore.NONE;
   private volatile boolean hasCompared;
   private volatile Map<String, String> texts = Map.of();
+  private volatile Map<String, String> tombstones = Map.of();
 
   /**
    * @param kind the frame type
@@ -89,7 +91,7 @@ public final class SettingsReplication {
           sentinels = otherSentinels;
           store = localStore;
           // A peer may have sent entries since the control port was opened.
-          boolean hasUnsavedEntries = !texts.isEmpty();
+          boolean hasUnsavedEntries = !entries.lines().isEmpty();
           if (entries.mergeLines(stored)) {
             inSync.clear();
             notifyListeners();
@@ -103,11 +105,20 @@ public final class SettingsReplication {
 
   /** Records a local change and sends it to the peers. Thread-safe. */
   public void publish(String name, String text) {
+    submit(() -> entries.update(name, text));
+  }
+
+  /** Removes an entry in all processes; see {@link LwwMap#remove}. Thread-safe. */
+  public void remove(String name, String fallback) {
+    submit(() -> entries.remove(name, fallback));
+  }
+
+  private void submit(BooleanSupplier change) {
     submittedUpdates.incrementAndGet();
     thread.execute(
         () -> {
           appliedUpdates++;
-          if (entries.update(name, text)) {
+          if (change.getAsBoolean()) {
             onChange();
             sendToOutOfSyncPeers(peers());
           } else {
@@ -147,7 +158,12 @@ public final class SettingsReplication {
         });
   }
 
-  /** Returns the current value of every name that was ever changed. Thread-safe. */
+  /** See {@link LwwMap#tombstones}. Thread-safe. */
+  public Map<String, String> tombstones() {
+    return tombstones;
+  }
+
+  /** Returns the current value of every name that was changed and not removed. Thread-safe. */
   public Map<String, String> texts() {
     return texts;
   }
@@ -236,6 +252,7 @@ public final class SettingsReplication {
 
   private void notifyListeners() {
     texts = Map.copyOf(entries.texts());
+    tombstones = Map.copyOf(entries.tombstones());
     listeners.forEach(listener -> listener.accept(texts));
   }
 

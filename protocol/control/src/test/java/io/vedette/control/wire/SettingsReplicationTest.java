@@ -215,4 +215,17 @@ class SettingsReplicationTest {
       }
     }
   }
+
+  @Test
+  void aTombstoneBeatsOlderValuesAndLosesToALaterOne() {
+    LwwMap map = new LwwMap();
+    map.update("hz", "20");
+    List<String> older = map.lines();
+    map.remove("hz", "10");
+    map.mergeLines(older);
+    assertThat(map.texts()).isEmpty();
+    assertThat(map.lines()).as("as release 0.7 reads it").containsExactly("1000000000 hz 10");
+    map.update("hz", "10");
+    assertThat(map.texts()).containsEntry("hz", "10");
+  }
 }

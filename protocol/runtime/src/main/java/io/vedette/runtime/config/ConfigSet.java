@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -48,6 +49,10 @@ public final class ConfigSet {
       Pattern.compile("([\\w-]+\\.|(search|ts|bf|cf|json)-).+");
 
   private final Directives directives;
+
+  /** The value of each changed directive before its first change; empty if it was not set. */
+  private final Map<Directive<?>, Optional<Object>> configured = new HashMap<>();
+
   private final List<Application> applications = new ArrayList<>();
   private final List<Listener<?>> listeners = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -210,7 +215,26 @@ public final class ConfigSet {
       }
     }
     apply(next, givenNames);
+    wanted
+        .keySet()
+        .forEach(
+            changed -> configured.putIfAbsent(changed, Optional.ofNullable(values.get(changed))));
     publish(next);
+  }
+
+  /**
+   * Undoes all {@linkplain #change changes} of a directive.
+   *
+   * @throws InvalidValueException if the configured value cannot be applied; nothing is changed
+   */
+  public synchronized void revert(String name) throws InvalidValueException {
+    Directive<?> directive = directives.find(name);
+    if (configured.containsKey(directive)) {
+      Map<Directive<?>, Object> next = new HashMap<>(values);
+      next.compute(directive, (_, _) -> configured.get(directive).orElse(null));
+      apply(next, Map.of(directive, name));
+      publish(next);
+    }
   }
 
   private void apply(Map<Directive<?>, Object> next, Map<Directive<?>, String> givenNames)

@@ -21,8 +21,10 @@ import java.util.zip.GZIPOutputStream;
  * have one char per byte.
  *
  * @param users the rules of each user, by name
+ * @param removedSettings the fallback value of each setting that CONFIG UNSET has removed
  */
-public record ArchivedConfiguration(Map<String, String> users, Map<String, String> settings) {
+public record ArchivedConfiguration(
+    Map<String, String> users, Map<String, String> settings, Map<String, String> removedSettings) {
   /** The rules of the user {@code default} in a new database, apart from payload sanitization. */
   public static final String OPEN_RULES = "on nopass (\\S+-payload )?~\\* &\\* \\+@all";
 
@@ -42,6 +44,7 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
 
   private static final String USER = "user.";
   private static final String SETTING = "setting.";
+  private static final String REMOVED = "removed.";
 
   /** Leaves out the settings that are {@linkplain #isLocal local}. */
   public ArchivedConfiguration {
@@ -49,6 +52,14 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
     settings = new TreeMap<>(settings);
     settings.keySet().removeIf(ArchivedConfiguration::isLocal);
     settings = Map.copyOf(settings);
+    removedSettings = new TreeMap<>(removedSettings);
+    removedSettings.keySet().removeIf(ArchivedConfiguration::isLocal);
+    removedSettings.keySet().removeAll(settings.keySet());
+    removedSettings = Map.copyOf(removedSettings);
+  }
+
+  public ArchivedConfiguration(Map<String, String> users, Map<String, String> settings) {
+    this(users, settings, Map.of());
   }
 
   /** Whether a setting must not be copied to another cluster. */
@@ -61,6 +72,7 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
     Properties all = new Properties();
     users.forEach((name, rules) -> all.setProperty(USER + name, rules));
     settings.forEach((name, value) -> all.setProperty(SETTING + name, value));
+    removedSettings.forEach((name, value) -> all.setProperty(REMOVED + name, value));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
       all.store(out, null);
@@ -77,7 +89,8 @@ public record ArchivedConfiguration(Map<String, String> users, Map<String, Strin
     } catch (IOException | IllegalArgumentException e) {
       throw new IOException(name + " is damaged; delete it to use older users and settings", e);
     }
-    return new ArchivedConfiguration(withPrefix(USER, all), withPrefix(SETTING, all));
+    return new ArchivedConfiguration(
+        withPrefix(USER, all), withPrefix(SETTING, all), withPrefix(REMOVED, all));
   }
 
   private static Map<String, String> withPrefix(String prefix, Properties all) {

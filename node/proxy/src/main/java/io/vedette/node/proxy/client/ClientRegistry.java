@@ -20,6 +20,7 @@ public final class ClientRegistry {
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
+  private final RunningSave runningSave = new RunningSave();
   private final BroadcastPrefixes broadcastPrefixes = new BroadcastPrefixes();
   private final DenialLog denialLog = new DenialLog();
   private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
@@ -127,5 +128,9 @@ public final class ClientRegistry {
   /** Connections accepted since the start. */
   public long accepted() {
     return lastId.get() - idsFrom;
+  }
+
+  public RunningSave runningSave() {
+    return runningSave;
   }
 }

@@ -41,8 +41,7 @@ public final class CommandErrors {
     }
     return "ERR unknown command '"
         + text(batch, command, 0, MAX_SHOWN)
-        + "', with args beginning with: "
-        + arguments;
+        + (arguments.isEmpty() ? "'" : "', with args beginning with: " + arguments);
   }
 
   public static String unknownSubcommand(CommandBatch batch, int command) {

@@ -78,6 +78,9 @@ public final class ProxySession implements SessionReads.Client {
   /** The subscription that is waiting for confirmation from the shards, or null. */
   PendingSubscription subscribing;
 
+  /** Null until the client sends REPLCONF or SYNC. */
+  private SnapshotOptions snapshotOptions;
+
   public ProxySession(
       ProxyCore core, CommandDispatch router, ClientOutput socket, ProxyClientInfo info) {
     this.core = core;
@@ -108,6 +111,13 @@ public final class ProxySession implements SessionReads.Client {
 
   public ProxyClientInfo info() {
     return info;
+  }
+
+  public SnapshotOptions snapshotOptions() {
+    if (snapshotOptions == null) {
+      snapshotOptions = new SnapshotOptions();
+    }
+    return snapshotOptions;
   }
 
   public RespLimits limits() {
@@ -328,6 +338,7 @@ public final class ProxySession implements SessionReads.Client {
   public boolean supportsHandoff() {
     return !isSubscriber()
         && subscribing == null
+        && snapshotOptions == null
         && !info.isMonitor()
         && !info.isTracking()
         && state.startsCommands()

@@ -3,25 +3,43 @@ package io.vedette.node.proxy.config;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.glob.Glob;
 import io.vedette.transport.FileDescriptorBudget;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Holds the proxy's own settings for CONFIG GET and CONFIG SET. Thread-safe. */
+/**
+ * Holds the proxy's own settings for CONFIG, and its view of the database-wide ones. Thread-safe.
+ */
 public final class ProxySettings {
+  /**
+   * Precedes a proxy's directive in the database-wide settings, because nodes have directives of
+   * the same names. Nodes and backups of all releases skip the names that start with {@code
+   * backup-}.
+   */
+  private static final String STORED_PREFIX = "backup-exempt.proxy.";
+
   private final Map<String, String> atStart;
   private final ConfigSet changeable =
       new ConfigSet(Directives.of(LoginDirectives.MAXCLIENTS, ProxyDirectives.TIMEOUT));
 
-  private volatile BiConsumer<String, String> database = (name, value) -> {};
+  /** The database-wide settings, including this proxy's changes that are still being published. */
+  private final Map<String, String> stored = new HashMap<>();
+
+  private BiConsumer<String, String> publisher = (_, _) -> {};
+  private BiConsumer<String, String> remover = (_, _) -> {};
   private volatile BiFunction<String, String, CompletableFuture<String>> sentinel =
       (subject, text) ->
           CompletableFuture.failedFuture(
@@ -39,13 +57,89 @@ public final class ProxySettings {
     FileDescriptorBudget.ofProcess().constrain(changeable, LoginDirectives.MAXCLIENTS);
   }
 
-  /** Sets the callback that publishes database-wide settings to all processes. */
-  public void setPublisher(BiConsumer<String, String> way) {
-    database = way;
+  /** Sets the callbacks that change and remove a database-wide setting in all processes. */
+  public synchronized void setPublishers(
+      BiConsumer<String, String> onChange, BiConsumer<String, String> onRemoval) {
+    publisher = onChange;
+    remover = onRemoval;
   }
 
-  public void publishSetting(String name, String value) {
-    database.accept(name, value);
+  /**
+   * Runs a task while no setting is being published, so that an outdated notification cannot undo
+   * one.
+   */
+  public synchronized void runExclusively(Runnable task) {
+    task.run();
+  }
+
+  /**
+   * Applies the database-wide values of the proxy's directives, and logs those that it cannot
+   * apply.
+   */
+  public synchronized void onDatabaseSettings(Map<String, String> settings, Consumer<String> log) {
+    for (Directive<?> directive : changeable.directives().all()) {
+      String name = directive.name();
+      String value = settings.get(STORED_PREFIX + name);
+      if (Objects.equals(value, stored.get(STORED_PREFIX + name))) {
+        continue;
+      }
+      try {
+        if (value == null) {
+          changeable.revert(name);
+        } else {
+          changeable.change(List.of(name, value), false);
+        }
+      } catch (InvalidValueException e) {
+        log.accept("Cannot apply the database-wide change of " + name + ": " + e.getMessage());
+      }
+    }
+    stored.clear();
+    stored.putAll(settings);
+  }
+
+  public synchronized void publishSetting(String name, String value) {
+    stored.put(name, value);
+    publisher.accept(name, value);
+  }
+
+  /** Removes a database-wide setting. Processes of release 0.7 apply the fallback value instead. */
+  public synchronized void removeSetting(String name, String fallback) {
+    stored.remove(name);
+    remover.accept(name, fallback);
+  }
+
+  public synchronized boolean isOverriddenOnNodes(String name) {
+    return stored.containsKey(name);
+  }
+
+  /** Returns the database-wide values of the proxy's directives, and of the others that match. */
+  public synchronized Map<String, String> overrides(Predicate<String> isListed) {
+    Map<String, String> found = new TreeMap<>(stored);
+    found.keySet().removeIf(isListed.negate());
+    stored.forEach(
+        (name, value) -> {
+          if (name.startsWith(STORED_PREFIX)) {
+            found.put(name.substring(STORED_PREFIX.length()), value);
+          }
+        });
+    return found;
+  }
+
+  /** Like {@link #change}, and also stores the values for proxies that start later. */
+  public synchronized void override(List<String> namesAndValues) throws InvalidValueException {
+    change(namesAndValues);
+    for (int i = 0; i < namesAndValues.size(); i += 2) {
+      publishSetting(STORED_PREFIX + namesAndValues.get(i), namesAndValues.get(i + 1));
+    }
+  }
+
+  /**
+   * Returns a {@linkplain #isChangeable changeable} directive to its configured value on all
+   * proxies.
+   */
+  public synchronized void removeOverride(String name) throws InvalidValueException {
+    changeable.revert(name);
+    removeSetting(STORED_PREFIX + name, matching(name).get(name));
   }
 
   public void setSentinelClient(BiFunction<String, String, CompletableFuture<String>> way) {

@@ -33,7 +33,6 @@ public final class InfoMerge {
           "aof_rewrite_scheduled",
           "rdb_bgsave_in_progress",
           "repl_backlog_active",
-          "rdb_last_save_time",
           "rdb_last_bgsave_time_sec",
           "rdb_current_bgsave_time_sec",
           "aof_last_rewrite_time_sec",
@@ -73,6 +72,15 @@ public final class InfoMerge {
           "used_cpu_sys_main_thread",
           "used_cpu_user_main_thread");
 
+  /** The database is only saved as of its oldest file. */
+  static final String LAST_SAVE = "rdb_last_save_time";
+
+  /**
+   * Stands for {@link #LAST_SAVE} on a master that has yet to finish its part of a {@link
+   * DatabaseSave}.
+   */
+  private static final String HELD_LAST_SAVE = "rdb_last_database_save_time";
+
   private static final String HUMAN = "_human";
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
   private static final Pattern MEASURE = Pattern.compile("-?\\d{1,15}\\.\\d{1,6}%?");
@@ -91,7 +99,7 @@ public final class InfoMerge {
       if (line.startsWith("# ")) {
         section = sections.computeIfAbsent(line.substring(2), _ -> new LinkedHashMap<>());
       } else if (colon > 0) {
-        String name = line.substring(0, colon);
+        String name = line.startsWith(HELD_LAST_SAVE) ? LAST_SAVE : line.substring(0, colon);
         if (isNewNode || !PER_NODE.contains(name) && !name.startsWith("mem_ledger_")) {
           section.merge(name, line.substring(colon + 1), (a, b) -> merged(name, a, b));
         }
@@ -130,6 +138,9 @@ public final class InfoMerge {
     if (areCounts) {
       long a = Long.parseLong(before);
       long b = Long.parseLong(next);
+      if (name.equals(LAST_SAVE)) {
+        return Long.toString(Math.min(a, b));
+      }
       return Long.toString(GREATEST.contains(name) ? Math.max(a, b) : a + b);
     }
     if (MEASURE.matcher(before).matches() && MEASURE.matcher(next).matches()) {

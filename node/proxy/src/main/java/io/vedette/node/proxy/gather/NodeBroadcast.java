@@ -3,6 +3,7 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.protocol.topology.CopyLocation;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Sends a CONFIG command to every node of the database. One shard copy per node receives it,
@@ -23,7 +25,7 @@ import java.util.Optional;
 public final class NodeBroadcast {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** The RESP version of the requests. Either would do, since the reply is OK or an error. */
+  /** The RESP version of the requests. Either would do, since the reply is a string or an error. */
   private static final int PROTOCOL = 2;
 
   private record Asked(String node, int shard, Endpoint copy) {
@@ -37,12 +39,15 @@ public final class NodeBroadcast {
   private final PendingCommand place;
   private final byte[] request;
   private final List<Asked> nodes;
-  private final Optional<Runnable> publishAction;
+  private final Optional<Consumer<byte[]>> publishAction;
   private final List<String> refusals = new ArrayList<>();
   private int missing;
 
   private NodeBroadcast(
-      ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> publishAction) {
+      ProxyCore core,
+      PendingCommand place,
+      byte[] request,
+      Optional<Consumer<byte[]>> publishAction) {
     this.publishAction = publishAction;
     this.core = core;
     this.place = place;
@@ -53,11 +58,14 @@ public final class NodeBroadcast {
   /**
    * Replies OK once all nodes have. The client's next commands wait for that.
    *
-   * @param publishAction runs after the first node accepts, to publish the change for unreachable
-   *     nodes
+   * @param publishAction gets the reply of the first node if that accepts, to publish the change
+   *     for unreachable nodes
    */
   public static void ask(
-      ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> publishAction) {
+      ProxyCore core,
+      ProxySession session,
+      byte[] request,
+      Optional<Consumer<byte[]>> publishAction) {
     new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).begin();
     session.pauseUntilAnswered();
   }
@@ -85,10 +93,14 @@ public final class NodeBroadcast {
             request,
             reply -> {
               if (reply[0] != '-') {
-                publishAction.ifPresent(Runnable::run);
+                publishAction.ifPresent(action -> action.accept(reply));
               }
-              if (reply[0] == '-' || nodes.size() == 1) {
+              if (ShardError.isUnknownSubcommand(reply)) {
+                place.fail("ERR " + first.node + " runs an earlier release; finish the upgrade");
+              } else if (reply[0] == '-') {
                 place.answer(reply);
+              } else if (nodes.size() == 1) {
+                place.answer(OK);
               } else {
                 sendToOtherNodes();
               }
@@ -102,12 +114,14 @@ public final class NodeBroadcast {
     }
   }
 
-  private static boolean isUnreachableError(byte[] reply) {
-    return new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
+  /** Whether the node has missed the request, but will apply the published change. */
+  private static boolean isMissed(byte[] reply) {
+    return ShardError.isUnknownSubcommand(reply)
+        || new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
   }
 
   private void onReply(Asked node, byte[] reply) {
-    if (reply[0] == '-' && !(publishAction.isPresent() && isUnreachableError(reply))) {
+    if (reply[0] == '-' && !(publishAction.isPresent() && isMissed(reply))) {
       refusals.add(node.refused(reply));
     }
     if (--missing > 0) {

@@ -81,6 +81,10 @@ final class ShardsInfo extends Gather {
     merge.sections().forEach((title, fields) -> all.put(title, new LinkedHashMap<>(fields)));
     // Omit the masters' ports, which do not apply to the proxy.
     all.values().forEach(fields -> fields.keySet().removeIf(name -> name.startsWith("listener")));
+    if (!missingShards.isEmpty()) {
+      // A missing shard may not have saved.
+      all.values().forEach(fields -> fields.remove(InfoMerge.LAST_SAVE));
+    }
     Map<String, Object> streams = all.remove(REPLICATION);
     own.forEach(
         (title, fields) -> all.computeIfAbsent(title, _ -> new LinkedHashMap<>()).putAll(fields));

@@ -71,8 +71,16 @@ final class ClusterSizeCommands {
   }
 
   void setBackupSettings(LocalCall call, List<String> pairs) {
+    changeBackups(call, BackupQueries.SET, BackupQueries.encode(pairs));
+  }
+
+  void unsetBackupSetting(LocalCall call, String name) {
+    changeBackups(call, BackupQueries.UNSET, name);
+  }
+
+  private void changeBackups(LocalCall call, String subject, String text) {
     if (call.session().info().account().user().isUnlimited()) {
-      change(call, BackupQueries.SET, BackupQueries.encode(pairs));
+      change(call, subject, text);
     } else {
       call.error(BackupQueries.NO_PERMISSION);
     }

@@ -20,12 +20,14 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.PubSubHelp;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.script.ScriptHelp;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -34,7 +36,12 @@ import java.util.concurrent.Executor;
  * SELECT, AUTH and CLIENT. There is one instance per event loop.
  */
 public final class LocalCommands {
-  private static final Set<String> CHANGES = Set.of("acl|setuser", "acl|deluser", "config|set");
+  private static final Set<String> NEED_TOPOLOGY =
+      Set.of("acl|setuser", "acl|deluser", "config|set", "config|unset", "config|overrides");
+
+  /** A rule such as {@code +@all -config|set} must also deny the subcommands that Redis lacks. */
+  private static final Map<String, String> ALSO_REQUIRED =
+      Map.of("config|unset", "config|set", "config|overrides", "config|get");
 
   /** The limit of a reply to another proxy, which must fit into one control frame. */
   private static final int MAX_PEER_REPLY_BYTES = 4_000_000;
@@ -50,6 +57,7 @@ public final class LocalCommands {
   private final ProxyClientCommands clients;
   private final ProxyInfo info;
   private final ProxyConfigCommands config;
+  private final ProxySaveCommands saves;
   private final ProxyMonitors monitors;
   private final ProxyConfig atStart;
 
@@ -67,6 +75,7 @@ public final class LocalCommands {
     this.monitors = processInfo.clients().monitors();
     this.atStart = processInfo.config();
     core.replicas().configure(atStart.zone(), processInfo.clients().replicaReads());
+    this.saves = new ProxySaveCommands(core, processInfo.clients().runningSave());
     this.info = new ProxyInfo(core, processInfo);
     this.config =
         new ProxyConfigCommands(
@@ -201,7 +210,7 @@ public final class LocalCommands {
       case "config", "acl" -> {
         // Until the first topology arrives, the client may have logged in with a password from the
         // proxy's configuration file that the database has since replaced.
-        if (core.routing().shards() == 0 && CHANGES.contains(call.spec().name())) {
+        if (core.routing().shards() == 0 && NEED_TOPOLOGY.contains(call.spec().name())) {
           call.error(CommandErrors.NO_TOPOLOGY);
         } else if (family.equals("config")) {
           config(call);
@@ -209,6 +218,7 @@ public final class LocalCommands {
           acl.answer(call.request(), client);
         }
       }
+      case "save", "bgsave", "lastsave", "replconf", "sync" -> saves.run(call);
       case "module" -> out.array(0);
       case "monitor" -> monitors.add(call.session());
       case "script" ->
@@ -273,7 +283,20 @@ public final class LocalCommands {
 
   /** Handles CONFIG. Setting {@code requirepass} changes the default user database-wide. */
   private void config(LocalCall call) {
-    if (call.spec().ownName().equals("set") && call.arguments() == 4 && call.is(2, "requirepass")) {
+    String required = ALSO_REQUIRED.get(call.spec().name());
+    Refusal refusal =
+        required == null
+            ? null
+            : users.refusal(
+                call.session().info(),
+                CommandTable.standard().find(required),
+                call.batch(),
+                call.command());
+    if (refusal != null) {
+      call.error(refusal.reply());
+    } else if (call.spec().ownName().equals("set")
+        && call.arguments() == 4
+        && call.is(2, "requirepass")) {
       users.password(call.latin1(3));
       call.out().ok();
     } else {

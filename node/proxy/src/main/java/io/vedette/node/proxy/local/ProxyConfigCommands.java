@@ -9,10 +9,14 @@ import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.gather.ConfigOverlay;
 import io.vedette.node.proxy.gather.NodeBroadcast;
 import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.runtime.config.InvalidValueException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Implements CONFIG in the proxy. The proxy's own directives are read and changed locally; requests
@@ -57,6 +62,8 @@ final class ProxyConfigCommands {
     switch (call.spec().ownName()) {
       case "get" -> get(call);
       case "set" -> set(call);
+      case "overrides" -> listOverrides(call);
+      case "unset" -> unset(call);
       case "rewrite" -> atEveryNode(call, Optional.empty());
       case "resetstat" -> resetStatistics(call);
       default -> help(call);
@@ -133,7 +140,7 @@ final class ProxyConfigCommands {
    * Returns an action that publishes the settings database-wide, also for nodes that join later;
    * empty if any of them is node-local.
    */
-  private Optional<Runnable> publishAction(List<String> pairs) {
+  private Optional<Consumer<byte[]>> publishAction(List<String> pairs) {
     Map<String, String> shared = new TreeMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = pairs.get(i + 1);
@@ -142,16 +149,75 @@ final class ProxyConfigCommands {
     // A node-local setting is not stored database-wide, so it must reach every node now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
-        : Optional.of(() -> shared.forEach(own::publishSetting));
+        : Optional.of(_ -> shared.forEach(own::publishSetting));
   }
 
   private void change(LocalCall call, List<String> pairs) {
     try {
-      own.change(pairs);
+      if (call.session() == null) {
+        // The client's own proxy stores the values.
+        own.change(pairs);
+      } else {
+        own.override(pairs);
+      }
       call.out().ok();
     } catch (InvalidValueException e) {
       call.error("ERR " + e.getMessage());
     }
+  }
+
+  private void listOverrides(LocalCall call) {
+    Map<String, String> found =
+        own.overrides(
+            name ->
+                databaseDirectives.nameOf(name).isPresent()
+                    || BackupQueries.SETTINGS.contains(name));
+    call.out().map(found.size());
+    found.forEach(
+        (name, value) -> {
+          call.out().bulk(name);
+          call.out().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
+        });
+  }
+
+  private void unset(LocalCall call) {
+    String name = call.latin1(2).toLowerCase(Locale.ROOT);
+    if (BackupQueries.SETTINGS.contains(name)) {
+      size.unsetBackupSetting(call, name);
+    } else if (own.isChangeable(name)) {
+      unsetOnProxies(call, name);
+    } else {
+      databaseDirectives
+          .nameOf(name)
+          .ifPresentOrElse(
+              canonical -> unsetOnNodes(call, canonical),
+              () ->
+                  call.error(
+                      "ERR not a setting that CONFIG UNSET can remove; CONFIG OVERRIDES lists them"));
+    }
+  }
+
+  private void unsetOnProxies(LocalCall call, String name) {
+    try {
+      own.removeOverride(name);
+    } catch (InvalidValueException e) {
+      call.error("ERR " + e.getMessage());
+      return;
+    }
+    // CONFIG SET through a sentinel changes the nodes' directive of the same name.
+    if (own.isOverriddenOnNodes(name)) {
+      unsetOnNodes(call, name);
+    } else {
+      call.out().ok();
+    }
+  }
+
+  private void unsetOnNodes(LocalCall call, String name) {
+    NodeBroadcast.ask(
+        core,
+        call.session(),
+        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNSET, name),
+        Optional.of(configured -> own.removeSetting(name, ReplyBytes.textOf(configured, 0))));
   }
 
   private void resetStatistics(LocalCall call) {
@@ -163,7 +229,7 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void atEveryNode(LocalCall call, Optional<Runnable> publishAction) {
+  private void atEveryNode(LocalCall call, Optional<Consumer<byte[]>> publishAction) {
     if (core.routing().shards() == 0) {
       call.error(CommandErrors.NO_TOPOLOGY);
     } else {
@@ -183,6 +249,10 @@ final class ProxyConfigCommands {
         "    Return parameters matching the glob-like <pattern> and their values.",
         "SET <directive> <value> [<directive> <value> ...]",
         "    Set directives on all proxies or on all nodes.",
+        "OVERRIDES",
+        "    Return the values from CONFIG SET that override the configuration files.",
+        "UNSET <directive>",
+        "    Remove an override, so that the configuration files apply again.",
         "RESETSTAT",
         "    Reset statistics reported by the INFO command.",
         "REWRITE",

@@ -110,6 +110,15 @@ final class ProxyInfo {
         if (core.routing().shards() == 0) {
           fields.put("loading", 1);
         }
+        processInfo
+            .clients()
+            .runningSave()
+            .heldLastSaveSeconds()
+            .ifPresent(
+                time -> {
+                  fields.put("rdb_bgsave_in_progress", 1);
+                  fields.put("rdb_last_save_time", time);
+                });
       }
       case "stats" -> {
         fields.put("total_connections_received", processInfo.clients().accepted());

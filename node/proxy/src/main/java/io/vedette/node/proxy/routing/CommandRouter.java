@@ -189,6 +189,9 @@ public final class CommandRouter implements CommandDispatch {
       case LOCAL, ALWAYS_LOCAL -> {
         return local.run(session, batch, command, spec);
       }
+      case SNAPSHOT -> {
+        return !session.hasUnanswered() && local.run(session, batch, command, spec);
+      }
       case SUBSCRIBE -> {
         return pubSub.run(session, batch, command, spec);
       }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.routing;
 
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import java.util.Set;
 
@@ -58,6 +59,7 @@ enum QueueMode {
       case ALL_SHARDS -> ofAllShards(name);
       case SCAN -> DEFERRED_IF_SHARDED;
       case WAIT -> DEFERRED;
+      case SNAPSHOT -> spec.has(CommandFlag.NO_MULTI) ? REFUSED : DEFERRED;
       case LOCAL -> ofLocal(name);
       // The other commands of these two routes run at once and are never queued.
       case TRANSACTION, ALWAYS_LOCAL -> name.equals("unwatch") ? DEFERRED : REFUSED;

@@ -37,6 +37,12 @@ enum Route {
   /** MULTI, EXEC, DISCARD, WATCH and UNWATCH. */
   TRANSACTION,
 
+  /**
+   * Concerns the snapshots of all shards. The proxy starts it once the client's earlier commands
+   * are answered.
+   */
+  SNAPSHOT,
+
   /** Answered by the proxy. */
   LOCAL,
 

@@ -24,7 +24,7 @@ final class RouteTable {
       Set.of(
           "acl|log",
           "swapdb",
-          "lastsave",
+          "bgrewriteaof",
           "memory|stats",
           "randomkey",
           "latency|histogram",
@@ -52,6 +52,9 @@ final class RouteTable {
           "config|resetstat",
           "config|rewrite",
           "config|set",
+          "config|overrides",
+          "config|unset",
+          "replconf",
           "acl|cat",
           "acl|deluser",
           "acl|dryrun",
@@ -65,6 +68,8 @@ final class RouteTable {
           "acl|whoami",
           "module|list",
           "monitor");
+  private static final Set<String> SNAPSHOT = Set.of("save", "bgsave", "lastsave", "sync");
+
   private static final Set<String> ALWAYS_LOCAL = Set.of("quit", "reset");
 
   private final Route[] routes;
@@ -132,6 +137,8 @@ final class RouteTable {
       return Route.ALWAYS_LOCAL;
     } else if (LOCAL.contains(name) || name.endsWith("|help")) {
       return Route.LOCAL;
+    } else if (SNAPSHOT.contains(name)) {
+      return Route.SNAPSHOT;
     } else if (GATHERED.contains(name)) {
       return Route.ALL_SHARDS;
     } else if (ANY_SHARD.contains(name)) {

@@ -186,7 +186,7 @@ final class TransactionRouter {
 
   private void runDeferred(ProxySession session, CommandBatch batch, CommandSpec spec) {
     switch (routes.of(spec)) {
-      case LOCAL -> local.run(session, batch, 0, spec);
+      case LOCAL, SNAPSHOT -> local.run(session, batch, 0, spec);
       case ALL_SHARDS ->
           scatter.all(session, batch, 0, spec, local.localContribution(session, batch, 0, spec));
       case SCAN -> scatter.scan(session, batch, 0);

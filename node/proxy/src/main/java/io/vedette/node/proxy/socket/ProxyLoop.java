@@ -11,6 +11,7 @@ import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.local.LocalCommands;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.local.ProxyUsers;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects a {@link ProxyCore} to one Netty event loop, with that loop's client connections,
@@ -143,11 +145,15 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   /** See {@link ProxyPort#join}. Thread-safe. */
   void join(ControlTransport database) {
-    processInfo.settings().setPublisher(database.settings()::publish);
-    processInfo
+    ProxySettings settings = processInfo.settings();
+    settings.setPublishers(database.settings()::publish, database.settings()::remove);
+    database
         .settings()
-        .setSentinelClient(
-            new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
+        .subscribe(
+            settings::runExclusively,
+            values -> settings.onDatabaseSettings(values, LoggerFactory.getLogger("Proxy")::warn));
+    settings.setSentinelClient(
+        new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
     SettingsReplication settingsReplication = database.users();
     loop.execute(() -> users.setChangePublisher(settingsReplication::publish));
     settingsReplication.subscribe(

@@ -42,6 +42,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
 
   private final ProxyLoop loop;
   private final SocketOwner upstream;
+  private final boolean isRaw;
   private ShardTarget target;
   private final ReplyScanner scanner = new ReplyScanner();
   private Runnable closeConnection;
@@ -72,6 +73,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   UpstreamChannelHandler(ProxyLoop loop, SocketOwner upstream) {
     this.loop = loop;
     this.upstream = upstream;
+    this.isRaw = upstream.wantsRawInput();
     this.target = upstream.target();
   }
 
@@ -182,7 +184,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
       upstream.onProgress();
     }
     while (start < limit && !closed) {
-      int end = scanner.scan(in, start, limit);
+      int end = ready && isRaw ? limit : scanner.scan(in, start, limit);
       if (end < 0) {
         onIncompleteReply();
         return;
@@ -359,5 +361,10 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   public void close() {
     closed = true;
     closeConnection.run();
+  }
+
+  @Override
+  public void setReading(boolean on) {
+    channel.config().setAutoRead(on);
   }
 }

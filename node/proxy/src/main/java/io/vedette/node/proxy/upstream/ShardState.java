@@ -4,7 +4,10 @@ import io.vedette.node.proxy.upstream.UpstreamConnection.Use;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.queue.CommandFailure;
+import io.vedette.node.proxy.upstream.queue.InternalRequester;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.Requester;
+import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionConnection;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadSettings;
@@ -340,6 +343,19 @@ public final class ShardState extends KnownMaster {
     DirectRequest directRequest = new DirectRequest(core, this, copy, protocol, request, requester);
     directRequests.add(directRequest);
     directRequest.ask();
+  }
+
+  /**
+   * Sends a repeatable request of the proxy itself to the master, in RESP2. It waits through a
+   * failover.
+   */
+  public void askMaster(byte[] request, Consumer<byte[]> requester) {
+    PendingCommand command =
+        core.pool()
+            .take(
+                new InternalRequester(core, 2, new UnconfirmedWrites()), PendingCommand.Kind.READ);
+    command.replyTo((_, reply, from, to) -> requester.accept(Arrays.copyOfRange(reply, from, to)));
+    command.submit(upstream(2), request, 0, request.length);
   }
 
   /** Does periodic work; returns whether it needs another tick. */

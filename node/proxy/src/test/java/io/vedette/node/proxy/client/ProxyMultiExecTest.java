@@ -63,7 +63,7 @@ class ProxyMultiExecTest {
     client.send("MULTI", "NOSUCH", "EXEC", "MULTI", "GET", "EXEC", "MULTI", "SUBSTR a", "DISCARD");
     assertThat(client.replies())
         .isEqualTo(
-            "+OK|-ERR unknown command 'NOSUCH', with args beginning with: |"
+            "+OK|-ERR unknown command 'NOSUCH'|"
                 + "-EXECABORT Transaction discarded because of previous errors.|"
                 + "+OK|-ERR wrong number of arguments for 'get' command|"
                 + "-EXECABORT Transaction discarded because of previous errors.|"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -101,5 +102,13 @@ class InfoMergeTest {
     three.add("node-1", "# Any\r\n" + name + ":20\r\n");
 
     assertThat(three.sections().get("Any")).containsEntry(name, expected);
+  }
+
+  @Test
+  void theLastSaveStaysUntilEveryMasterHasSaved() {
+    InfoMerge saves = new InfoMerge();
+    saves.add("a", "# Persistence\r\nrdb_last_save_time:300");
+    saves.add("b", "# Persistence\r\nrdb_last_save_time:200\r\nrdb_last_database_save_time:100");
+    assertThat(saves.sections().get("Persistence")).isEqualTo(Map.of("rdb_last_save_time", "100"));
   }
 }

@@ -147,10 +147,11 @@ class LocalCommandsTest {
     assertThat(proxy.links).isEmpty();
   }
 
-  /** {@code redis-cli --rdb} and {@code --replica} show this error to the user. */
+  /** A Redis replica falls back to SYNC when PSYNC fails, and logs this error. */
   @Test
-  void aSnapshotRequestIsReferredToTheMasters() {
+  void aReplicaIsReferredToTheMasters() {
     proxy.topology(topology(2, 1, 1));
+    client.send("REPLCONF listening-port 6380").replies();
     client.send("SYNC");
     assertThat(client.replies())
         .isEqualTo(

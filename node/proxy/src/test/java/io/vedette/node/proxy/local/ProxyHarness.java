@@ -131,7 +131,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             "",
             databaseDirectives);
     ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
-    settings.setPublisher(told::put);
+    settings.setPublishers(told::put, (name, fallback) -> told.put(name, "removed: " + fallback));
     ProxyProcessInfo facts =
         new ProxyProcessInfo(
             config,
@@ -316,6 +316,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public final SocketOwner upstream;
     public ShardTarget target;
     public boolean ready;
+    public boolean isReading = true;
 
     /** Whether the handshake is being repeated. */
     public boolean isRepeatingHandshake;
@@ -422,6 +423,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public void flush() {
       // Writes take effect immediately.
+    }
+
+    @Override
+    public void setReading(boolean on) {
+      isReading = on;
     }
 
     @Override

@@ -89,6 +89,7 @@ class CommandReferenceTest {
       case ALL_SHARDS, SCAN -> "all shards";
       case SUBSCRIBE ->
           Set.of("ssubscribe", "sunsubscribe").contains(spec.name()) ? "one shard" : "all shards";
+      case SNAPSHOT -> spec.name().equals("sync") ? "if there is one shard" : "all shards";
       case WAIT -> "shards written to";
       case LOCAL, ALWAYS_LOCAL -> isRefusedByTheProxy(spec) ? "no" : "the proxy";
       case IMPOSSIBLE -> "no";

@@ -3,13 +3,13 @@ package io.vedette.store.type.geo;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.number.DoubleText;
 import io.vedette.store.type.zset.ScoreText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /** Parses coordinates, distances and units, and formats numbers as Redis does. */
 final class GeoArguments {
-  private static final int SHOWN_DECIMALS = 17;
   private static final int DISTANCE_DECIMALS = 4;
   private static final int ERROR_DECIMALS = 6;
 
@@ -58,13 +58,8 @@ final class GeoArguments {
   /** Replies with longitude and latitude. */
   static void reply(ReplyBuffer reply, Position at) {
     reply.array(2);
-    reply.doubleText(shortened(at.longitude()));
-    reply.doubleText(shortened(at.latitude()));
-  }
-
-  private static String shortened(double number) {
-    BigDecimal shown = new BigDecimal(number).setScale(SHOWN_DECIMALS, RoundingMode.HALF_EVEN);
-    return shown.signum() == 0 ? "0" : shown.stripTrailingZeros().toPlainString();
+    reply.doubleText(DoubleText.of(at.longitude()));
+    reply.doubleText(DoubleText.of(at.latitude()));
   }
 
   /** Formats a number with a fixed number of decimals. */

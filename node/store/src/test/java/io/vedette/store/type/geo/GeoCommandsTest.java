@@ -34,7 +34,7 @@ class GeoCommandsTest {
   @Test
   void returnsPositionsHashesAndDistances() {
     assertThat(redis.run("GEOPOS s Palermo none"))
-        .isEqualTo("*2 *2 $20 13.36138933897018433 $20 38.11555639549629859 *-1");
+        .isEqualTo("*2 *2 $18 13.361389338970184 $16 38.1155563954963 *-1");
     assertThat(redis.run("GEOHASH s Palermo Catania none"))
         .isEqualTo("*3 $11 sqc8b49rny0 $11 sqdtr74hyu0 $-1");
     assertThat(redis.run("GEODIST s Palermo Catania")).isEqualTo("$11 166274.1516");

@@ -109,4 +109,10 @@ public enum ShardError {
   public boolean isUnavailable() {
     return retry == Retry.ALWAYS || retry == Retry.FOR_THE_PROXY;
   }
+
+  /** Whether a reply shows that the copy's release lacks the subcommand. */
+  public static boolean isUnknownSubcommand(byte[] reply) {
+    return ReplyBytes.startsWith(
+        ReplyBytes.ascii("-ERR unknown subcommand"), reply, 0, reply.length);
+  }
 }

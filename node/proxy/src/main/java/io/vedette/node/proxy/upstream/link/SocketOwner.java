@@ -25,6 +25,14 @@ public interface SocketOwner {
     return false;
   }
 
+  /**
+   * Whether {@link #onReply} gets the input after the handshake as it arrives, instead of whole
+   * replies.
+   */
+  default boolean wantsRawInput() {
+    return false;
+  }
+
   /** Returns the name of the connection in the copy's CLIENT LIST. */
   default String clientName(String proxyName) {
     return "proxy:" + proxyName;

@@ -15,6 +15,12 @@ public interface UpstreamSocket {
 
   void flush();
 
+  /**
+   * Resumes or pauses reading, if the socket has flow control. A read that is under way can still
+   * arrive.
+   */
+  default void setReading(boolean on) {}
+
   /** Repeats the handshake after a refusal. On success, database 0 is selected. */
   void repeatHandshake();
 

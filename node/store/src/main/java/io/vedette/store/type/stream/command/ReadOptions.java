@@ -104,9 +104,9 @@ public record ReadOptions(
       throw new CommandError(
           "ERR Unbalanced '"
               + (grouped ? "xreadgroup" : "xread")
-              + "' list of streams: for each stream key an ID or '"
-              + (grouped ? '>' : '$')
-              + "' must be specified.");
+              + "' list of streams: for each stream key an ID"
+              + (grouped ? " or '>'" : ", '+', or '$'")
+              + " must be specified.");
     }
   }
 
