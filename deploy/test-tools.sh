@@ -15,6 +15,7 @@ install_test_tools() {
   install_from_conda_forge seaweedfs seaweedfs weed
   unpack_predis
   unpack_from_debian prometheus promtool prometheus
+  install_reference_redis
   [ "$1" != release ] || install_from_conda_forge helm kubernetes-helm helm
 }
 
@@ -62,6 +63,13 @@ install_from_conda_forge() {
   local prefix=$tool_cache/vedette-$1
   [ ! -x "$prefix/bin/$3" ] && ! type -P "$3" >/dev/null || return 0
   install_with_conda "$prefix" "$2" || say "not installed: $1, which needs micromamba, mamba or conda. $without_tool"
+}
+
+# The differential tests need this exact version. It stays off the PATH, where Debian's Redis stands for older servers.
+install_reference_redis() {
+  local prefix=$tool_cache/vedette-redis-8.8.0
+  [ -f "$prefix/.complete" ] || install_with_conda "$prefix" redis-server=8.8.0 ||
+    say "not installed: Redis 8.8, which needs micromamba, mamba or conda. $without_tool"
 }
 
 # NAME PROGRAMS PACKAGE...: puts the programs on the PATH without installing their packages, unless the first one exists.

@@ -167,4 +167,9 @@ final class AccessMix implements CommandMix {
     Matcher verdict = VERDICT.matcher(reply.text());
     return verdict.find() ? verdict.group() : reply.text();
   }
+
+  @Override
+  public boolean supportsAllStyles() {
+    return false;
+  }
 }

@@ -23,14 +23,13 @@ import java.util.regex.PatternSyntaxException;
  *   <li>The prefix {@code @b} selects a connection; {@code @b>} only sends, and {@code @b<} only
  *       reads.
  *   <li>In a reply, {@code ...} matches any text and {@code SHA} matches a digest.
- *   <li>{@code =>7.2} marks a reply of Redis 7.2 or later, which an older redis-server does not
- *       give.
+ *   <li>{@code =>own} marks a reply in which Vedette differs from Redis on purpose.
  *   <li>{@code ==} starts a new, independent case.
  * </ul>
  */
 record AnswerTable(List<Step> steps) {
   private static final Pattern LINE =
-      Pattern.compile("(?:@(\\w)([<>]?) ?)?(.*?)(?: =>(7\\.2)? (.*))?");
+      Pattern.compile("(?:@(\\w)([<>]?) ?)?(.*?)(?: =>(own)? (.*))?");
   private static final Pattern WORD =
       Pattern.compile("`([^`]*)`|\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S+)");
 
@@ -39,7 +38,7 @@ record AnswerTable(List<Step> steps) {
    *
    * @param command null if only a reply is read
    * @param expected null if no reply is read, or any will do
-   * @param ofNewest whether only Redis 7.2 or a later version gives this reply
+   * @param isOwn whether only Vedette gives this reply
    */
   record Step(
       int line,
@@ -48,7 +47,7 @@ record AnswerTable(List<Step> steps) {
       byte[][] command,
       boolean reads,
       String expected,
-      boolean ofNewest) {
+      boolean isOwn) {
 
     /** Returns whether the line starts a new, independent case. */
     boolean isFresh() {
@@ -97,8 +96,8 @@ record AnswerTable(List<Step> steps) {
     String connection = parts.group(1) == null ? "a" : parts.group(1);
     boolean reads = !">".equals(parts.group(2));
     byte[][] command = "<".equals(parts.group(2)) ? null : command(parts.group(3));
-    boolean ofNewest = parts.group(4) != null;
-    return new Step(number, line, connection, command, reads, parts.group(5), ofNewest);
+    boolean isOwn = parts.group(4) != null;
+    return new Step(number, line, connection, command, reads, parts.group(5), isOwn);
   }
 
   private static byte[][] command(String text) {

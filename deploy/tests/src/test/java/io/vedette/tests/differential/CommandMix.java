@@ -10,4 +10,9 @@ public interface CommandMix {
 
   /** How the two servers' replies to such a command must agree. */
   ReplyRule rule(byte[][] command);
+
+  /** Whether the commands leave the connection able to run MULTI, EVAL and CONFIG. */
+  default boolean supportsAllStyles() {
+    return true;
+  }
 }

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the command tables in {@code src/test/resources/tables} (see {@link TableLine}) and compares
- * the replies with {@code redis-server}. The tables supply Redis 7.2's reply where older versions
- * differ.
+ * the replies with Redis 8.8.
  */
 class CommandTableIT {
   private static final String[] DEBUG = {
@@ -36,7 +35,7 @@ class CommandTableIT {
 
   @BeforeAll
   static void start() {
-    redis = RealRedis.start("tables-redis", DEBUG);
+    redis = RealRedis.startReference("tables-redis", DEBUG);
     vedette = TestServer.start("tables-vedette", DEBUG);
   }
 

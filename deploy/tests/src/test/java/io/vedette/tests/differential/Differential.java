@@ -2,6 +2,9 @@ package io.vedette.tests.differential;
 
 import io.vedette.client.Address;
 import io.vedette.client.Await;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +35,11 @@ final class Differential implements Closeable {
 
   private static final int OTHER_PROTOCOL_ONE_IN = 10;
   private static final int MAX_DIFFERENCES = 5;
+
+  /** A script returns the same reply in RESP2 and RESP3. */
+  private static final String READ_SORTED_SET =
+      "return {redis.call('zrange', KEYS[1], 0, -1, 'withscores'), "
+          + "math.min(0, redis.call('ttl', KEYS[1]))}";
 
   private final RespConnection redis;
   private final RespConnection vedette;
@@ -69,8 +77,13 @@ final class Differential implements Closeable {
     this.history = new CommandHistory(draw.keys());
   }
 
-  /** Runs the commands and returns a report per difference. Stops early after several. */
-  List<String> run(int commands) throws IOException {
+  /** Returns a report per difference. */
+  List<String> differences() {
+    return differences;
+  }
+
+  /** Runs the commands. Stops early after several differences. */
+  void run(int commands) throws IOException {
     both("FLUSHALL");
     int nextCheckpoint = CHECKPOINT_COMMANDS;
     while (history.size() < commands && differences.size() < MAX_DIFFERENCES) {
@@ -78,7 +91,7 @@ final class Differential implements Closeable {
         protocol = 5 - protocol;
         both("HELLO", Integer.toString(protocol));
       }
-      runBatch(commands - history.size());
+      runBatch(commands - history.size(), CallStyle.PLAIN, mix);
       if (history.size() >= nextCheckpoint) {
         nextCheckpoint += CHECKPOINT_COMMANDS;
         compareContent("after " + history.size() + " commands");
@@ -87,7 +100,64 @@ final class Differential implements Closeable {
     }
     compareContent("at the end");
     reload();
-    return differences;
+  }
+
+  /** Continues a {@link #run} in every {@link CallStyle}, below and above maxmemory. */
+  void runInAllStyles(List<Address> masters, int rounds, int batchCommands) throws IOException {
+    if (!mix.supportsAllStyles()) {
+      return;
+    }
+    // A cross-shard transaction is refused only if it turns out to add data.
+    CommandMix whenFull =
+        content == null ? new TaggedMix(mix, "", Differential::needsNoMemory) : mix;
+    String limit = vedette.call("CONFIG", "GET", "maxmemory").items().getLast().text();
+    for (int round = 0; round < rounds && differences.size() < MAX_DIFFERENCES; round++) {
+      runBatch(batchCommands, CallStyle.IN_MULTI, mix);
+      runBatch(batchCommands, CallStyle.IN_SCRIPT, mix);
+      try {
+        setMaxMemory(masters, "1");
+        for (CallStyle style : CallStyle.values()) {
+          runBatch(batchCommands, style, whenFull);
+        }
+      } finally {
+        setMaxMemory(masters, limit);
+      }
+    }
+    compareContent("after transactions and scripts");
+  }
+
+  private static boolean needsNoMemory(byte[][] command) {
+    CommandSpec spec = CommandTable.standard().find(command[0], 0, command[0].length);
+    if (spec != null && spec.isContainer() && command.length > 1) {
+      spec = spec.subcommand(command[1], 0, command[1].length);
+    }
+    if (spec != null && spec.runsScript()) {
+      return spec.has(CommandFlag.READONLY) && command[1].length > 0 && command[1][0] != '#';
+    }
+    return spec == null || !spec.has(CommandFlag.DENYOOM);
+  }
+
+  /**
+   * Bypasses the proxy, because a database-wide value could reach a node again after the next
+   * change.
+   */
+  private void setMaxMemory(List<Address> masters, String bytes) throws IOException {
+    redis.call("CONFIG", "SET", "maxmemory", bytes);
+    for (Address master : masters) {
+      try (RespConnection direct = new RespConnection(master)) {
+        direct.call("CONFIG", "SET", "maxmemory", bytes);
+      }
+    }
+  }
+
+  /** Passes Vedette's keys through another server with DUMP and RESTORE. */
+  void passThrough(Address server) throws IOException {
+    try (RespConnection other = new RespConnection(server)) {
+      other.call("FLUSHALL");
+      exchange(vedette, other);
+      exchange(other, vedette);
+    }
+    compareContent("after DUMP and RESTORE on " + server);
   }
 
   private void both(String... words) throws IOException {
@@ -98,23 +168,25 @@ final class Differential implements Closeable {
     }
   }
 
-  private void runBatch(int maximum) throws IOException {
+  private void runBatch(int maximum, CallStyle style, CommandMix source) throws IOException {
     List<byte[][]> batch = new ArrayList<>();
     int bytes = 0;
     while (batch.size() < Math.min(maximum, BATCH_COMMANDS) && bytes < BATCH_BYTES) {
-      byte[][] command = mix.next(draw);
+      byte[][] command = source.next(draw);
       batch.add(command);
       bytes += Arrays.stream(command).mapToInt(argument -> argument.length + 10).sum();
     }
-    redis.send(batch);
-    vedette.send(batch);
+    List<byte[][]> requests =
+        batch.stream().flatMap(command -> style.wrap(command).stream()).toList();
+    redis.send(requests);
+    vedette.send(requests);
     boolean agreed = true;
     for (byte[][] command : batch) {
-      byte[] expected = redis.read();
-      byte[] actual = vedette.read();
+      RespReply expected = KnownDeviations.adjust(style.read(redis));
+      RespReply actual = style.read(vedette);
       if (agreed) {
         history.add(command);
-        agreed = Arrays.equals(expected, actual) || agree(command, expected, actual);
+        agreed = expected.equals(actual) || agree(command, style, expected, actual);
       }
     }
     if (!agreed) {
@@ -122,12 +194,13 @@ final class Differential implements Closeable {
     }
   }
 
-  private boolean agree(byte[][] command, byte[] expected, byte[] actual) {
-    // The installed Redis may be older than 7.2, which writes the shortest digits.
-    RespReply fromRedis = RespReply.parse(expected).withShortestNumbers();
-    RespReply fromVedette = RespReply.parse(actual).withShortestNumbers();
+  private boolean agree(byte[][] command, CallStyle style, RespReply expected, RespReply actual) {
+    // Redis does not always find the shortest digits.
+    RespReply fromRedis = expected.withShortestNumbers();
+    RespReply fromVedette = actual.withShortestNumbers();
     if (fromRedis.equals(fromVedette)
         || mix.rule(command).agree(fromRedis, fromVedette)
+        || KnownDeviations.explains(command, fromRedis, fromVedette)
         || ReplyRule.SAME_ERROR.agree(fromRedis, fromVedette)) {
       return true;
     }
@@ -135,7 +208,7 @@ final class Differential implements Closeable {
         String.format(
             Locale.ROOT,
             """
-            %s, seed %d, command %d, RESP%d: %s
+            %s, seed %d, command %d, RESP%d, %s: %s
               redis:   %s
               vedette: %s
               before, on its keys:
@@ -145,6 +218,7 @@ final class Differential implements Closeable {
             seed,
             history.size() - 1,
             protocol,
+            style,
             CommandHistory.shown(command),
             fromRedis,
             fromVedette,
@@ -180,10 +254,35 @@ final class Differential implements Closeable {
   private boolean hasEqualDigests() {
     String[] digest = {"DEBUG", "DIGEST"};
     try {
-      return redis.call(digest).equals(content.call(digest));
+      return redis.call(digest).equals(content.call(digest)) || differsOnlyInScoreDigits();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Vedette's digest formats scores as Redis 7.0 does, so sorted sets are compared by their
+   * elements.
+   */
+  private boolean differsOnlyInScoreDigits() throws IOException {
+    boolean isExplained = false;
+    for (RespReply name : redis.call("KEYS", "*").items()) {
+      if (!isSameOnBoth("DEBUG", "DIGEST-VALUE", name.text())) {
+        if (!redis.call("TYPE", name.text()).text().equals("zset")
+            || !isSameOnBoth("EVAL", READ_SORTED_SET, "1", name.text())) {
+          return false;
+        }
+        isExplained = true;
+      }
+    }
+    return isExplained && isSameOnBoth("DBSIZE");
+  }
+
+  private boolean isSameOnBoth(String... words) throws IOException {
+    return redis
+        .call(words)
+        .withShortestNumbers()
+        .equals(content.call(words).withShortestNumbers());
   }
 
   /** Checks that the data still matches Redis after a save and reload. */

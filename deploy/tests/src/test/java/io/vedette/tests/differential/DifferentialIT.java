@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares random commands of every type with {@code redis-server}.
+ * Compares random commands of every type with Redis 8.8, also inside MULTI and scripts, and above
+ * maxmemory.
  *
  * <p>Options: {@code -Ddifferential.commands=1000000} per mix, {@code -Ddifferential.mix=NAME} for
  * one mix, {@code -Dvedette.seed=N} to repeat a run, {@code -Ddifferential.server=HOST:PORT} for a
@@ -34,6 +35,7 @@ class DifferentialIT {
   private static final String SERVER = System.getProperty("differential.server");
 
   @AutoClose private static RealRedis redis;
+  @AutoClose private static RealRedis olderRedis;
   @AutoClose private static TestServer started;
   private static Address vedette;
 
@@ -63,7 +65,8 @@ class DifferentialIT {
 
   @BeforeAll
   static void start() {
-    redis = RealRedis.start("differential-redis", "--enable-debug-command", "yes");
+    redis = RealRedis.startReference("differential-redis", "--enable-debug-command", "yes");
+    olderRedis = RealRedis.start("differential-older-redis");
     if (SERVER == null) {
       started = TestServer.start("differential-vedette", "--enable-debug-command", "yes");
       vedette = started.address();
@@ -77,7 +80,10 @@ class DifferentialIT {
   void answersAsRedisDoes(CommandMix mix) throws IOException {
     long seed = Seeds.one();
     try (Differential differential = new Differential(redis.address(), vedette, mix, seed)) {
-      List<String> differences = differential.run(COMMANDS);
+      differential.run(COMMANDS);
+      differential.runInAllStyles(List.of(vedette), Math.ceilDiv(COMMANDS, 2000), 100);
+      differential.passThrough(olderRedis.address());
+      List<String> differences = differential.differences();
       assertThat(differences).as("seed %d: %s", seed, String.join("\n", differences)).isEmpty();
     }
   }

@@ -32,7 +32,7 @@ final class KeysMix extends FormMix {
     form(2, "KEYS *|k[1-3]|k?|*tag*|[^k]*|v|m");
     form(2, "SCAN 0 COUNT 1000 MATCH+k*|TYPE+string|TYPE+hash|TYPE+v?");
     form(1, "SCAN i COUNT+i? MATCH+v?");
-    rule("OBJECT", ReplyRule.SHARED_NUMBER);
+
     form(1, "FLUSHALL|FLUSHDB ASYNC|SYNC|i?");
   }
 

@@ -24,7 +24,7 @@ class LuaProgramIT {
     LuaEnvironment world = new LuaEnvironment(() -> {});
     world.globals().set("KEYS", new LuaTable());
     world.freeze();
-    try (RealRedis redis = RealRedis.start("lua-programs");
+    try (RealRedis redis = RealRedis.startReference("lua-programs");
         RespConnection connection = new RespConnection(redis.address())) {
       for (int i = 0; i < PROGRAMS; i++) {
         String program = LuaProgram.draw(random);

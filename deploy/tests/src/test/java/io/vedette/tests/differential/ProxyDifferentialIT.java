@@ -45,7 +45,7 @@ class ProxyDifferentialIT {
 
   @BeforeAll
   static void start(TestDeployment borrowed) {
-    redis = RealRedis.start("proxy-differential-redis", "--enable-debug-command", "yes");
+    redis = RealRedis.startReference("proxy-differential-redis", "--enable-debug-command", "yes");
     cluster = borrowed;
     prefix =
         IntStream.iterate(0, i -> i + 1)
@@ -92,7 +92,12 @@ class ProxyDifferentialIT {
     try (Differential differential =
         new Differential(
             redis.address(), cluster.proxy(), master, mix, seed, new Draw(seed, keys))) {
-      List<String> differences = differential.run(COMMANDS);
+      differential.run(COMMANDS);
+      differential.runInAllStyles(
+          IntStream.range(0, SHARDS).mapToObj(cluster::masterOf).toList(),
+          Math.ceilDiv(COMMANDS, 500),
+          40);
+      List<String> differences = differential.differences();
       assertThat(differences).as("seed %d: %s", seed, String.join("\n", differences)).isEmpty();
     }
   }

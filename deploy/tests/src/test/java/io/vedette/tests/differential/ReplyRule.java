@@ -58,10 +58,6 @@ public interface ReplyRule {
   ReplyRule NUMBER_KEPT_AS_TEXT =
       (redis, vedette) -> "embstr".equals(redis.text()) && "int".equals(vedette.text());
 
-  /** {@code OBJECT REFCOUNT}: Redis shares small integers, and Vedette does not. */
-  ReplyRule SHARED_NUMBER =
-      (redis, vedette) -> "2147483647".equals(redis.text()) && "1".equals(vedette.text());
-
   /** Errors that are equal up to the first unprintable byte, which Redis emits raw or stops at. */
   ReplyRule SAME_ERROR =
       (redis, vedette) ->

@@ -104,9 +104,16 @@ final class RespConnection implements Closeable {
     frame.writeBytes(bytes);
   }
 
+  /**
+   * Redis 8.8 leaves a script's newlines in some errors, so a newline alone does not end a line.
+   */
+  private static boolean endsWithReturn(StringBuilder line) {
+    return !line.isEmpty() && line.charAt(line.length() - 1) == '\r';
+  }
+
   private String readLine() throws IOException {
     StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
+    for (int next = in.read(); next != '\n' || !endsWithReturn(line); next = in.read()) {
       if (next < 0) {
         throw new EOFException("the server closed the connection");
       }

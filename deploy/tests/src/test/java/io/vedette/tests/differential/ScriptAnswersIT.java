@@ -31,7 +31,7 @@ class ScriptAnswersIT {
 
   @BeforeAll
   static void start() {
-    redis = RealRedis.start("answers-redis", "--enable-debug-command", "yes");
+    redis = RealRedis.startReference("answers-redis", "--enable-debug-command", "yes");
     vedette = TestServer.start("answers-vedette", "--enable-debug-command", "yes");
   }
 
@@ -45,7 +45,7 @@ class ScriptAnswersIT {
     assertThat(differences(table, vedette.address(), true)).isEmpty();
   }
 
-  static List<String> differences(AnswerTable table, Address at, boolean isNewest)
+  static List<String> differences(AnswerTable table, Address at, boolean isVedette)
       throws IOException {
     List<String> differences = new ArrayList<>();
     Map<String, RespConnection> connections = new HashMap<>();
@@ -56,7 +56,7 @@ class ScriptAnswersIT {
           begin(connections, at);
           continue;
         }
-        if (step.ofNewest() && !isNewest) {
+        if (step.isOwn() && !isVedette) {
           continue;
         }
         if (!connections.containsKey(step.connection())) {
@@ -106,12 +106,15 @@ class ScriptAnswersIT {
   }
 
   /**
-   * Checks a table itself, at a disposable server that {@code -Ddifferential.NAME=HOST:PORT} names.
+   * Checks a table itself, at the reference server or a disposable server that {@code
+   * -Ddifferential.NAME=HOST:PORT} names.
    */
   @ParameterizedTest
   @MethodSource("newerTables")
   void newerServersMatchTheTable(String name) throws IOException {
-    String server = System.getProperty("differential." + name);
+    String server =
+        System.getProperty(
+            "differential." + name, name.equals("redis-8.8") ? redis.address().toString() : null);
     assumeTrue(server != null, "needs -Ddifferential." + name + "=HOST:PORT");
     assertThat(differences(newerTable(name), Address.parse(server), true)).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.vedette.tests.differential;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -9,12 +10,14 @@ import java.util.Locale;
 /** SORT and SORT_RO on lists, sets and sorted sets, with BY and GET patterns. */
 final class SortMix extends FormMix {
   private static final List<String> ELEMENTS =
-      List.of("0", "1", "2", "3", "4", "5", "05", "5.0", "-1", "1e1", "0x7", " 6", "inf", "-inf");
+      List.of("0", "1", "2", "3", "4", "5", "05", "5.0", "-1", "1e1", "7e0", "+6", "inf", "-inf");
 
-  private static final List<String> ODD_ELEMENTS = List.of("", "a", "B", "nan", "1 ", "k", "*");
+  private static final List<String> ODD_ELEMENTS = List.of("a", "B", "nan", "1 ", "k", "*");
 
   /** Overflows a C double, after which Redis also rejects the following numbers. */
   private static final byte[] BEYOND = Draw.bytes("1e400");
+
+  private final ArrayDeque<byte[][]> followUps = new ArrayDeque<>();
 
   SortMix() {
     super("sort");
@@ -57,10 +60,20 @@ final class SortMix extends FormMix {
 
   @Override
   public byte[][] next(Draw draw) {
+    if (!followUps.isEmpty()) {
+      return followUps.remove();
+    }
     byte[][] command = super.next(draw);
     while (Arrays.stream(command).anyMatch(word -> Arrays.equals(word, BEYOND))
+        || Arrays.stream(command).skip(2).anyMatch(SortMix::isOldSpelling)
         || hasOwnOrder(command) && has(command, "ALPHA") && has(command, "STORE")) {
       command = super.next(draw);
+    }
+    // GET stores missing values as empty strings, which Redis 8.8 no longer sorts as 0.
+    for (int i = 2; i + 1 < command.length; i++) {
+      if (new String(command[i], ISO_8859_1).equalsIgnoreCase("STORE")) {
+        followUps.add(new byte[][] {Draw.bytes("LREM"), command[i + 1], Draw.bytes("0"), {}});
+      }
     }
     return command;
   }
@@ -89,5 +102,10 @@ final class SortMix extends FormMix {
       }
     }
     return false;
+  }
+
+  /** Redis 8.8 rejects these spellings of numbers, which {@code collections.txt} covers. */
+  private static boolean isOldSpelling(byte[] word) {
+    return new String(word, ISO_8859_1).matches("(?s)(\\s.*|[+-]?0[xX].*|\\x00+)?");
   }
 }

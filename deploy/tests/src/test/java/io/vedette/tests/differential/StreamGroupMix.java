@@ -49,14 +49,6 @@ final class StreamGroupMix extends FormMix {
   private static final ReplyRule TIMES =
       (redis, vedette) -> withoutTimes(redis).equals(withoutTimes(vedette));
 
-  /** Redis 7.0's error names XREAD even for XREADGROUP. */
-  private static final ReplyRule UNBALANCED =
-      (redis, vedette) ->
-          redis.isError()
-              && vedette.isError()
-              && redis.text().startsWith("ERR Unbalanced XREAD list")
-              && vedette.text().startsWith("ERR Unbalanced 'xreadgroup' list");
-
   private final Queue<byte[][]> next = new ArrayDeque<>();
   private long clockMs = 1;
 
@@ -72,7 +64,6 @@ final class StreamGroupMix extends FormMix {
     word("odd", draw -> Draw.bytes(draw.pick(List.of("-1", "x", "9223372036854775808"))));
     word("ago", draw -> Draw.bytes(draw.oneIn(3) ? "2500000" : "7500000"));
     forms();
-    rule("XREADGROUP", UNBALANCED);
     rule("XPENDING", TIMES);
     rule("XINFO", TIMES);
   }

@@ -54,13 +54,6 @@ final class StreamMix extends FormMix {
           "1".repeat(126),
           "0".repeat(130));
 
-  /** Redis 7.2's error names the actual command. */
-  private static final ReplyRule UNBALANCED =
-      (redis, vedette) ->
-          redis.isError()
-              && vedette.isError()
-              && redis.text().replace("XREAD list", "'xread' list").equals(vedette.text());
-
   private long clockMs = FIRST_MS;
 
   StreamMix() {
@@ -101,7 +94,6 @@ final class StreamMix extends FormMix {
     // Smaller nodes trigger an assertion failure in redis-server 7.0.15.
     form(1, "CONFIG SET stream-node-max-entries 100|100|10|3");
     rule("OBJECT", ReplyRule.NUMBER_KEPT_AS_TEXT);
-    rule("XREAD", UNBALANCED);
     rule("CONFIG", (redis, vedette) -> redis.isError() && vedette.isError());
   }
 

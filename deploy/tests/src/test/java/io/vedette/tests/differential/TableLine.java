@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  *
  * <p>{@code @2& BLPOP k 0} sends on client 2, and {@code @2?} reads the reply later. A quoted
  * argument may contain spaces and escapes such as {@code \\x00}; {@code x**100} repeats x 100
- * times. A line {@code = reply} gives Redis 7.2's reply to the previous command if earlier versions
- * differ.
+ * times. A line {@code = reply} gives Vedette's reply to the previous command where it differs on
+ * purpose.
  *
  * @param expected that reply, or null
  */

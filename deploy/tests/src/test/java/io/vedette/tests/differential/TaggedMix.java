@@ -95,4 +95,9 @@ final class TaggedMix implements CommandMix {
     return new String(key, StandardCharsets.ISO_8859_1)
         .startsWith(new String(prefix, StandardCharsets.ISO_8859_1));
   }
+
+  @Override
+  public boolean supportsAllStyles() {
+    return mix.supportsAllStyles();
+  }
 }

@@ -9,11 +9,14 @@ import io.vedette.client.Await;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the installed {@code redis-server}, without persistence, as a reference. */
+/**
+ * Runs a {@code redis-server} without persistence: the one on the PATH, or the reference version.
+ */
 public final class RealRedis implements AutoCloseable {
   private final Process process;
   private final Address address;
@@ -28,37 +31,58 @@ public final class RealRedis implements AutoCloseable {
     return startIn(TestDirectory.of(name), directives);
   }
 
+  /**
+   * Starts the version whose replies Vedette follows, which {@code deploy/test-tools.sh} installs.
+   */
+  public static RealRedis startReference(String name, String... directives) {
+    Path program = RealTools.cacheDirectory("redis-8.8.0").resolve("bin/redis-server");
+    RealTools.skipUnless(Files.isExecutable(program), "Redis 8.8 is not installed; add --full");
+    Path directory = TestDirectory.of(name);
+    return Servers.onFreePort(
+        port -> startOn(program.toString(), port, directory, List.of(directives)));
+  }
+
   /** Starts Redis in a directory that may already contain data. */
   static RealRedis startIn(Path directory, String... directives) {
     // By default, Redis waits five seconds before each full resync.
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
     all.addAll(List.of(directives));
-    return Servers.onFreePort(port -> startOn(port, directory, all));
+    return Servers.onFreePort(port -> startOn(installed(), port, directory, all));
   }
 
   /** Starts it without the settings that make tests faster. */
   static RealRedis startWithDefaults(String name) {
     Path directory = TestDirectory.of(name);
-    return Servers.onFreePort(port -> startOn(port, directory, List.of()));
+    return Servers.onFreePort(port -> startOn(installed(), port, directory, List.of()));
   }
 
-  private static RealRedis startOn(int port, Path directory, List<String> directives) {
+  private static RealRedis startOn(
+      String program, int port, Path directory, List<String> directives) {
     Address address = Address.local(port);
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--port", Integer.toString(address.port())));
     arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", directory.toString()));
     arguments.addAll(directives);
-    return start(directory, address, arguments);
+    return start(program, directory, address, arguments);
   }
 
   /** Starts Redis with a configuration file that sets this port. It logs next to the file. */
   static RealRedis startWith(Path configuration, int port) {
-    return start(configuration.getParent(), Address.local(port), List.of(configuration.toString()));
+    return start(
+        installed(),
+        configuration.getParent(),
+        Address.local(port),
+        List.of(configuration.toString()));
   }
 
-  private static RealRedis start(Path directory, Address address, List<String> arguments) {
+  private static String installed() {
     RealTools.require("redis-server", "redis-server");
-    List<String> command = new ArrayList<>(List.of("redis-server"));
+    return "redis-server";
+  }
+
+  private static RealRedis start(
+      String program, Path directory, Address address, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(program));
     command.addAll(arguments);
     Path log = directory.resolve("redis.log");
     try {
