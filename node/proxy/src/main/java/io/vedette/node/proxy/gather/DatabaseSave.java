@@ -1,7 +1,5 @@
 package io.vedette.node.proxy.gather;
 
-import io.vedette.protocol.resp.ErrorCode;
-import java.util.Optional;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.RunningSave;
@@ -10,10 +8,12 @@ import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;

@@ -61,14 +61,14 @@ class ProxySaveCommandsTest {
 
   @Test
   void aFailedSaveNamesItsShard() {
-start("SAVE");
-answer("VEDETTE SAVE 100", ":3", ":3");
-answer("VEDETTE SAVED 3", ":1", "-ERR No space left");
-assertThat(client.replies()).isEqualTo("-ERR cannot save shard-1: No space left");
-}
+    start("SAVE");
+    answer("VEDETTE SAVE 100", ":3", ":3");
+    answer("VEDETTE SAVED 3", ":1", "-ERR No space left");
+    assertThat(client.replies()).isEqualTo("-ERR cannot save shard-1: No space left");
+  }
 
-@Test
-void aMasterOfAnEarlierReleaseFailsTheCommand() {
+  @Test
+  void aMasterOfAnEarlierReleaseFailsTheCommand() {
     start("BGSAVE");
     answer("VEDETTE SAVE 100", ":3", "-ERR unknown subcommand 'SAVE'. Try VEDETTE HELP.");
     assertThat(client.replies())

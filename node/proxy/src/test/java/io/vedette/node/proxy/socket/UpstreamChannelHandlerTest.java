@@ -63,6 +63,9 @@ class UpstreamChannelHandlerTest {
               if (method.getName().equals("target")) {
                 return proxy.core.shard(0).target();
               }
+              if (method.getName().equals("wantsRawInput")) {
+                return false;
+              }
               deliveries++;
               throw new IllegalStateException("planted");
             });
