@@ -76,7 +76,7 @@ class MemoryIT {
         {"DEL", "new"},
         {"EXPIRE", "k", "1000"},
         {"MULTI"},
-        {"GET", "k"},
+        {"SET", "k", "w"},
         {"EXEC"},
         {"EVAL", "return redis.call('set', 'k', 'x')", "0"},
         {"EVAL", "redis.call('del', 'none') return redis.pcall('set', 'k', 'x')", "0"},
