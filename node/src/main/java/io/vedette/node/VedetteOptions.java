@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Immutable options for an embedded server, expressed as redis.conf directives. */
 public final class VedetteOptions {
@@ -91,6 +92,7 @@ public final class VedetteOptions {
             throw new InvalidValueException(unsupportedMessage(directive));
           });
     }
+    config.warnings().forEach(LoggerFactory.getLogger(Vedette.class)::warn);
     try {
       return start(config).awaitServing();
     } catch (RuntimeException e) {

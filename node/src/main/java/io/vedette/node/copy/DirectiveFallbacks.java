@@ -5,7 +5,6 @@ import io.vedette.runtime.config.Fallback;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * The fallbacks for values that Redis or Valkey accepts and Vedette does not support. A value has
@@ -39,9 +38,6 @@ final class DirectiveFallbacks {
   private static final List<String> UNSIGNED_SIZES =
       List.of("cluster-link-sendbuf-limit", "maxmemory", "maxmemory-clients");
 
-  /** The file name of a module that probably checks logins or permissions. */
-  private static final Pattern ACCESS_MODULE = Pattern.compile("(?i)(auth|ldap|acl)[^/]*$");
-
   private DirectiveFallbacks() {}
 
   static Map<String, Fallback> byName() {
@@ -49,7 +45,7 @@ final class DirectiveFallbacks {
     LOWER_LIMITS.forEach(name -> all.put(name, Fallback.MAXIMUM));
     OPTIONAL_FEATURES.forEach(name -> all.put(name, Fallback.IGNORE));
     UNSIGNED_SIZES.forEach(name -> all.put(name, Fallback.replacing("^\\d{19,20}$", "0")));
-    all.put("loadmodule", Fallback.ignoringIf(ACCESS_MODULE.asPredicate().negate()));
+    all.put("loadmodule", Fallback.OPTIONAL_MODULE);
     all.put("rename-command", Fallback.ignoringIf(ForeignCommands::contains));
     all.put("maxmemory-policy", Fallback.replacing("(?i)-lrm$", "-lru"));
     // Redis 8's events for arrays, overwritten keys, changed types and hash fields.

@@ -69,7 +69,7 @@ final class SentinelAclCommands {
 
   private void load(AclFile file, ReplyBuffer out) {
     try {
-      file.loadInto(context.users().all());
+      context.users().useFile(file);
       out.ok();
     } catch (IOException e) {
       out.error("ERR " + e.getMessage() + ". The users are unchanged.");

@@ -27,6 +27,7 @@ final class SentinelUsers {
   private final Users users = new Users();
   private final Authenticator authenticator = new Authenticator(users, new AuthRateLimiter());
   private final DenialLog denials = new DenialLog();
+  private final String password;
   private final UserReplication shared;
   private final AccessGuard access;
   private final DefaultUserGuard defaultUserGuard;
@@ -40,6 +41,7 @@ final class SentinelUsers {
    * @param clockMs a monotonic clock
    */
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
+    this.password = password;
     denials.maxEntries(MAX_REFUSALS);
     access = new AccessGuard(denials, clockMs, unixClockMs);
     defaultUserGuard = new DefaultUserGuard(authenticator, access);
@@ -54,7 +56,7 @@ final class SentinelUsers {
 
   /** Loads the users from the file that ACL LOAD and ACL SAVE then use. */
   void useFile(AclFile aclFile) throws IOException {
-    aclFile.loadInto(users);
+    aclFile.loadInto(users, password);
     file = Optional.of(aclFile);
   }
 

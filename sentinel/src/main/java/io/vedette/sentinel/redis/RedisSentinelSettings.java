@@ -40,6 +40,7 @@ final class RedisSentinelSettings {
       List.of(
           Directive.texts("rename-command")
               .unless(_ -> "a sentinel cannot rename its commands; restrict them with ACL rules"),
+          Directive.texts("loadmodule").unless(_ -> "modules are not supported"),
           Directive.text("socket-mark-id", "0")
               .unless(mark -> mark.equals("0") ? null : "socket marks are not supported"));
 
@@ -135,7 +136,12 @@ final class RedisSentinelSettings {
         .filter(name -> own.inFile(name) == null && !name.equals(USER))
         .forEach(name -> all.add(Directive.texts(name).noOp("not used by a sentinel")));
     return Directives.of(all)
-        .withFallbacks(Map.of(LoginDirectives.MAXCLIENTS.name(), Fallback.MAXIMUM));
+        .withFallbacks(
+            Map.of(
+                LoginDirectives.MAXCLIENTS.name(),
+                Fallback.MAXIMUM,
+                "loadmodule",
+                Fallback.OPTIONAL_MODULE));
   }
 
   <T> T get(Directive<T> directive) {

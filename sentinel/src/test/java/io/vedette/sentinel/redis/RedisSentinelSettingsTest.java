@@ -32,7 +32,9 @@ class RedisSentinelSettingsTest {
   @Test
   void ignoresServerDirectivesUnlessTheyRestrictAccess() throws ConfigException {
     assertThat(announcedPort("tcp-keepalive 60", "log-format json", "sentinel", "port 1")).isOne();
-    for (String line : List.of("tcp-keepalife 60", "rename-command shutdown x")) {
+    assertThat(announcedPort("loadmodule search.so", "port 1")).isOne();
+    for (String line :
+        List.of("tcp-keepalife 60", "rename-command shutdown x", "loadmodule ldap.so")) {
       assertThatThrownBy(() -> announcedPort(line)).hasMessageContaining(line);
     }
   }

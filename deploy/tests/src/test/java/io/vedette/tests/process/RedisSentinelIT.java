@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,36 @@ class RedisSentinelIT {
         assertThat(returned.get("after")).isEqualTo("written");
       }
     }
+  }
+
+  @Test
+  void aCoordinatedFailoverKeepsEveryAcknowledgedWrite() throws Exception {
+    startServers("redis-sentinel-planned");
+    // One sentinel is below the quorum, so a stalled server cannot cause another failover.
+    Path file = sentinelFile(0);
+    Files.writeString(file, Files.readString(file).replace(" 2000\n", " 60000\n"));
+    startOurs(file);
+    awaitAcquaintance();
+    AtomicLong acknowledged = new AtomicLong();
+    awaitTrue(
+        () -> {
+          try (Jedis client = new Jedis("127.0.0.1", firstPort)) {
+            acknowledged.set(client.incr("counter"));
+            // A failover aborts by design if a server stalls, so the operator asks again.
+            if (mastersToldOf().contains(Integer.toString(firstPort))) {
+              Servers.call(sentinels.getFirst(), "SENTINEL", "FAILOVER", MASTER, "COORDINATED");
+            }
+            for (int i = 0; i < 1_000; i++) {
+              acknowledged.set(client.incr("counter"));
+            }
+            return false;
+          } catch (JedisException _) {
+            return !mastersToldOf().contains(Integer.toString(firstPort));
+          }
+        });
+    awaitTrue(() -> follows(firstPort, Integer.parseInt(mastersToldOf().iterator().next())));
+    assertThat(Long.parseLong(Servers.call(master.address(), "GET", "counter").text()))
+        .isGreaterThanOrEqualTo(acknowledged.get());
   }
 
   private static void write(JedisSentinelPool pool, String key) {

@@ -27,6 +27,7 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
@@ -73,6 +74,7 @@ public final class ProxyGuardian {
   public static Started start(List<String> arguments, DatabaseDirectives databaseDirectives)
       throws ConfigException, IOException {
     ConfigSet values = ProxyDirectives.parse(arguments);
+    ServiceDirectives.applyLogLevel(values);
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
     ProxyConfig config = ProxyDirectives.config(values, peerAuthentication, databaseDirectives);
     Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));

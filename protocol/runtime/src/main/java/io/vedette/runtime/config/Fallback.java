@@ -2,6 +2,7 @@ package io.vedette.runtime.config;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Replaces a value in a file that Redis accepts and Vedette does not support, so that the process
@@ -11,6 +12,10 @@ import java.util.function.Predicate;
 public interface Fallback {
   /** Skips the line. */
   Fallback IGNORE = (_, _) -> List.of();
+
+  /** Skips a module, unless its file name suggests that it checks logins or permissions. */
+  Fallback OPTIONAL_MODULE =
+      ignoringIf(Pattern.compile("(?i)(auth|ldap|acl)[^/]*$").asPredicate().negate());
 
   /** Lowers a number to the directive's maximum. */
   Fallback MAXIMUM =

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,10 +19,22 @@ import java.util.stream.Stream;
 final class AllowedPeers {
   private static final Pattern NAME = Pattern.compile("(\\*\\.)?[\\w.-]*[a-z][\\w.-]*");
 
-  private final List<Predicate<String>> rules;
+  private static final Pattern WITH_PORT = Pattern.compile("(?:\\[(.+)]|([^:]+)):([1-9]\\d{0,4})");
+  private static final int ANY_PORT = 0;
+  private static final int MAX_PORT = 65_535;
+
+  private record Rule(Predicate<String> hosts, int port) {
+    boolean matches(Endpoint peer) {
+      return (port == ANY_PORT || port == peer.port())
+          && hosts.test(peer.host().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private final List<Rule> rules;
 
   /**
-   * @param text IP addresses, CIDR networks, host names and {@code *.domain}, separated by spaces
+   * @param text IP addresses, CIDR networks, host names and {@code *.domain}, each with an optional
+   *     port, separated by spaces
    * @throws IllegalArgumentException if an entry is invalid
    */
   AllowedPeers(String text) {
@@ -37,11 +50,27 @@ final class AllowedPeers {
   }
 
   boolean allows(Endpoint peer) {
-    String host = peer.host().toLowerCase(Locale.ROOT);
-    return !isRestricted() || rules.stream().anyMatch(rule -> rule.test(host));
+    return !isRestricted() || rules.stream().anyMatch(rule -> rule.matches(peer));
   }
 
-  private static Predicate<String> parseRule(String entry) {
+  /** Whether an entry names the peer's port too, which excludes other processes on its host. */
+  boolean listsWithPort(Endpoint peer) {
+    return rules.stream().anyMatch(rule -> rule.port != ANY_PORT && rule.matches(peer));
+  }
+
+  private static Rule parseRule(String entry) {
+    Matcher parts = WITH_PORT.matcher(entry);
+    if (!parts.matches()) {
+      return new Rule(parseHosts(entry), ANY_PORT);
+    }
+    int port = Integer.parseInt(parts.group(3));
+    if (port > MAX_PORT) {
+      throw new IllegalArgumentException("'" + entry + "' has an invalid port");
+    }
+    return new Rule(parseHosts(parts.group(1) == null ? parts.group(2) : parts.group(1)), port);
+  }
+
+  private static Predicate<String> parseHosts(String entry) {
     if (NAME.matcher(entry).matches()) {
       return entry.startsWith("*")
           ? host -> NAME.matcher(host).matches() && host.endsWith(entry.substring(1))

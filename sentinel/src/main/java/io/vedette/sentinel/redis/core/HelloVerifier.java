@@ -1,6 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,25 +48,39 @@ final class HelloVerifier {
             .findFirst();
     if (reported.isPresent()) {
       confirmed.accept(reported.get());
-    } else if (context.settings.allowedPeers().isRestricted() || areAllServersGone()) {
+    } else if (context.settings.allowedPeers().listsWithPort(sender.endpoint)) {
+      askMajority(List.of(sender), claimed, confirmed);
+    } else if (master.servers().stream().allMatch(Instance::isDown)) {
+      // The sender may be known only from its own messages, so it cannot decide alone.
+      askMajority(
+          master.peers.values().stream().filter(peer -> !peer.isDown()).toList(),
+          claimed,
+          confirmed);
+    } else {
+      report("no known server reports the master " + claimed);
+    }
+  }
+
+  private void askMajority(
+      List<PeerSentinel> peers, Endpoint claimed, Consumer<Endpoint> confirmed) {
+    List<PeerSentinel> agreeing = new ArrayList<>();
+    for (PeerSentinel peer : peers) {
       context.send(
-          sender.link,
+          peer.link,
           reply -> {
-            if (claimed.equals(addressIn(reply))) {
+            if (!claimed.equals(addressIn(reply))) {
+              report("sentinel " + peer.endpoint + " does not report the master " + claimed);
+              return;
+            }
+            agreeing.add(peer);
+            if (agreeing.size() > peers.size() / 2) {
               confirmed.accept(claimed);
             }
           },
           "SENTINEL",
           "get-master-addr-by-name",
           master.name);
-    } else {
-      report("no known server reports the master " + claimed);
     }
-  }
-
-  /** Whether hello messages can arrive only on the sentinel's own port, which has its own users. */
-  private boolean areAllServersGone() {
-    return master.servers().stream().allMatch(server -> server.isDown() && !server.link.isOpen());
   }
 
   private static Endpoint addressIn(RedisReply reply) {

@@ -43,6 +43,7 @@ final class MasterMonitor {
   private final HelloVerifier verifier;
   private final Map<Long, MasterMonitor> byLink;
   private long discoveryPausedUntilMs;
+  private boolean isResetPending;
 
   /**
    * @param byLink the map, shared by all monitors, from connection id to the owning monitor
@@ -110,8 +111,15 @@ final class MasterMonitor {
     byLink.put(link.id, this);
   }
 
-  /** Forgets everything except the master's address, and restarts discovery. */
+  /**
+   * Forgets everything except the master's address, and restarts discovery. A planned handover that
+   * is changing roles ends first.
+   */
   void reset() {
+    isResetPending = failover.isChangingRoles();
+    if (isResetPending) {
+      return;
+    }
     master.replicas.values().forEach(this::drop);
     master.replicas.clear();
     master.peers.values().forEach(this::drop);
@@ -156,6 +164,9 @@ final class MasterMonitor {
 
   /** Runs the periodic work that is due. */
   void tick(boolean isTilted) {
+    if (isResetPending && failover.step() == RedisFailover.Step.NONE) {
+      reset();
+    }
     for (Instance instance : instances()) {
       maintainLink(instance);
     }

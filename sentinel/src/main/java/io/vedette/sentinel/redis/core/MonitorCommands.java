@@ -58,6 +58,9 @@ final class MonitorCommands {
   }
 
   Refusal remove(MasterMonitor masterMonitor) {
+    if (masterMonitor.failover.isChangingRoles()) {
+      return Refusal.of(ErrorCode.INPROG, "Failover in progress; try again when it has ended");
+    }
     sentinelCore.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
     sentinelCore.remove(masterMonitor);
     sentinelCore.context.save();

@@ -81,9 +81,13 @@ final class MonitoredMaster {
 
   /** Whether a server replicates from the master, or is the master under another address. */
   boolean leads(RedisInstance replica) {
-    Endpoint followed = replica.info.master();
-    return followed != null && names.areSame(followed, endpoint())
+    return replicatesFrom(replica, server)
         || !replica.runId().isEmpty() && replica.runId().equals(server.runId());
+  }
+
+  boolean replicatesFrom(RedisInstance replica, RedisInstance source) {
+    Endpoint followed = replica.info.master();
+    return followed != null && names.areSame(followed, source.endpoint);
   }
 
   /** Accepts the master's latest INFO as the dataset to preserve. */

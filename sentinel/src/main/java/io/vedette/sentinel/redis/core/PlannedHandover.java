@@ -19,8 +19,11 @@ final class PlannedHandover {
     FAILED
   }
 
-  private static final long MIN_PAUSE_MS = 500;
+  private static final long MIN_PAUSE_MS = 250;
   private static final long MAX_PAUSE_MS = 5_000;
+
+  /** How often a pause is renewed because too little of it is left for the demotion. */
+  private static final int MAX_RENEWALS = 3;
 
   /** After this much silence the master counts as unreachable, even if it is not down yet. */
   private static final long MAX_SILENCE_MS = 5_000;
@@ -55,6 +58,7 @@ final class PlannedHandover {
   private Pause pause;
   private String refusal;
   private boolean mayBeDemoted;
+  private int renewals;
 
   PlannedHandover(
       SentinelContext context,
@@ -67,8 +71,8 @@ final class PlannedHandover {
     this.former = master.server;
     this.successor = successor;
     // A pause blocks the other sentinels' hello messages, and their pings behind them. Both pauses
-    // together must therefore end before those sentinels consider the master down.
-    this.pauseMs = Math.clamp(master.settings.downAfterMs / 2, MIN_PAUSE_MS, MAX_PAUSE_MS);
+    // together must therefore end well before those sentinels consider the master down.
+    this.pauseMs = Math.clamp(master.settings.downAfterMs / 3, MIN_PAUSE_MS, MAX_PAUSE_MS);
   }
 
   /** Starts or renews the pause, and requests the offset at which the master has stopped. */
@@ -119,20 +123,25 @@ final class PlannedHandover {
 
   /** Advances the step after the promotion. */
   Progress demote() {
-    if (successor.isDown() || !successor.info.isMaster()) {
+    if (successor.isDown() || !successor.info.isMaster() || hasUnreplicatedWrites()) {
       return Progress.FAILED;
     }
     if (!former.info.isMaster()) {
-      return Progress.DONE;
+      // Another sentinel may have handed over to a different successor.
+      return master.replicatesFrom(former, successor) ? Progress.DONE : Progress.FAILED;
     }
     if (isUnreachable()) {
       return Progress.CANNOT_PAUSE;
     }
-    if (refusal != null || hasUnreplicatedWrites()) {
+    if (refusal != null || renewals > MAX_RENEWALS) {
       return Progress.FAILED;
     }
-    boolean isDue = pause.confirmedMs >= 0 && !pause.isDemotionSent;
-    if (pause.isConnectionLost() || isDue && context.nowMs - pause.sentMs >= pauseMs) {
+    boolean isDue = pause.confirmedMs >= 0 && !pause.isDemotionSent && former.link.isOpen();
+    long remainingMs = pause.sentMs + pauseMs - context.nowMs;
+    if (pause.isConnectionLost()) {
+      pauseWrites();
+    } else if (isDue && remainingMs < pauseMs / 3) {
+      renewals++;
       pauseWrites();
     } else if (isDue) {
       pause.isDemotionSent = true;
@@ -152,18 +161,28 @@ final class PlannedHandover {
   private boolean hasUnreplicatedWrites() {
     DatasetStatus source = former.info.dataset();
     DatasetStatus promoted = successor.info.dataset();
+    if (source.id().equals(promoted.id())) {
+      // A demoted master keeps its own ID and offset until it has synchronized.
+      return false;
+    }
     long missingBytes = source.offset() - promoted.forkOffset();
     return !source.id().equals(promoted.previousId())
         || missingBytes > 0 && missingBytes != PING_BYTES;
   }
 
-  /** Gives both servers their original roles back. */
-  void undo() {
-    if (mayBeDemoted) {
-      commands.sendReplicaOf(former, null, _ -> commands.requestInfo(former));
+  boolean mayBeDemoted() {
+    return mayBeDemoted;
+  }
+
+  /** Starts to give both servers their original roles back. */
+  HandoverRollback undo() {
+    boolean isDemotionInFlight =
+        pause.isDemotionSent && !pause.isConnectionLost() && former.info.isMaster();
+    if (isDemotionInFlight || mayBeDemoted && master.replicatesFrom(former, successor)) {
+      // This cannot wait for INFO, because a full resync would discard the master's last writes.
+      commands.sendReplicaOf(former, null, _ -> {});
     }
-    commands.sendReplicaOf(
-        successor, master.announced(former), _ -> commands.requestInfo(successor));
+    return new HandoverRollback(context, master, commands, successor, mayBeDemoted);
   }
 
   void resumeWrites() {

@@ -17,7 +17,8 @@ final class RedisFailover {
     CATCH_UP("send_slaveof_noone"),
     PROMOTION("wait_promotion"),
     DEMOTION("wait_promotion"),
-    REWIRING("reconf_slaves");
+    REWIRING("reconf_slaves"),
+    ROLLBACK("wait_promotion");
 
     final String text;
 
@@ -27,7 +28,10 @@ final class RedisFailover {
 
     @Override
     public boolean canTransitionTo(Step next) {
-      // Only a planned handover has the steps CATCH_UP and DEMOTION.
+      // Only a planned handover has the steps CATCH_UP, DEMOTION and ROLLBACK.
+      if (next == ROLLBACK) {
+        return this == PROMOTION || this == DEMOTION;
+      }
       return next == NONE
           || next.ordinal() == ordinal() + 1
           || this == CHOICE && next == PROMOTION
@@ -93,6 +97,9 @@ final class RedisFailover {
   /** Null unless a running master is being replaced. */
   private PlannedHandover handover;
 
+  /** Null except in the step ROLLBACK. */
+  private HandoverRollback rollback;
+
   RedisFailover(
       SentinelContext context,
       MonitoredMaster master,
@@ -116,7 +123,12 @@ final class RedisFailover {
 
   /** Whether clients wait for the remaining steps, which therefore continue in tilt mode. */
   boolean isUrgent() {
-    return handover != null || step == Step.REWIRING;
+    return handover != null || step == Step.REWIRING || step == Step.ROLLBACK;
+  }
+
+  /** Whether a planned handover has begun to change roles, and must be completed or rolled back. */
+  boolean isChangingRoles() {
+    return handover != null && step != Step.CATCH_UP || step == Step.ROLLBACK;
   }
 
   RedisInstance chosen() {
@@ -154,7 +166,7 @@ final class RedisFailover {
 
   /** Called after this sentinel has voted for another candidate. */
   void yieldTo(long otherEpoch) {
-    if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
+    if (step != Step.NONE && step != Step.REWIRING && !isChangingRoles() && epoch < otherEpoch) {
       abort(NOT_ELECTED);
     }
     deferCandidacy();
@@ -197,6 +209,7 @@ final class RedisFailover {
   private void enter(Step next) {
     step = step.transitionTo(next);
     stepMs = context.nowMs;
+    rollback = null;
   }
 
   /** Advances the state machine. Called after each input and on each tick. */
@@ -227,6 +240,11 @@ final class RedisFailover {
     }
     if (step == Step.DEMOTION) {
       demote();
+    }
+    // A rollback must not delay the replacement of a master that is down.
+    if (step == Step.ROLLBACK
+        && (master.objectivelyDownSinceMs >= 0 || isLate() || rollback.advance())) {
+      enter(Step.NONE);
     }
     if (step == Step.REWIRING && master.objectivelyDownSinceMs >= 0) {
       // The new master is down too, so do not wait for the reconfiguration to time out.
@@ -326,21 +344,25 @@ final class RedisFailover {
         handover.resumeWrites();
         promoted();
       }
-      case FAILED -> {
-        handover.undo();
-        abort("-failover-abort-master-not-demoted");
-      }
+      case FAILED -> abort("-failover-abort-master-not-demoted");
       case CANNOT_PAUSE -> {
-        // The successor has caught up, and the master may already be its replica.
         reportPauseFailure();
-        promoted();
+        if (trigger == Trigger.COORDINATED && !handover.mayBeDemoted()) {
+          abort("-failover-abort-master-not-paused");
+        } else {
+          // The successor has caught up, and the master may already be its replica.
+          promoted();
+        }
       }
     }
   }
 
+  private boolean isLate() {
+    return context.nowMs - stepMs > master.settings.failoverTimeoutMs;
+  }
+
   private PlannedHandover.Progress withTimeout(PlannedHandover.Progress progress) {
-    boolean isLate = context.nowMs - stepMs > master.settings.failoverTimeoutMs;
-    return progress == PlannedHandover.Progress.WAITING && isLate
+    return progress == PlannedHandover.Progress.WAITING && isLate()
         ? PlannedHandover.Progress.FAILED
         : progress;
   }
@@ -401,7 +423,7 @@ final class RedisFailover {
         enter(Step.DEMOTION);
         handover.pauseWrites();
       }
-    } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
+    } else if (chosen.isDown() || isLate()) {
       abort("-failover-abort-slave-timeout");
     } else if (context.nowMs - chosen.reconfiguredMs
         >= QUERY_INTERVAL_MS * (isPromotionAccepted ? 1 : 10)) {
@@ -434,12 +456,14 @@ final class RedisFailover {
   }
 
   private void abort(String event) {
+    HandoverRollback started = isChangingRoles() ? handover.undo() : null;
     if (handover != null) {
       handover.resumeWrites();
     }
     closeHandover();
     context.warn(master, event, master.describe());
-    enter(Step.NONE);
+    enter(started == null ? Step.NONE : Step.ROLLBACK);
+    rollback = started;
     chosen = null;
   }
 }

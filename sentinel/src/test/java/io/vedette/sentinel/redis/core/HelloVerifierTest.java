@@ -70,8 +70,49 @@ class HelloVerifierTest {
         .allMatch(host -> peers.allows(new Endpoint(host, 1)));
     assertThat(List.of("127.0.1.128", "::2", "asvc.test", "127.0.1.1.test", "999.0.0.1"))
         .noneMatch(host -> peers.allows(new Endpoint(host, 1)));
-    for (String entry : List.of("127.0.0.1/33", "127.0.0.1:26379", "127.0.1", "*")) {
+    for (String entry : List.of("127.0.0.1/33", "127.0.0.1:65536", "127.0.1", "*")) {
       assertThatThrownBy(() -> new AllowedPeers(entry)).hasMessageContaining(entry);
     }
+  }
+
+  @Test
+  void anEntryWithAPortAllowsOnlyThatPort() {
+    AllowedPeers peers = new AllowedPeers("127.0.1.0/25:1 [::1]:1 one.test:1");
+    assertThat(List.of("127.0.1.2", "::1", "one.test"))
+        .allMatch(host -> peers.listsWithPort(new Endpoint(host, 1)))
+        .noneMatch(host -> peers.allows(new Endpoint(host, 2)));
+  }
+
+  @Test
+  void aSenderConfirmsItsOwnMessageOnlyIfItIsListedWithItsPort() {
+    world.tellAll("config set allowed-peers ::1");
+    RedisSimulation.Process stranger = world.new Process(26_009);
+    world.sentinels.put(stranger.port, stranger);
+    stranger.start(List.of(List.of("monitor", "mymaster", "::1", "7777", "2")));
+    Runnable announce =
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            world.runFor(1_000);
+            sentinel.watch.onHello(
+                "::1,26009," + stranger.id + ",9,mymaster,::1,7777,9", world.nowMs);
+            sentinel.obey();
+          }
+        };
+    announce.run();
+    world.kill(6001);
+    world.kill(6000);
+    announce.run();
+    assertThat(sentinel.master()).endsWith("6000");
+    sentinel.ask("config set allowed-peers [::1]:26009");
+    announce.run();
+    assertThat(sentinel.master()).endsWith("7777");
+  }
+
+  @Test
+  void learnsAMissedFailoverIfAStaleAddressOnlyAcceptsConnections() {
+    missFailoverToANewServer();
+    world.nodes.get(6001).pausedUntilMs = world.nowMs + 60_000;
+    world.runFor(10_000);
+    assertThat(sentinel.master()).as(world::history).endsWith("6002");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.testkit.Seeds;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests SENTINEL FAILOVER while a client writes to the old master for as long as it can. */
@@ -116,6 +117,70 @@ class PlannedHandoverSimTest {
   @Test
   void losesNothingWheneverTheSuccessorDies() {
     interruptAtAnyStep(() -> world.kill(6001));
+  }
+
+  private void failOverUntil(BooleanSupplier condition) {
+    start(Seeds.one(0));
+    leader.ask("failover mymaster coordinated");
+    for (int ms = 0; ms < 1_000 && !condition.getAsBoolean(); ms++) {
+      world.runFor(1);
+    }
+    assertThat(condition.getAsBoolean()).as(world::history).isTrue();
+  }
+
+  @Test
+  void aVoteResetOrRemovalDoesNotAbandonADemotedMaster() {
+    for (String command :
+        List.of("is-master-down-by-addr ::1 6000 9 other", "reset *", "remove mymaster")) {
+      failOverUntil(() -> former.leader != null);
+      leader.ask(command);
+      world.runFor(3_000);
+      assertThat(world.settledMaster()).as(world::history).isEqualTo(6001);
+      assertThat(world.history().contains("+reset-master")).isEqualTo(command.startsWith("reset"));
+    }
+  }
+
+  @Test
+  void repeatsTheRollbackUntilTheMasterConfirmsIt() {
+    failOverUntil(() -> former.leader != null);
+    world.kill(6001);
+    // The connection that carries the first attempt is lost.
+    former.pausedUntilMs = world.nowMs + 300;
+    leader.links.values().forEach(RedisSimulation.Conversation::lose);
+    world.runFor(200);
+    leader.links.values().forEach(RedisSimulation.Conversation::lose);
+    world.runFor(3_000);
+    assertThat(world.settledMaster()).as(world::history).isEqualTo(6000);
+  }
+
+  @Test
+  void aCoordinatedFailoverIsUndoneIfTheMasterHangsBeforeItsDemotion() {
+    failOverUntil(() -> successor.leader == null);
+    world.tellAll("set mymaster down-after-milliseconds 30000");
+    former.pausedUntilMs = world.nowMs + 8_000;
+    world.runFor(7_500);
+    assertThat(successor.leader).as(world::history).isNotNull();
+    assertThat(assertNoWriteLost()).isEqualTo(6000);
+  }
+
+  @Test
+  void doesNotAnnounceASuccessorThatTheMasterDoesNotFollow() {
+    failOverUntil(() -> successor.leader == null);
+    former.answer(List.of("SLAVEOF", "::1", "6002"));
+    world.nodes.get(6002).answer(List.of("SLAVEOF", "NO", "ONE"));
+    world.runFor(500);
+    assertThat(world.history()).doesNotContain("+switch-master");
+    assertThat(former.leader.port()).isEqualTo(6002);
+    assertThat(successor.leader).isNotNull();
+  }
+
+  @Test
+  void findsLostWritesOnAMasterThatIsAlreadyDemoted() {
+    failOverUntil(() -> successor.leader == null);
+    former.write(20);
+    former.answer(List.of("SLAVEOF", "::1", "6001"));
+    world.runFor(100);
+    assertThat(world.history()).contains("-failover-abort-master-not-demoted");
   }
 
   private void interruptAtAnyStep(Runnable fault) {

@@ -79,6 +79,9 @@ public final class Cutover {
   /** The original values of the settings that the cutover changes. */
   private final Map<Master, Map<String, String>> originals = new LinkedHashMap<>();
 
+  /** The roles before the cutover; empty unless sentinels can change them. */
+  private final Map<Master, SourceReplicationInfo> roles = new LinkedHashMap<>();
+
   private State state = State.READY;
   private long pausedAtMs;
 
@@ -183,8 +186,12 @@ public final class Cutover {
 
   private synchronized void pause() {
     masters.forEach(master -> originals.put(master, readSettings(master)));
+    if (!replicas.isEmpty()) {
+      masters.forEach(master -> roles.put(master, readReplication(master)));
+    }
     for (Master replica : List.copyOf(replicas)) {
       try {
+        identify(replica);
         originals.put(replica, readSettings(replica));
       } catch (ClusterException e) {
         replicas.remove(replica);
@@ -208,6 +215,15 @@ public final class Cutover {
     pausedAtMs = clockMs.getAsLong();
     masters.forEach(
         master -> require(master, "CLIENT", "PAUSE", Integer.toString(PAUSE_MS), "WRITE"));
+  }
+
+  /** Behind NAT, the address that a master lists for its replica can lead to another server. */
+  private void identify(Master replica) {
+    SourceReplicationInfo info = readReplication(replica);
+    if (masters.stream().map(roles::get).noneMatch(info::isCopyOf)) {
+      throw new ClusterException("the server at that address is not a copy of the source");
+    }
+    roles.put(replica, info);
   }
 
   /** Throws if the pause has timed out, so that the source may have accepted writes again. */
@@ -241,7 +257,11 @@ public final class Cutover {
   }
 
   private static boolean isReplica(Master server) {
-    return require(server, "INFO", "replication").text().contains("role:slave");
+    return readReplication(server).isReplica();
+  }
+
+  private static SourceReplicationInfo readReplication(Master server) {
+    return SourceReplicationInfo.parse(require(server, "INFO", "replication").text());
   }
 
   private synchronized void complete(Address target) {
@@ -287,10 +307,23 @@ public final class Cutover {
   private boolean restore(Master master) {
     try {
       originals.get(master).forEach((name, value) -> require(master, "CONFIG", "SET", name, value));
+      if (roles.containsKey(master) && !readReplication(master).hasSameRoleAs(roles.get(master))) {
+        rewriteConfig(master);
+      }
       return true;
     } catch (ClusterException e) {
       log.accept("warning: " + e.getMessage());
       return false;
+    }
+  }
+
+  /** A sentinel that changes a server's role also saves the settings that reject writes. */
+  private static void rewriteConfig(Master server) {
+    List<String> command = List.of("CONFIG", "REWRITE");
+    Reply reply = server.channel.ask(0, List.of(command)).getFirst();
+    if (!(reply instanceof Reply.Failure(String message)
+        && message.contains("without a config file"))) {
+      check(server, command, reply);
     }
   }
 
@@ -317,6 +350,9 @@ public final class Cutover {
           .forEach(
               (name, value) ->
                   commands.add("CONFIG SET " + name + " " + value + " on " + master.address));
+    }
+    if (!roles.isEmpty()) {
+      commands.add("then CONFIG REWRITE on each server if the sentinels have failed over");
     }
     return commands.toString();
   }

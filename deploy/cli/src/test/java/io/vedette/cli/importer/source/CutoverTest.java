@@ -40,6 +40,8 @@ class CutoverTest {
     boolean isPaused;
     boolean isInMulti;
     String role = "master";
+    String history = "master_replid:a";
+    Map<String, String> saved = Map.of();
     String denied = "nothing";
 
     /** Runs after each command has taken effect. */
@@ -61,11 +63,13 @@ class CutoverTest {
         return new Reply.Many(List.of(new Reply.Text(name), new Reply.Text(settings.get(name))));
       } else if (text.startsWith("CONFIG SET")) {
         settings.put(command.get(2), command.get(3));
+      } else if (text.equals("CONFIG REWRITE")) {
+        saved = Map.copyOf(settings);
       } else if (text.startsWith("CLIENT") && !isInMulti) {
         isPaused = command.get(1).equals("PAUSE");
       }
       afterCommand.accept(text);
-      return new Reply.Text(text.startsWith("INFO") ? "role:" + role : "OK");
+      return new Reply.Text(text.startsWith("INFO") ? "role:" + role + "\r\n" + history : "OK");
     }
   }
 
@@ -179,7 +183,7 @@ class CutoverTest {
   @Test
   void aFailedUndoIsReportedAndTheOtherMastersAreRestored() {
     second.role = "slave";
-    second.afterCommand = text -> first.denied = text.startsWith("INFO") ? "CONFIG" : first.denied;
+    second.afterCommand = text -> first.denied = text.endsWith("1000000") ? "CONFIG" : first.denied;
     assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
         .isInstanceOf(ClusterException.class);
     assertThat(second.settings).isEqualTo(FakeMaster.ORIGINAL);
@@ -197,6 +201,7 @@ class CutoverTest {
   @Test
   void aReplicaThatIsAlreadyPromotedPreventsTheCutover() {
     replica.role = "master";
+    replica.history = "master_replid:b\r\nmaster_replid2:a";
     assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
         .hasMessageContaining("failed over");
     assertSourceUnchanged();
@@ -207,5 +212,27 @@ class CutoverTest {
     replica.denied = "CONFIG";
     assertThat(cutover.run(() -> true, () -> {}, TARGET)).isTrue();
     assertThat(log.getFirst()).startsWith("warning: the replica at 127.0.0.1:3");
+  }
+
+  @Test
+  void anUnrelatedServerAtAReplicasAddressIsNotChanged() {
+    replica.history = "master_replid:b";
+    assertThat(cutover.run(() -> true, () -> {}, TARGET)).isTrue();
+    assertThat(replica.settings).isEqualTo(FakeMaster.ORIGINAL);
+    assertThat(log.getFirst()).contains("not a copy of the source");
+  }
+
+  @Test
+  void settingsThatAFailoverHasSavedAreRestoredInTheFile() {
+    BooleanSupplier failOver =
+        () -> {
+          replica.role = "master";
+          replica.saved = Map.copyOf(replica.settings);
+          return false;
+        };
+    assertThat(cutover.run(failOver, () -> {}, TARGET)).isFalse();
+    assertThat(replica.saved).isEqualTo(FakeMaster.ORIGINAL);
+    assertThat(first.saved).isEmpty();
+    assertThat(log.getFirst()).contains("CONFIG REWRITE");
   }
 }

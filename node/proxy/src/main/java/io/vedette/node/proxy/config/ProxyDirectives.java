@@ -144,7 +144,6 @@ public final class ProxyDirectives {
       }
     }
     SentinelDiscovery.check(values, SENTINELS);
-    ServiceDirectives.applyLogLevel(values);
     return values;
   }
 
