@@ -34,6 +34,7 @@ missing_packages() {
   /usr/bin/python3 -c 'import redis' 2>/dev/null || printf 'python3-redis\n'
   [ "$1" != quick ] || return 0
   /usr/bin/python3 -c 'import celery' 2>/dev/null || printf 'python3-celery\n'
+  ruby -e 'require "redis"' 2>/dev/null || printf 'ruby-redis\n'
   ! has_php_service || has_laravel || printf '%s\n' "${php_packages[@]}"
 }
 

@@ -14,6 +14,8 @@ x-process: &process
   environment:
     VEDETTE_CONTROL_SECRET: ${CONTROL_SECRET:?must be set to a random string of at least 32 characters}
     VEDETTE_PASSWORD: ${PASSWORD:?must be set to the password for clients}
+    # For `vedette status --config` in a container, because the image's files have the default name.
+    VEDETTE_DATABASE: ${DATABASE_NAME:-vedette}
 
 services:
   node-1:

@@ -6,6 +6,9 @@ database: vedette
 shards: 1
 # Replicas per shard, fewer than nodes.count.
 replicas: 2
+# The proxies' read-only port, which Sentinel clients use as a replica. 0: none, which pods of release 0.7 require.
+# auto: 6390 in a new release, and no change in an upgrade. `helm template` (Argo CD) always looks like a new release.
+replicaPort: auto
 
 # Creates the database as a standby of another cluster; see docs/STANDBY.md. Put the credentials into sentinels.envSecret.
 standby:

@@ -24,11 +24,17 @@ tls-auth-clients no
 {{- end }}
 {{- end }}
 
-{{/* An upgrade opens no new port: a network policy could block it, and clients would still be sent there. */}}
+{{/* An upgrade opens no new port unasked: a network policy could block it, and clients would still be sent there. */}}
 {{- define "vedette.replicaPort" -}}
 {{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-nodes" (include "vedette.name" .)) | dig "data" "node.conf" "" }}
-{{- if or .Release.IsInstall (contains "\nproxy-replica-port 6390\n" $installed) }}
-proxy-replica-port 6390
+{{- $port := regexFind "(?m)^proxy-replica-port [0-9]+$" $installed | trimPrefix "proxy-replica-port " }}
+{{- if regexMatch "^[0-9]+$" (toString .Values.replicaPort) }}
+{{- $port = .Values.replicaPort }}
+{{- else if .Release.IsInstall }}
+{{- $port = 6390 }}
+{{- end }}
+{{- with int $port }}
+proxy-replica-port {{ . }}
 {{- end }}
 {{- end }}
 

@@ -13,6 +13,10 @@
 {{- if ge $replicas $nodes }}
 {{- fail (printf "a master and %d replicas need %d nodes: raise nodes.count or lower replicas" $replicas (add1 $replicas)) }}
 {{- end }}
+{{- $replicaPort := int .Values.replicaPort }}
+{{- if or (has $replicaPort (list 6379 7100 7300 8080)) (and (ge $replicaPort 10000) (lt $replicaPort 11024)) }}
+{{- fail (printf "the pods need port %d for another purpose: choose another replicaPort, such as 6390" $replicaPort) }}
+{{- end }}
 {{- if ne .Values.tls.enabled (not (empty .Values.tls.existingSecret)) }}
 {{- fail "set both tls.enabled and tls.existingSecret (a Secret with tls.crt, tls.key and ca.crt), or neither" }}
 {{- end }}
@@ -38,6 +42,7 @@
 
 {{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
 {{- $replacements := dict "sentinels" "sentinels.count" "quorum" "sentinels.count" "nodes" "nodes.count" "shards" "shards" "replicas" "replicas" "requirepass" "auth.existingSecret" "appendonly" "nodes.persistence.enabled" }}
+{{- $_ := set $replacements "proxy-replica-port" "replicaPort" }}
 {{- $_ := set $replacements "database" "database" }}
 {{- $_ := set $replacements "shutdown-majority-timeout" "rollout.majorityTimeoutSeconds" }}
 {{- $_ := set $replacements "shutdown-deadline" "terminationGracePeriodSeconds" }}

@@ -66,9 +66,21 @@ public final class AdvertisedProxy {
     return !hasVotes;
   }
 
-  /** Returns the running proxies that have a replica port. */
+  /**
+   * Returns the proxies to list as replicas. While no proxy has a replica port configured, they are
+   * the other proxies, or else the only one, because some clients require a replica.
+   */
   public List<Member> replicas(long nowMs) {
-    return running(nowMs).filter(proxy -> proxy.announce().replicaPort() != 0).toList();
+    if (members.proxies().stream().anyMatch(proxy -> proxy.announce().replicaPort() != 0)) {
+      return withOpenReplicaPort(nowMs).toList();
+    }
+    List<Member> others =
+        running(nowMs).filter(proxy -> !selected.equals(Optional.of(proxy.address()))).toList();
+    return others.isEmpty() ? running(nowMs).toList() : others;
+  }
+
+  private Stream<Member> withOpenReplicaPort(long nowMs) {
+    return running(nowMs).filter(Member::hasOpenReplicaPort);
   }
 
   Optional<Endpoint> vote() {
@@ -91,12 +103,26 @@ public final class AdvertisedProxy {
     List<Endpoint> heard = running(nowMs).map(Member::address).toList();
     vote = mostFrequent(withOwnVote(peerVotes).filter(heard::contains).toList());
     if (vote.isEmpty() && mayNominate) {
-      vote = selected.filter(heard::contains).or(() -> heard.stream().findFirst());
+      vote = selected.filter(heard::contains);
+      if (vote.isEmpty() && mayReplaceSelected()) {
+        vote = heard.stream().findFirst();
+      }
     }
     Optional<Endpoint> winner = mostFrequent(withOwnVote(peerVotes).toList());
     hasVotes = winner.isPresent();
     winner.ifPresent(address -> select(address, nowMs, out));
     selected.ifPresent(master -> publishReplicas(master, nowMs, out));
+  }
+
+  /** Right after a pause, a proxy's silence proves nothing, but its departure does. */
+  private boolean mayReplaceSelected() {
+    return selected.isEmpty()
+        || hasListenedLongEnough()
+        || selectedMember.filter(this::hasLeft).isPresent();
+  }
+
+  private boolean hasLeft(Member proxy) {
+    return members.proxy(proxy.announce().name()).map(Member::hasLeft).orElse(true);
   }
 
   private Stream<Member> running(long nowMs) {
@@ -128,7 +154,7 @@ public final class AdvertisedProxy {
 
   /** Some clients, such as Lettuce, list the replicas again only after an event. */
   private void publishReplicas(Endpoint master, long nowMs, Outbox out) {
-    List<Endpoint> current = replicas(nowMs).stream().map(Member::replicaAddress).toList();
+    List<Endpoint> current = withOpenReplicaPort(nowMs).map(Member::replicaAddress).toList();
     if (current.equals(publishedReplicas)) {
       return;
     }

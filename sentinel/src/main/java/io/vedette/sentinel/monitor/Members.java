@@ -49,9 +49,15 @@ public final class Members {
       return new Endpoint(announce.host(), announce.port());
     }
 
-    /** Returns the read-only address of a proxy that has one. */
+    boolean hasOpenReplicaPort() {
+      return announce.replicaPort() > 0;
+    }
+
+    /** Returns a proxy's read-only address, or else its client address. */
     public Endpoint replicaAddress() {
-      return new Endpoint(announce.host(), announce.replicaPort());
+      return hasOpenReplicaPort()
+          ? new Endpoint(announce.host(), announce.replicaPort())
+          : address();
     }
 
     Member withLeftStatus() {

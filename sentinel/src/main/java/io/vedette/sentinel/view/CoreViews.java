@@ -155,7 +155,7 @@ public final class CoreViews implements SentinelViews {
     if (isDatabase(name)) {
       List<Member> proxies = monitor.advertisedProxy().replicas(nowMs);
       return masterAddress(name)
-          .map(master -> proxies.stream().map(proxy -> maps.replicaPort(proxy, master)).toList());
+          .map(master -> proxies.stream().map(proxy -> maps.proxyReplica(proxy, master)).toList());
     }
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
     topology()

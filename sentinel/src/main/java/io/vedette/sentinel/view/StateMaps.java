@@ -105,8 +105,8 @@ final class StateMaps {
     return map;
   }
 
-  /** Describes a proxy's read-only port as a replica of the advertised proxy. */
-  SequencedMap<String, String> replicaPort(Member proxy, Endpoint master) {
+  /** Describes a proxy as a replica of the advertised proxy. */
+  SequencedMap<String, String> proxyReplica(Member proxy, Endpoint master) {
     Endpoint endpoint = proxy.replicaAddress();
     SequencedMap<String, String> map = new LinkedHashMap<>();
     identity(

@@ -161,4 +161,19 @@ class MembersTest {
     assertThat(advertised.address()).contains(new Endpoint("h", 6002));
     assertThat(advertised.isDown()).isTrue();
   }
+
+  @Test
+  void afterAPauseTheAdvertisedProxyHasTimeToBeHeardAgain() {
+    AdvertisedProxy advertised = new AdvertisedProxy("db", members, nowMs);
+    Outbox out = new Outbox();
+    heartbeat(2, 20);
+    advertised.update(List.of(), true, nowMs, out);
+    for (nowMs = 10_000; nowMs < 10_000 + Members.FRESH_MS; nowMs += 100) {
+      heartbeat(1, 10);
+      advertised.update(List.of(), true, nowMs, out);
+      assertThat(advertised.address()).contains(new Endpoint("h", 6002));
+    }
+    advertised.update(List.of(), true, nowMs, out);
+    assertThat(advertised.address()).contains(new Endpoint("h", 6001));
+  }
 }

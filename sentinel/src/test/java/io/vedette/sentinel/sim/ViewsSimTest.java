@@ -176,9 +176,21 @@ class ViewsSimTest {
   }
 
   @Test
-  void theDatabaseListsOnlyReadOnlyPortsAsItsReplicas() {
+  void withoutReplicaPortsTheDatabaseListsTheOtherProxiesOrTheOnlyOne() {
     start();
     announceProxy("proxy-1", 6001);
+    cluster.world.runFor(500);
+    assertThat(replicaPorts()).containsExactly("6001");
+    announceProxy("proxy-2", 6002);
+    announceProxy("proxy-3", 6003);
+    assertThat(replicaPorts()).containsExactly("6002", "6003");
+    assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("num-slaves", "2");
+  }
+
+  @Test
+  void theDatabaseListsOnlyReadOnlyPortsOnceOneIsConfigured() {
+    start();
+    announceProxy(sentinel(), "proxy-1", 6001, Announce.REPLICA_PORT_UNAVAILABLE);
     cluster.world.runFor(500);
     assertThat(replicaPorts()).isEmpty();
     announceProxy(sentinel(), "proxy-1", 6001, 7001);
@@ -190,6 +202,7 @@ class ViewsSimTest {
     assertThat(views().infoLines().getLast())
         .isEqualTo("name=sim,status=ok,address=proxy:6001,slaves=2,sentinels=3");
     cluster.world.runFor(4_000);
+    announceProxy("proxy-2", 6002);
     assertThat(replicaPorts()).isEmpty();
     assertThat(sentinel().events)
         .filteredOn(it -> it.payload().equals("slave proxy:7003 proxy 7003 @ sim proxy 6001"))

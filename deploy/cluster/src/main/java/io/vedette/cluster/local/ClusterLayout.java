@@ -46,6 +46,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
       throw new ClusterException(
           "port " + options.port() + " is in use; choose another with --port");
     }
+    options.lastValue(REPLICA_PORT).ifPresent(value -> reserveReplicaPort(value.strip(), ports));
     int proxyPort = options.portFixed() ? options.port() : ports.near(options.port());
     Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
@@ -80,6 +81,18 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
               new Setting(REPLICA_PORT, Integer.toString(again(ports, replicaPort))));
     }
     return new ClusterLayout(placed, List.copyOf(members));
+  }
+
+  private static void reserveReplicaPort(String value, FreePorts ports) {
+    if (!value.matches("\\d{1,5}") || Integer.parseInt(value) > 65535) {
+      throw new ClusterException(
+          "--set " + REPLICA_PORT + " must be 0 to 65535, not '" + value + "'");
+    }
+    int port = Integer.parseInt(value);
+    if (port != 0 && !ports.takeFixed(port)) {
+      throw new ClusterException(
+          "port " + port + " is in use; choose another with --set " + REPLICA_PORT);
+    }
   }
 
   /**

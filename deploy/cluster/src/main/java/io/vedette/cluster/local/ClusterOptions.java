@@ -229,8 +229,12 @@ public record ClusterOptions(
 
   /** The password clients need, where {@code --set requirepass=...} gave one. */
   Optional<String> password() {
+    return lastValue("requirepass");
+  }
+
+  Optional<String> lastValue(String directive) {
     return settings.stream()
-        .filter(setting -> setting.directive().equals("requirepass"))
+        .filter(setting -> setting.directive().equals(directive))
         .map(Setting::value)
         .reduce((first, last) -> last);
   }

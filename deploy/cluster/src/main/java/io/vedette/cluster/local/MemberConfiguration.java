@@ -47,6 +47,13 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
     }
   }
 
+  /** Replaces the database's name, for a process that gets it on the command line. */
+  public MemberConfiguration withDatabase(String database) {
+    Map<String, String> changed = new HashMap<>(directives);
+    changed.put("database", database);
+    return new MemberConfiguration(file, changed);
+  }
+
   /** Returns the credentials and TLS settings. */
   public ClientAccess access() {
     return access(directives.getOrDefault("requirepass", ""));

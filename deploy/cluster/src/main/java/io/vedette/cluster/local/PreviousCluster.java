@@ -179,7 +179,7 @@ public record PreviousCluster(
     }
   }
 
-  /** Ignores an invalid value, which a failed start with {@code --set} leaves in the file. */
+  /** Ignores an invalid value, because the next start replaces the file. */
   private static int replicaPort(Map<String, Map<String, String>> configurations) {
     String port =
         configurations

@@ -45,7 +45,7 @@ public final class ClusterSelection {
   /** Finds the selected cluster's processes, and prepares to query them. */
   public ClusterSurvey survey() {
     if (configuration != null) {
-      MemberConfiguration member = MemberConfiguration.read(configuration);
+      MemberConfiguration member = readConfiguration();
       return ClusterSurvey.through(addresses(member), connectionOptions.orElse(member.access()));
     }
     if (sentinels != null) {
@@ -58,6 +58,12 @@ public final class ClusterSelection {
             inventory.replicas(),
             inventory.processes(),
             connectionOptions.orElse(inventory.access())));
+  }
+
+  private MemberConfiguration readConfiguration() {
+    MemberConfiguration member = MemberConfiguration.read(configuration);
+    String database = System.getenv().getOrDefault("VEDETTE_DATABASE", "");
+    return database.isEmpty() ? member : member.withDatabase(database);
   }
 
   private List<Address> addresses(MemberConfiguration member) {
@@ -101,7 +107,7 @@ public final class ClusterSelection {
    */
   public ClientAccess serverAccess() {
     if (configuration != null) {
-      return connectionOptions.orElse(MemberConfiguration.read(configuration).access());
+      return connectionOptions.orElse(readConfiguration().access());
     }
     return isNamed() ? inventory().access() : access();
   }

@@ -56,4 +56,15 @@ class MemberConfigurationTest {
     assertThat(reading("quorum 2", "bind * -::*").sentinel()).contains(Address.local(26379));
     assertThat(reading("port 1").sentinel()).isEmpty();
   }
+
+  @Test
+  void theLoginFollowsAReplacedDatabaseName() throws IOException {
+    Path secret = directory.resolve("secret");
+    PrivateFile.writeSecret(secret);
+    String line = "control-secret-file \"" + secret + "\"";
+    MemberConfiguration image = reading(line, "database vedette");
+    assertThat(image.withDatabase("mymaster").access())
+        .isEqualTo(reading(line, "database mymaster").access())
+        .isNotEqualTo(image.access());
+  }
 }

@@ -13,6 +13,8 @@ import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -156,5 +158,27 @@ class PreviousClusterTest {
     assertThat(choose.apply(created).options().sets("proxy-replica-port")).isTrue();
     assertThat(choose.apply(PreviousCluster.of(WRITTEN, true)).options().sets("proxy-replica-port"))
         .isFalse();
+  }
+
+  private static ClusterLayout chooseWithReplicaPort(String value) {
+    List<ClusterOptions.Setting> settings =
+        List.of(new ClusterOptions.Setting("proxy-replica-port", value));
+    return ClusterLayout.choose(
+        new ClusterOptions(1, 1, 0, 1, 21_000, false, settings),
+        21_001,
+        FreePorts.search(),
+        Optional.empty());
+  }
+
+  @Test
+  void anExplicitReplicaPortMustBeValidAndFree() throws IOException {
+    try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(() -> chooseWithReplicaPort(Integer.toString(used.getLocalPort())))
+          .hasMessageContaining("is in use");
+    }
+    for (String invalid : List.of("", "x", "-1", "65536")) {
+      assertThatThrownBy(() -> chooseWithReplicaPort(invalid)).hasMessageContaining("0 to 65535");
+    }
+    assertThat(chooseWithReplicaPort("0").options().lastValue("proxy-replica-port")).contains("0");
   }
 }

@@ -42,20 +42,33 @@ record SentinelClientScenario(TestDeployment cluster) {
       load.awaitProgress("after a rolling restart");
 
       cluster.kill(cluster.nodeOfMaster(0));
-      cluster.kill(firstProxy());
+      int survivor = killAdvertisedProxy(secondProxy, port);
       awaitSentinels(
-          reply -> reply.items().getLast().text().equals(Integer.toString(port)),
+          reply -> reply.items().getLast().text().equals(Integer.toString(survivor)),
           "GET-MASTER-ADDR-BY-NAME");
       load.awaitProgress("after the crash of a master and a proxy");
 
-      try (RespClient client = RespClient.connect(Address.local(port), Servers.TIMEOUT_MS)) {
+      try (RespClient client = RespClient.connect(Address.local(survivor), Servers.TIMEOUT_MS)) {
         load.assertNoWriteIsLost(client);
       }
     } finally {
       secondProxy.signal("TERM");
       await().atMost(WAIT_TIMEOUT).until(() -> !secondProxy.isAlive());
+      cluster.revive();
     }
-    cluster.revive();
+  }
+
+  /** Returns the port of the other proxy. A slow restart can have caused a switch. */
+  private int killAdvertisedProxy(ProcessId secondProxy, int secondPort) throws IOException {
+    Reply address =
+        Servers.call(
+            cluster.sentinels().getLast(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", DATABASE);
+    if (address.items().getLast().is(Integer.toString(secondPort))) {
+      secondProxy.signal("KILL");
+      return cluster.proxy().port();
+    }
+    cluster.kill(firstProxy());
+    return secondPort;
   }
 
   private Running firstProxy() {

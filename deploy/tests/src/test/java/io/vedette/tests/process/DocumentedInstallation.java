@@ -41,6 +41,7 @@ final class DocumentedInstallation implements AutoCloseable {
   private record Program(List<String> arguments, Set<String> variables) {}
 
   private final Path directory;
+  private final String database;
   private final Map<String, Program> programs = new TreeMap<>();
   private final Map<String, ProcessId> processes = new HashMap<>();
   private final int firstPort = Servers.ports(30);
@@ -49,6 +50,7 @@ final class DocumentedInstallation implements AutoCloseable {
    * @param kind {@code init}, {@code debian}, {@code compose}, {@code kubernetes} or {@code helm}
    */
   DocumentedInstallation(String kind) throws IOException {
+    database = kind.equals("compose") ? "mymaster" : "vedette";
     directory = Files.createDirectories(TestDirectory.of("installation-" + kind));
     for (String role : List.of("node", "proxy", "sentinel")) {
       configure(role + ".conf", Files.readString(PACKAGE.resolve("config/" + role + ".conf")));
@@ -119,7 +121,7 @@ final class DocumentedInstallation implements AutoCloseable {
     JsonObject file =
         documents(
                 Files.readString(PACKAGE.resolve("image/compose.yaml"))
-                    .replace("${DATABASE_NAME:-vedette}", "mymaster"))
+                    .replace("${DATABASE_NAME:-vedette}", database))
             .getFirst();
     for (JsonElement service : file.getAsJsonObject("services").asMap().values()) {
       add(
@@ -184,6 +186,10 @@ final class DocumentedInstallation implements AutoCloseable {
    */
   private int port(String role) {
     return firstPort + 10 * List.of("node", "proxy", "sentinel").indexOf(role);
+  }
+
+  String database() {
+    return database;
   }
 
   Address proxy() {

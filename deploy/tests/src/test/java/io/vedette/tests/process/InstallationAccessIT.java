@@ -51,7 +51,7 @@ class InstallationAccessIT {
                             PeerAuthentication.of(
                                 "",
                                 ControlDirectives.Openness.YES,
-                                "vedette",
+                                installation.database(),
                                 List.of("127.0.0.1")))
                         .ask(control, "sentinels", false))
             .isInstanceOf(IOException.class);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.local.PreviousCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands of backup jobs and configuration scripts through a proxy. */
 class ProxyAdministrationIT {
@@ -28,21 +31,36 @@ class ProxyAdministrationIT {
     cluster = TestDeployment.startSmall("proxy-administration", 1, "down-after-milliseconds=20000");
   }
 
+  private static Address replicaPort() {
+    return Address.local(PreviousCluster.in(cluster.state().dir()).orElseThrow().replicaPort());
+  }
+
   @Test
-  void redisCliDownloadsASnapshotThatRedisLoads() throws IOException {
+  void theReplicaPortSaves() throws IOException {
+    Address replica = replicaPort();
+    assertThat(Servers.call(replica, "BGSAVE").text()).isEqualTo("Background saving started");
+    // SAVE is refused until the background save has ended.
+    await().atMost(WAIT_TIMEOUT).until(() -> Servers.call(replica, "SAVE").is("OK"));
+    assertThat(Servers.call(replica, "LASTSAVE")).isInstanceOf(Reply.Number.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void redisCliDownloadsASnapshotThatRedisLoads(boolean isReadOnly) throws IOException {
     RealTools.require("redis-cli", "redis-tools");
     byte[] noise = new byte[2 << 20];
     new Random(1).nextBytes(noise);
     String value = HexFormat.of().formatHex(noise);
     Servers.call(cluster.proxy(), "SET", "large", value);
-    Path directory = TestDirectory.of("proxy-rdb");
+    Path directory = TestDirectory.of(isReadOnly ? "proxy-replica-rdb" : "proxy-rdb");
+    Address source = isReadOnly ? replicaPort() : cluster.proxy();
     RealTools.run(
             List.of(
                 "redis-cli",
                 "-h",
-                cluster.proxy().host(),
+                source.host(),
                 "-p",
-                Integer.toString(cluster.proxy().port()),
+                Integer.toString(source.port()),
                 "--rdb",
                 directory.resolve("dump.rdb").toString()))
         .ofSuccess();

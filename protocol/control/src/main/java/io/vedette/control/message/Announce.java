@@ -28,7 +28,8 @@ import java.util.Optional;
  * @param zone the value of {@code availability-zone}; empty if not set
  * @param stored the newest topology that a node has, which may be from before its restart; none for
  *     a proxy
- * @param replicaPort a proxy's read-only port; 0 for none
+ * @param replicaPort a proxy's read-only port, {@link #REPLICA_PORT_UNAVAILABLE}, or 0 if none is
+ *     configured
  */
 public record Announce(
     Endpoint from,
@@ -49,6 +50,9 @@ public record Announce(
     Notices notices,
     int replicaPort)
     implements ToSentinel {
+
+  /** The proxy has a replica port configured, but cannot listen on it. */
+  public static final int REPLICA_PORT_UNAVAILABLE = -1;
 
   /** Creates the heartbeat of a healthy process, with defaults for the optional fields. */
   public Announce(

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.vedette.control.message.Announce;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.http.metrics.MetricSet;
@@ -187,7 +188,7 @@ public final class ProxyPort implements AutoCloseable {
           "cannot listen on " + config.bind() + " port " + config.port() + ": " + e.getMessage(),
           e);
     }
-    if (replicaPort != 0) {
+    if (replicaPort > 0) {
       listenAsReplica(bootstrap.clone().childHandler(initializer(true)));
     }
   }
@@ -209,7 +210,7 @@ public final class ProxyPort implements AutoCloseable {
                   + " ("
                   + e.getMessage()
                   + "); change 'proxy-replica-port'");
-      replicaPort = 0;
+      replicaPort = Announce.REPLICA_PORT_UNAVAILABLE;
     }
   }
 
@@ -308,7 +309,7 @@ public final class ProxyPort implements AutoCloseable {
     return number;
   }
 
-  /** Returns the read-only port; 0 if there is none. Thread-safe. */
+  /** Returns the read-only port, as in {@link Announce#replicaPort}. Thread-safe. */
   public int replicaPort() {
     return replicaPort;
   }

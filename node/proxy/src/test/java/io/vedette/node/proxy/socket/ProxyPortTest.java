@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.control.message.Announce;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.proxy.ProxyPorts;
 import io.vedette.node.proxy.ScriptedShard;
@@ -158,7 +159,7 @@ class ProxyPortTest {
     while (true) {
       ProxyPort opened = ProxyPorts.createWithReplicaPort(0, ProxyPorts.free());
       opened.listen();
-      if (opened.replicaPort() != 0) {
+      if (opened.replicaPort() > 0) {
         return opened;
       }
       opened.close();
@@ -188,10 +189,10 @@ class ProxyPortTest {
   }
 
   @Test
-  void aReplicaPortThatIsInUseIsReportedAndNotAnnounced() throws IOException {
+  void aReplicaPortThatIsInUseIsReportedAsUnavailable() throws IOException {
     try (ProxyPort second = ProxyPorts.createWithReplicaPort(0, proxy.port())) {
       second.listen();
-      assertThat(second.replicaPort()).isZero();
+      assertThat(second.replicaPort()).isEqualTo(Announce.REPLICA_PORT_UNAVAILABLE);
       assertThat(second.warnings()).singleElement().asString().contains("proxy-replica-port");
     }
   }
