@@ -118,6 +118,16 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
+  public void removeSetting(String directive, String fallback) {
+    wire.settings().remove(directive, fallback);
+  }
+
+  @Override
+  public Map<String, String> storedSettings() {
+    return wire.settings().texts();
+  }
+
+  @Override
   public void snapshot(Optional<String> master, Consumer<SentinelViews> answer) {
     ask(replyTo -> new SentinelActor.GetViews(master, replyTo), answer);
   }

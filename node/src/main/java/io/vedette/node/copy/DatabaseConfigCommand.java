@@ -45,12 +45,8 @@ public final class DatabaseConfigCommand implements Subsystem {
     } catch (InvalidValueException e) {
       throw new CommandError("ERR " + e.getMessage());
     }
-    x.reply()
-        .bulk(
-            config
-                .matching(List.of(name))
-                .getOrDefault(name, "")
-                .getBytes(StandardCharsets.ISO_8859_1));
+    String value = config.matching(List.of(name)).getOrDefault(name, "");
+    x.reply().bulk((name + " " + value).getBytes(StandardCharsets.ISO_8859_1));
   }
 
   private void run(Execution x) {

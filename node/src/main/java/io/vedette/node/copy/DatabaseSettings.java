@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +47,7 @@ public final class DatabaseSettings {
   private final ConfigSet config;
   private final Consumer<String> log;
   private Map<String, String> known = Map.of();
+  private Map<String, Long> knownRemovalCounts = Map.of();
 
   /**
    * @param config the node's configuration
@@ -75,18 +77,23 @@ public final class DatabaseSettings {
 
   /**
    * @param settings the database-wide values by directive name
+   * @param removalCounts reveal the removal of a value that arrived only as a proxy's command
    */
-  public synchronized void applySettings(Map<String, String> settings) {
+  public synchronized void applySettings(
+      Map<String, String> settings, Map<String, Long> removalCounts) {
+    Set<String> removed = new TreeSet<>(removalCounts.keySet());
+    removed.removeIf(name -> removalCounts.get(name).equals(knownRemovalCounts.get(name)));
     settings.forEach(
         (name, value) -> {
           if (!OF_SENTINELS.contains(name)
               && !BackupQueries.isSetting(name)
-              && !value.equals(known.get(name))) {
+              && (removed.contains(name) || !value.equals(known.get(name)))) {
             take(name, value);
           }
         });
-    known.keySet().stream().filter(name -> !settings.containsKey(name)).forEach(this::revert);
+    removed.stream().filter(name -> !settings.containsKey(name)).forEach(this::revert);
     known = Map.copyOf(settings);
+    knownRemovalCounts = Map.copyOf(removalCounts);
   }
 
   private void revert(String name) {

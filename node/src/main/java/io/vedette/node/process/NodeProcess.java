@@ -211,7 +211,7 @@ public final class NodeProcess {
         .settings()
         .subscribe(
             texts -> {
-              settings.applySettings(texts);
+              settings.applySettings(texts, controlTransport.settings().removalCounts());
               known.complete(null);
             });
     known.join();

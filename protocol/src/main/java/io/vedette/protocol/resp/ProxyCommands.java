@@ -342,8 +342,8 @@ public final class ProxyCommands {
   public static final String SAVED = "SAVED";
 
   /**
-   * {@code VEDETTE UNSET directive} returns a node to its configured value, and replies with that
-   * value.
+   * {@code VEDETTE UNSET directive} returns a node to its configured value, and replies with the
+   * canonical name, a space and that value.
    */
   public static final String UNSET = "UNSET";
 

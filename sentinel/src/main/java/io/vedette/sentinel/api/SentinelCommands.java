@@ -10,6 +10,7 @@ import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.SettingOverrides;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -139,13 +140,9 @@ final class SentinelCommands {
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
       return Refusals.NO_AUTH;
     }
-    Refusal refusal = context.users().defaultUserGuard().refusal(session, spec, batch);
+    Refusal refusal = permissionRefusal(session, spec, batch);
     if (refusal != null) {
       return refusal;
-    }
-    AclDenial denial = context.users().access().checkAndLog(session, spec, batch, 0);
-    if (denial != null) {
-      return denial.toRefusal(session.account().user().name());
     }
     if (session.protocol() == 2
         && session.isSubscriber()
@@ -158,6 +155,21 @@ final class SentinelCommands {
               + " this context");
     }
     return null;
+  }
+
+  private Refusal permissionRefusal(SentinelSession session, CommandSpec spec, CommandBatch batch) {
+    Refusal refusal = context.users().defaultUserGuard().refusal(session, spec, batch);
+    if (refusal != null) {
+      return refusal;
+    }
+    AclDenial denial = context.users().access().checkAndLog(session, spec, batch, 0);
+    if (denial != null) {
+      return denial.toRefusal(session.account().user().name());
+    }
+    String required = SettingOverrides.ALSO_REQUIRED.get(spec.name());
+    return required == null
+        ? null
+        : permissionRefusal(session, subcommands.get(required).spec(), batch);
   }
 
   /** SENTINEL FAILOVER takes only Valkey's COORDINATED after the name. */
@@ -184,7 +196,9 @@ final class SentinelCommands {
     }
     return Refusal.of(
         ErrorCode.ERR,
-        "unknown command '" + clip(args[0], 0) + "', with args beginning with: " + quoted);
+        "unknown command '"
+            + clip(args[0], 0)
+            + (quoted.isEmpty() ? "'" : "', with args beginning with: " + quoted));
   }
 
   static String clip(String text, int used) {

@@ -3,9 +3,12 @@ package io.vedette.sentinel.api;
 import io.vedette.control.BackupQueries;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.backup.BackupConfig;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +31,10 @@ final class SentinelConfigCommands {
   /** The index of the first value in {@code CONFIG SET directive value ...}. */
   private static final int FIRST_VALUE = 3;
 
+  /** The changeable directives that both proxies and nodes have, with their defaults. */
+  private static final Map<String, String> CLIENT_LIMITS =
+      Map.of("maxclients", "10000", "timeout", "0");
+
   private final ApiContext context;
   private final SentinelControl control;
 
@@ -40,6 +47,8 @@ final class SentinelConfigCommands {
     return List.of(
         ApiCommand.of("config|get", this::get),
         ApiCommand.of("config|set", this::set),
+        ApiCommand.of("config|overrides", (session, _, _) -> listOverrides(session)),
+        ApiCommand.of("config|unset", this::unset),
         ApiCommand.of("config|help", (session, args, out) -> help(out)));
   }
 
@@ -108,6 +117,55 @@ final class SentinelConfigCommands {
     }
   }
 
+  private void listOverrides(SentinelSession session) {
+    ViewReply.send(
+        control,
+        session,
+        (_, reply) ->
+            ViewReply.state(
+                SettingOverrides.list(control.storedSettings(), SentinelConfigCommands::isListed),
+                reply));
+  }
+
+  private static boolean isListed(String stored) {
+    return BackupQueries.isSetting(stored)
+        ? BackupQueries.SETTINGS.contains(stored)
+        : !DatabaseSize.NAMES.contains(stored) && !stored.equals(LeavingNodes.SETTING);
+  }
+
+  private void unset(SentinelSession session, String[] args, ReplyBuffer out) {
+    String name = args[2].toLowerCase(Locale.ROOT);
+    if (CLIENT_LIMITS.containsKey(name)) {
+      // The limit may lock this sentinel out of the masters too, so none is asked.
+      control.removeSetting(SettingOverrides.PROXY_PREFIX + name, CLIENT_LIMITS.get(name));
+      if (control.storedSettings().containsKey(name)) {
+        control.removeSetting(name, CLIENT_LIMITS.get(name));
+      }
+      out.ok();
+    } else if (!BackupQueries.SETTINGS.contains(name)) {
+      ask(
+          session,
+          new String[] {ProxyCommands.VEDETTE, ProxyCommands.UNSET, name},
+          this::broadcastRemoval);
+    } else if (context.users().defaultUserGuard().effectiveUser(session).isUnlimited()) {
+      control.backupConfig().configured(name).forEach(control::removeSetting);
+      out.ok();
+    } else {
+      out.error(BackupQueries.NO_PERMISSION);
+    }
+  }
+
+  /** Removes the setting that a master has reverted from all other processes. */
+  private byte[] broadcastRemoval(byte[] reply) {
+    if (reply[0] == '-') {
+      return reply;
+    }
+    String bulk = new String(reply, StandardCharsets.ISO_8859_1).split("\r\n")[1];
+    String[] nameAndValue = bulk.split(" ", 2);
+    control.removeSetting(nameAndValue[0], nameAndValue[1]);
+    return OK;
+  }
+
   /** Rewrites CONFIG SET as {@code VEDETTE CONFIG}, its database-wide form. */
   private static String[] toDatabase(String[] args) {
     String[] asked = args.clone();
@@ -159,6 +217,10 @@ final class SentinelConfigCommands {
             + " the master of the first shard.",
         "SET <directive> <value> [<directive> <value> ...]",
         "    Set database-wide parameters, including 'shards' and 'replicas'. For the"
-            + " sentinel's own parameters, see SENTINEL CONFIG.");
+            + " sentinel's own parameters, see SENTINEL CONFIG.",
+        "OVERRIDES",
+        "    Return the values from CONFIG SET that override the configuration files.",
+        "UNSET <directive>",
+        "    Remove an override, so that the configuration files apply again.");
   }
 }

@@ -84,6 +84,12 @@ public interface SentinelControl {
   /** Sends a database-wide setting to all processes. */
   void broadcastSetting(String directive, String value);
 
+  /** Removes a database-wide setting. Processes of release 0.7 apply the fallback value instead. */
+  void removeSetting(String directive, String fallback);
+
+  /** Returns all database-wide settings, including the internal ones. */
+  Map<String, String> storedSettings();
+
   /** Returns the database-wide settings that a backup stores, by directive. */
   Map<String, String> databaseSettings();
 

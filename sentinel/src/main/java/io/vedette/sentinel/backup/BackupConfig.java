@@ -62,7 +62,7 @@ public final class BackupConfig {
   }
 
   /** Returns the settings that match a pattern, as they would be without database-wide values. */
-  Map<String, String> configured(String pattern) {
+  public Map<String, String> configured(String pattern) {
     Map<String, String> found = new ConfigSet(DIRECTIVES).matching(List.of(pattern));
     found.replaceAll(configured::getOrDefault);
     return found;

@@ -65,4 +65,11 @@ class DefaultUserGuardTest {
     assertThat(client.call("SENTINEL FAILOVER shard-0")).contains("NOAUTH");
     assertThat(client.call(DISCOVER)).contains("7001");
   }
+
+  @Test
+  void overridesNeedThePermissionsForConfigGetAndSet() throws IOException {
+    start("on nopass ~* +@all -config|set -config|get");
+    assertThat(client.call("CONFIG UNSET maxclients")).contains("NOPERM");
+    assertThat(client.call("CONFIG OVERRIDES")).contains("NOPERM");
+  }
 }

@@ -9,6 +9,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteState;
@@ -50,6 +51,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   volatile FailoverResult failoverAnswer = FailoverResult.STARTED;
   volatile String failedOver = "";
   volatile String asked = "";
+  volatile String copyReply = "+proper-name\r\n";
   volatile String told = "";
   volatile List<String> reconnected = List.of();
   volatile boolean shutDown;
@@ -133,7 +135,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
     asked = copy + " " + new String(command, StandardCharsets.UTF_8).replaceAll("\\s+", " ");
-    thread.execute(() -> answer.accept("+proper-name\r\n".getBytes(StandardCharsets.UTF_8)));
+    thread.execute(() -> answer.accept(copyReply.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override
@@ -164,6 +166,16 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public void broadcastSetting(String directive, String value) {
     told = directive + " " + value;
+  }
+
+  @Override
+  public void removeSetting(String directive, String fallback) {
+    told = "removed " + directive + " " + fallback;
+  }
+
+  @Override
+  public Map<String, String> storedSettings() {
+    return Map.of("hz", "20", "replicas", "1", SettingOverrides.PROXY_PREFIX + "maxclients", "10");
   }
 
   @Override

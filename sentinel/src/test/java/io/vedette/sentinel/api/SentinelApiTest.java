@@ -187,6 +187,7 @@ class SentinelApiTest {
         .isEqualTo("-ERR wrong number of arguments for 'sentinel|master' command");
     assertThat(client.call("GET x"))
         .isEqualTo("-ERR unknown command 'GET', with args beginning with: 'x' ");
+    assertThat(client.call("GET")).isEqualTo("-ERR unknown command 'GET'");
     assertThat(client.call("PUBLISH a b"))
         .isEqualTo("-ERR Only HELLO messages are accepted by Sentinel instances.");
     assertThat(client.call("PING a b"))
@@ -371,5 +372,19 @@ class SentinelApiTest {
     assertThatThrownBy(() -> fixture.api.bind(List.of("127.0.0.1"), fixture.port))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot listen on 127.0.0.1:" + fixture.port);
+  }
+
+  @Test
+  void listsAndRemovesOverrides() throws IOException {
+    assertThat(client.call("CONFIG OVERRIDES"))
+        .isEqualTo("[\"hz\", \"20\", \"maxclients\", \"10\"]");
+    assertThat(client.call("CONFIG UNSET MaxClients")).isEqualTo("+OK");
+    assertThat(fixture.sentinel.told).startsWith("removed backup-exempt.proxy.maxclients");
+    assertThat(client.call("CONFIG UNSET backup-interval")).isEqualTo("+OK");
+    assertThat(fixture.sentinel.told).startsWith("removed backup-interval");
+    assertThat(fixture.sentinel.asked).isEmpty();
+    fixture.sentinel.copyReply = "$15\r\nproper-name 1 2\r\n";
+    assertThat(client.call("CONFIG UNSET alias")).isEqualTo("+OK");
+    assertThat(fixture.sentinel.told).isEqualTo("removed proper-name 1 2");
   }
 }

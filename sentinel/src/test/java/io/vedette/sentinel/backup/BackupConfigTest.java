@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.backup.BackupInventory;
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.control.BackupQueries;
+import io.vedette.protocol.topology.SettingOverrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,5 +91,16 @@ class BackupConfigTest {
         .startsWith("ERR")
         .contains(reason);
     assertThat(published).isEmpty();
+  }
+
+  @Test
+  void theSettingsOfProxiesAreNotArchived() {
+    ArchivedConfiguration archived =
+        new ArchivedConfiguration(
+            Map.of(),
+            Map.of(SettingOverrides.PROXY_PREFIX + "timeout", "9", "hz", "20"),
+            Map.of(SettingOverrides.PROXY_PREFIX + "maxclients", "10"));
+    assertThat(archived.settings()).containsOnlyKeys("hz");
+    assertThat(archived.removedSettings()).isEmpty();
   }
 }

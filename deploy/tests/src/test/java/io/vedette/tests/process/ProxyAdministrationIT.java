@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -133,5 +134,27 @@ class ProxyAdministrationIT {
 
   private static String setting(Address server, String name) throws IOException {
     return Servers.call(server, "CONFIG", "GET", name).fields().get(name).text();
+  }
+
+  @Test
+  void aSentinelRemovesOverrides() throws IOException {
+    Map<String, String> configured = Map.of("timeout", "0", "lua-time-limit", "5000");
+    Address sentinel = cluster.sentinels().getFirst();
+    for (String name : configured.keySet()) {
+      assertThat(Servers.call(cluster.proxy(), "CONFIG", "SET", name, "901").text())
+          .isEqualTo("OK");
+    }
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(Servers.call(sentinel, "CONFIG", "OVERRIDES").fields())
+                    .containsKeys("timeout", "busy-reply-threshold"));
+    for (String name : configured.keySet()) {
+      assertThat(Servers.call(sentinel, "CONFIG", "UNSET", name).text()).isEqualTo("OK");
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> setting(cluster.proxy(), name).equals(configured.get(name)));
+    }
   }
 }

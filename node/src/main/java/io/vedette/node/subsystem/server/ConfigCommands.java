@@ -64,7 +64,7 @@ public final class ConfigCommands {
 
   private static void referToProxy(Execution x) {
     throw new CommandError(
-        "ERR only a cluster has database-wide settings; send this command to its proxy");
+        "ERR only a cluster has database-wide settings; send this command to a proxy or sentinel");
   }
 
   private void get(Execution x) {

@@ -6,6 +6,7 @@ import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -177,10 +178,10 @@ class ProxyConfigCommandsTest {
     client.send("CONFIG UNSET Lua-Time-Limit");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNSET busy-reply-threshold");
-    proxy.link(0).reply("$4|5000");
+    proxy.link(0).reply("$25|busy-reply-threshold 5000");
     proxy.accept();
     proxy.link(0).reply("-ERR unknown subcommand 'UNSET'. Try VEDETTE HELP.");
-    proxy.link(1).reply("$4|5000");
+    proxy.link(1).reply("$25|busy-reply-threshold 5000");
     assertThat(client.replies()).isEqualTo("+OK");
     assertThat(proxy.told).isEqualTo(Map.of("busy-reply-threshold", "removed: 5000"));
   }
@@ -200,5 +201,15 @@ class ProxyConfigCommandsTest {
     client.send("ACL SETUSER u on nopass ~* +@all -@blocking").replies();
     assertThat(client.send("ACL DRYRUN u WAIT 1 0").replies()).isEqualTo("+OK");
     assertThat(client.send("ACL DRYRUN u BLPOP k 0").replies()).contains("no permissions");
+  }
+
+  @Test
+  void eachNewTombstoneRevertsAChangeFromAPeerProxy() throws Exception {
+    for (long count = 1; count <= 2; count++) {
+      proxy.settings.change(List.of("timeout", "9"));
+      proxy.settings.onDatabaseSettings(
+          Map.of(), Map.of(SettingOverrides.PROXY_PREFIX + "timeout", count), _ -> {});
+      assertThat(proxy.settings.timeoutSeconds()).isZero();
+    }
   }
 }

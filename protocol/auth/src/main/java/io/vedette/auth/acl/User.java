@@ -71,6 +71,16 @@ public record User(
                     && each.denial(spec, batch, command, database) == null);
   }
 
+  /** Whether the command may read all keys of all databases, as a snapshot does. */
+  public boolean readsAllData(CommandSpec spec, CommandBatch batch, int command) {
+    return selectors.stream()
+        .anyMatch(
+            each ->
+                each.allowsAllKeys(KeyAccess.READ)
+                    && each.databaseRule().isEmpty()
+                    && each.denial(spec, batch, command, 0) == null);
+  }
+
   /** Whether the user may stay subscribed to a channel or pattern. */
   public boolean allowsChannel(String channel, boolean isPattern) {
     return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));

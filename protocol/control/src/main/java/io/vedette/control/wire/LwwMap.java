@@ -63,19 +63,22 @@ public final class LwwMap {
   }
 
   /**
-   * Removes an entry.
+   * Writes the next tombstone, even without an entry, because a peer may have one.
    *
    * @param fallback the value for processes that know no tombstones
-   * @return whether the map has changed
    */
-  public boolean remove(String name, String fallback) {
-    Entry before = entries.get(name);
-    if (before == null || before.isTombstone()) {
-      return false;
-    }
-    entries.put(name, new Entry((before.version / TOMBSTONE_STEP + 1) * TOMBSTONE_STEP, fallback));
+  public void remove(String name, String fallback) {
+    long removals = removalCounts().getOrDefault(name, 0L);
+    entries.put(name, new Entry((removals + 1) * TOMBSTONE_STEP, fallback));
     digest = computeDigest();
-    return true;
+  }
+
+  /** Returns how often each name has been removed; omits the names that never were. */
+  public Map<String, Long> removalCounts() {
+    Map<String, Long> counts = new HashMap<>();
+    entries.forEach((name, entry) -> counts.put(name, entry.version / TOMBSTONE_STEP));
+    counts.values().removeIf(count -> count == 0);
+    return counts;
   }
 
   /**

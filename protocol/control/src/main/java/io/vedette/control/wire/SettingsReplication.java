@@ -5,6 +5,7 @@ import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ public final class SettingsReplication {
   /** The peers that have acknowledged the current entries. */
   private final Set<Endpoint> inSync = new HashSet<>();
 
+  /** The last local change of each name before {@link #hasCompared}. */
+  private final Map<String, BooleanSupplier> earlyChanges = new HashMap<>();
+
   private final AtomicLong submittedUpdates = new AtomicLong();
   private long appliedUpdates;
   private Supplier<List<Endpoint>> sentinels = List::of;
@@ -55,6 +59,7 @@ public final class SettingsReplication {
   private volatile boolean hasCompared;
   private volatile Map<String, String> texts = Map.of();
   private volatile Map<String, String> tombstones = Map.of();
+  private volatile Map<String, Long> removalCounts = Map.of();
 
   /**
    * @param kind the frame type
@@ -105,19 +110,27 @@ public final class SettingsReplication {
 
   /** Records a local change and sends it to the peers. Thread-safe. */
   public void publish(String name, String text) {
-    submit(() -> entries.update(name, text));
+    submit(name, () -> entries.update(name, text));
   }
 
   /** Removes an entry in all processes; see {@link LwwMap#remove}. Thread-safe. */
   public void remove(String name, String fallback) {
-    submit(() -> entries.remove(name, fallback));
+    submit(
+        name,
+        () -> {
+          entries.remove(name, fallback);
+          return true;
+        });
   }
 
-  private void submit(BooleanSupplier change) {
+  private void submit(String name, BooleanSupplier change) {
     submittedUpdates.incrementAndGet();
     thread.execute(
         () -> {
           appliedUpdates++;
+          if (!hasCompared) {
+            earlyChanges.put(name, change);
+          }
           if (change.getAsBoolean()) {
             onChange();
             sendToOutOfSyncPeers(peers());
@@ -156,6 +169,11 @@ public final class SettingsReplication {
                 }
               });
         });
+  }
+
+  /** See {@link LwwMap#removalCounts}. Thread-safe. */
+  public Map<String, Long> removalCounts() {
+    return removalCounts;
   }
 
   /** See {@link LwwMap#tombstones}. Thread-safe. */
@@ -209,11 +227,13 @@ public final class SettingsReplication {
 
     boolean isChanged = entries.mergeLines(lines);
     if (isChanged) {
+      repeatEarlyChanges();
       onChange();
     }
     boolean isEqual = entries.digest() == peerDigest;
     if (isEqual || !lines.isEmpty()) {
       hasCompared = true;
+      earlyChanges.clear();
     }
     if (isEqual) {
       inSync.add(from);
@@ -229,6 +249,12 @@ public final class SettingsReplication {
       others.remove(from);
       sendToOutOfSyncPeers(others);
     }
+  }
+
+  /** Keeps a change made right after the start from losing to a removal from before the start. */
+  private void repeatEarlyChanges() {
+    earlyChanges.keySet().retainAll(entries.removalCounts().keySet());
+    earlyChanges.values().forEach(BooleanSupplier::getAsBoolean);
   }
 
   /** Returns all entries, for {@link #merge} in another process. */
@@ -253,6 +279,7 @@ public final class SettingsReplication {
   private void notifyListeners() {
     texts = Map.copyOf(entries.texts());
     tombstones = Map.copyOf(entries.tombstones());
+    removalCounts = Map.copyOf(entries.removalCounts());
     listeners.forEach(listener -> listener.accept(texts));
   }
 

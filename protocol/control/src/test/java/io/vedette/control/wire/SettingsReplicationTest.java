@@ -228,4 +228,31 @@ class SettingsReplicationTest {
     map.update("hz", "10");
     assertThat(map.texts()).containsEntry("hz", "10");
   }
+
+  @Test
+  void aRemovalBeatsAValueThatHasNotArrivedYet() {
+    for (int round = 0; round < 2; round++) {
+      processes[NODE].publish("hz", "20");
+      processes[PROXY].remove("hz", "10");
+      deliverAll();
+      assertThat(values()).containsOnly(Map.of());
+    }
+  }
+
+  @Test
+  void changesRightAfterAStartBeatEarlierRemovals() {
+    processes[NODE].remove("hz", "10");
+    processes[NODE].remove("timeout", "0");
+    processes[NODE].publish("timeout", "5");
+    deliverAll();
+    stores[PROXY] = new MemoryStore();
+    start(PROXY);
+    processes[PROXY].publish("hz", "30");
+    processes[PROXY].remove("timeout", "0");
+    deliverAll();
+    assertThat(values()).containsOnly(Map.of("hz", "30"));
+    processes[NODE].remove("hz", "10");
+    deliverAll();
+    assertThat(values()).containsOnly(Map.of());
+  }
 }

@@ -3,6 +3,7 @@ package io.vedette.backup.cut;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SettingOverrides;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public record ArchivedConfiguration(
 
   /** Whether a setting must not be copied to another cluster. */
   public static boolean isLocal(String setting) {
-    return LOCAL.contains(setting);
+    return LOCAL.contains(setting) || setting.startsWith(SettingOverrides.PROXY_PREFIX);
   }
 
   /** Returns a Java properties file in gzip, whose checksum reveals damage. */

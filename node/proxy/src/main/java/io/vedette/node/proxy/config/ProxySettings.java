@@ -2,6 +2,7 @@ package io.vedette.node.proxy.config;
 
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.proxy.client.ClientRegistry;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
@@ -24,12 +25,6 @@ import java.util.function.Predicate;
  * Holds the proxy's own settings for CONFIG, and its view of the database-wide ones. Thread-safe.
  */
 public final class ProxySettings {
-  /**
-   * Precedes a proxy's directive in the database-wide settings, because nodes have directives of
-   * the same names. Nodes and backups of all releases skip the names that start with {@code
-   * backup-}.
-   */
-  private static final String STORED_PREFIX = "backup-exempt.proxy.";
 
   private final Map<String, String> atStart;
   private final ConfigSet changeable =
@@ -38,6 +33,7 @@ public final class ProxySettings {
   /** The database-wide settings, including this proxy's changes that are still being published. */
   private final Map<String, String> stored = new HashMap<>();
 
+  private Map<String, Long> knownRemovalCounts = Map.of();
   private BiConsumer<String, String> publisher = (_, _) -> {};
   private BiConsumer<String, String> remover = (_, _) -> {};
   private volatile BiFunction<String, String, CompletableFuture<String>> sentinel =
@@ -75,12 +71,17 @@ public final class ProxySettings {
   /**
    * Applies the database-wide values of the proxy's directives, and logs those that it cannot
    * apply.
+   *
+   * @param removalCounts reveal the removal of a value that arrived only from a peer proxy
    */
-  public synchronized void onDatabaseSettings(Map<String, String> settings, Consumer<String> log) {
+  public synchronized void onDatabaseSettings(
+      Map<String, String> settings, Map<String, Long> removalCounts, Consumer<String> log) {
     for (Directive<?> directive : changeable.directives().all()) {
       String name = directive.name();
-      String value = settings.get(STORED_PREFIX + name);
-      if (Objects.equals(value, stored.get(STORED_PREFIX + name))) {
+      String key = SettingOverrides.PROXY_PREFIX + name;
+      String value = settings.get(key);
+      if (Objects.equals(value, stored.get(key))
+          && Objects.equals(removalCounts.get(key), knownRemovalCounts.get(key))) {
         continue;
       }
       try {
@@ -95,6 +96,7 @@ public final class ProxySettings {
     }
     stored.clear();
     stored.putAll(settings);
+    knownRemovalCounts = Map.copyOf(removalCounts);
   }
 
   public synchronized void publishSetting(String name, String value) {
@@ -112,24 +114,17 @@ public final class ProxySettings {
     return stored.containsKey(name);
   }
 
-  /** Returns the database-wide values of the proxy's directives, and of the others that match. */
+  /** See {@link SettingOverrides#list}. */
   public synchronized Map<String, String> overrides(Predicate<String> isListed) {
-    Map<String, String> found = new TreeMap<>(stored);
-    found.keySet().removeIf(isListed.negate());
-    stored.forEach(
-        (name, value) -> {
-          if (name.startsWith(STORED_PREFIX)) {
-            found.put(name.substring(STORED_PREFIX.length()), value);
-          }
-        });
-    return found;
+    return SettingOverrides.list(stored, isListed);
   }
 
   /** Like {@link #change}, and also stores the values for proxies that start later. */
   public synchronized void override(List<String> namesAndValues) throws InvalidValueException {
     change(namesAndValues);
     for (int i = 0; i < namesAndValues.size(); i += 2) {
-      publishSetting(STORED_PREFIX + namesAndValues.get(i), namesAndValues.get(i + 1));
+      publishSetting(
+          SettingOverrides.PROXY_PREFIX + namesAndValues.get(i), namesAndValues.get(i + 1));
     }
   }
 
@@ -139,7 +134,7 @@ public final class ProxySettings {
    */
   public synchronized void removeOverride(String name) throws InvalidValueException {
     changeable.revert(name);
-    removeSetting(STORED_PREFIX + name, matching(name).get(name));
+    removeSetting(SettingOverrides.PROXY_PREFIX + name, matching(name).get(name));
   }
 
   public void setSentinelClient(BiFunction<String, String, CompletableFuture<String>> way) {

@@ -22,12 +22,12 @@ import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.store.channel.PubSubHelp;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.script.ScriptHelp;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -38,10 +38,6 @@ import java.util.concurrent.Executor;
 public final class LocalCommands {
   private static final Set<String> NEED_TOPOLOGY =
       Set.of("acl|setuser", "acl|deluser", "config|set", "config|unset", "config|overrides");
-
-  /** A rule such as {@code +@all -config|set} must also deny the subcommands that Redis lacks. */
-  private static final Map<String, String> ALSO_REQUIRED =
-      Map.of("config|unset", "config|set", "config|overrides", "config|get");
 
   /** The limit of a reply to another proxy, which must fit into one control frame. */
   private static final int MAX_PEER_REPLY_BYTES = 4_000_000;
@@ -283,7 +279,7 @@ public final class LocalCommands {
 
   /** Handles CONFIG. Setting {@code requirepass} changes the default user database-wide. */
   private void config(LocalCall call) {
-    String required = ALSO_REQUIRED.get(call.spec().name());
+    String required = SettingOverrides.ALSO_REQUIRED.get(call.spec().name());
     Refusal refusal =
         required == null
             ? null

@@ -217,7 +217,8 @@ final class ProxyConfigCommands {
         core,
         call.session(),
         CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNSET, name),
-        Optional.of(configured -> own.removeSetting(name, ReplyBytes.textOf(configured, 0))));
+        Optional.of(
+            reply -> own.removeSetting(name, ReplyBytes.textOf(reply, 0).split(" ", 2)[1])));
   }
 
   private void resetStatistics(LocalCall call) {

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.local;
 
+import io.vedette.auth.acl.User;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
@@ -70,8 +71,11 @@ final class ProxySaveCommands {
   }
 
   private void sync(LocalCall call) {
+    User user = call.session().info().account().user();
     if (call.session().snapshotOptions().wantsStream()) {
       call.error(CommandErrors.impossible(call.spec(), core.routing().topology()));
+    } else if (!user.readsAllData(call.spec(), call.batch(), call.command())) {
+      call.error("NOPERM SYNC requires read access to all keys and all databases");
     } else {
       SnapshotRelay.start(call.session());
     }

@@ -151,7 +151,11 @@ final class ProxyLoop implements ProxyCore.Shell {
         .settings()
         .subscribe(
             settings::runExclusively,
-            values -> settings.onDatabaseSettings(values, LoggerFactory.getLogger("Proxy")::warn));
+            values ->
+                settings.onDatabaseSettings(
+                    values,
+                    database.settings().removalCounts(),
+                    LoggerFactory.getLogger("Proxy")::warn));
     settings.setSentinelClient(
         new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
     SettingsReplication settingsReplication = database.users();

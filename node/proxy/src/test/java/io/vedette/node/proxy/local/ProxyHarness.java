@@ -53,6 +53,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   public final CommandRouter router;
   final LocalCommands local;
   public final ClientRegistry registry = new ClientRegistry(100);
+  final ProxySettings settings;
   public final List<FakeLink> links = new ArrayList<>();
 
   /** Other event loops, which have clients. */
@@ -130,7 +131,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             CpuList.ANY,
             "",
             databaseDirectives);
-    ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
+    settings = new ProxySettings(config, Map.of("port", "6379"), registry);
     settings.setPublishers(told::put, (name, fallback) -> told.put(name, "removed: " + fallback));
     ProxyProcessInfo facts =
         new ProxyProcessInfo(

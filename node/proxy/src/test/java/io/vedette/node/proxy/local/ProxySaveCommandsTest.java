@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProxySaveCommandsTest {
@@ -121,5 +122,19 @@ class ProxySaveCommandsTest {
     proxy.topology(topology(2, 2, 1));
     master.reply("$5|REDIS");
     assertThat(client.replies()).contains("vedette backup").doesNotContain("REDIS");
+  }
+
+  @Test
+  void syncNeedsReadAccessToAllData() {
+    proxy.topology(topology(1, 1, 1));
+    for (String rules : List.of("~tenant:*", "%W~*", "~* db=0", "(~* +get)")) {
+      assertThat(
+              client
+                  .send("ACL SETUSER u reset on nopass +@all " + rules, "AUTH u x", "SYNC")
+                  .replies())
+          .startsWith("+OK|+OK|-NOPERM SYNC");
+    }
+    client.send("ACL SETUSER u reset on nopass +sync %R~*", "SYNC");
+    answer("DBSIZE", ":0");
   }
 }
