@@ -24,6 +24,7 @@ public final class ExpiryPause implements AutoCloseable {
   private final ReconnectingClient target;
   private boolean isPaused;
   private boolean isClosed;
+  private boolean hasOverride;
   private long renewedMs;
 
   public ExpiryPause(ImportEndpoint target) {
@@ -59,6 +60,12 @@ public final class ExpiryPause implements AutoCloseable {
         pauseUntil(0);
         isPaused = false;
       }
+      if (isClosed && hasOverride) {
+        hasOverride = false;
+        // A cluster would keep the value as a database-wide setting. Other targets reject the
+        // command.
+        target.call("CONFIG", "UNSET", "keep-expired-until");
+      }
     } catch (ClusterException _) {
       // The target is unreachable. The next update tries again, or the pause times out.
     }
@@ -72,6 +79,7 @@ public final class ExpiryPause implements AutoCloseable {
     boolean isAccepted =
         !time.isEmpty() && pauseUntil(Long.parseLong(time.getFirst().text()) + PAUSE_SECONDS);
     isPaused |= isAccepted;
+    hasOverride |= isAccepted;
     return isAccepted;
   }
 

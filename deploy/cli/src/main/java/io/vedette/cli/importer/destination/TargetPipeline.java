@@ -87,7 +87,9 @@ public final class TargetPipeline implements Closeable {
         replies.add(reply);
       }
     } catch (IOException e) {
-      target.reportLoss(e);
+      if (!isClosed) {
+        target.reportLoss(e);
+      }
       reconnect(identity);
       replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
     }
