@@ -1,8 +1,8 @@
 package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.IpLiterals;
 import java.math.BigInteger;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -94,10 +94,6 @@ final class AllowedPeers {
 
   /** Returns no bytes if the host is not an IP address. */
   private static byte[] addressBytes(String host) {
-    try {
-      return HostNameCache.isAddress(host) ? InetAddress.ofLiteral(host).getAddress() : new byte[0];
-    } catch (IllegalArgumentException _) {
-      return new byte[0];
-    }
+    return HostNameCache.isAddress(host) ? IpLiterals.parse(host) : new byte[0];
   }
 }
