@@ -26,14 +26,17 @@ class DelayedLinkSimTest {
   private static final long ROUND_TRIP_MS = Long.getLong("link.roundTripMs", 20);
   private static final long TIMEOUT_MS = 60_000;
 
-  /** Allows for the jitter of the simulated network, and for the client's own link. */
+  /** Allows for the client's own link. */
   private static final double TOLERANCE = 0.5;
 
   private static final String TRANSFER =
       "redis.call('incr',KEYS[1]) return redis.call('incr',KEYS[2])";
 
   private final Scheduler scheduler = new Scheduler(1);
-  private final SimNetwork network = new SimNetwork(scheduler, 100);
+
+  /** Jitter also splits writes at random, which would turn one pipeline into two. */
+  private final SimNetwork network = SimNetwork.withoutJitter(scheduler);
+
   private final SimProcess host = new SimProcess(network, "clients");
   private SimCluster cluster;
   private SimRespConnection client;
