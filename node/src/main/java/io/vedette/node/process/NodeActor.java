@@ -237,6 +237,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
           node.tell(new Received(check));
         }
       } else if (message instanceof ToMember forActor) {
+        responders.observe(forActor, ShardClock.SYSTEM.leaseMs());
         node.tell(new Received(forActor));
       }
     };

@@ -42,6 +42,10 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     return loop instanceof Loop own ? own.coalescing : new RequestCoalescing();
   }
 
+  static Executor afterOutput(Executor loop) {
+    return loop instanceof Loop own ? own.afterOutput : loop;
+  }
+
   /** Returns an action that runs the loop's pending tasks. Run it on the loop's thread. */
   static Runnable tasks(Executor loop) {
     return ((Loop) loop)::runTasks;
@@ -53,6 +57,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
      */
     private static final long TASKS_NS = 100_000_000;
 
+    private final AfterOutput afterOutput = new AfterOutput();
     private final LoopTimer timer = new LoopTimer(this);
     private final RequestCoalescing coalescing = new RequestCoalescing();
 
@@ -82,6 +87,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
 
     @Override
     protected int runIo() {
+      // Queued tasks keep the loop from blocking, and run after it has handled I/O.
+      afterOutput.submitTo(this);
       int done = gatherInput();
       isFinalIterationScheduled = isShuttingDown();
       return done;
@@ -108,6 +115,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
 
     private void runTasks() {
       runAllTasks(TASKS_NS);
+      afterOutput.submitTo(this);
     }
 
     @Override

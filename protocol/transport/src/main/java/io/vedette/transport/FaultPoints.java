@@ -61,7 +61,7 @@ public final class FaultPoints {
    * Installs the hooks for drills.
    *
    * @param connections wraps all channels that are created later
-   * @param diskTask runs on the disk thread before each disk task
+   * @param diskTask runs before each disk task
    * @param shown replaces the system clocks for leases
    */
   public static void open(Network connections, Runnable diskTask, Clocks shown) {

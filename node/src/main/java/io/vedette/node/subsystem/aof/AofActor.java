@@ -7,7 +7,6 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.transport.FaultPoints;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -28,15 +27,18 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    */
   public record Work(long chain, AofTask task, boolean awaited) implements Message {}
 
-  private final AofFiles files;
+  private final TimedAofFiles disk;
   private final Consumer<AofTaskResult> shard;
   private final DiskWait wait;
   private ActorRef<Path> unlisted;
 
   private AofActor(
-      ActorContext<Message> context, AofFiles files, Consumer<AofTaskResult> shard, DiskWait wait) {
+      ActorContext<Message> context,
+      TimedAofFiles disk,
+      Consumer<AofTaskResult> shard,
+      DiskWait wait) {
     super(context);
-    this.files = files;
+    this.disk = disk;
     this.shard = shard;
     this.wait = wait;
   }
@@ -48,8 +50,9 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    * @param shard receives the results
    * @param wait where the shard's thread waits for some of the results
    */
-  static Behavior<Message> create(AofFiles files, Consumer<AofTaskResult> shard, DiskWait wait) {
-    Behavior<Message> actor = Behaviors.setup(context -> new AofActor(context, files, shard, wait));
+  static Behavior<Message> create(
+      TimedAofFiles disk, Consumer<AofTaskResult> shard, DiskWait wait) {
+    Behavior<Message> actor = Behaviors.setup(context -> new AofActor(context, disk, shard, wait));
     return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
@@ -57,25 +60,32 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   public Behavior<Message> onMessage(Message message) {
     switch (message) {
       case Work work -> {
-        AofTaskResult result = run(work.chain, work.task);
-        if (work.awaited) {
-          wait.answered();
-        }
-        if (result.separateSync() != null) {
-          run(work.chain, result.separateSync());
-        }
-        if (work.task.syncs()) {
-          files.prepareNext(work.task);
-          files.takeUnlisted().forEach(this::delete);
+        try {
+          run(work);
+        } finally {
+          wait.onFinished();
         }
       }
     }
     return this;
   }
 
+  private void run(Work work) {
+    AofTaskResult result = run(work.chain, work.task);
+    if (work.awaited) {
+      wait.answered();
+    }
+    if (result.separateSync() != null) {
+      run(work.chain, result.separateSync());
+    }
+    if (work.task.syncs()) {
+      disk.files().prepareNext(work.task);
+      disk.files().takeUnlisted().forEach(this::delete);
+    }
+  }
+
   private AofTaskResult run(long chain, AofTask task) {
-    FaultPoints.diskTask();
-    AofTaskResult result = files.run(chain, task);
+    AofTaskResult result = disk.run(chain, task);
     shard.accept(result);
     return result;
   }

@@ -2,19 +2,23 @@ package io.vedette.node.subsystem.aof;
 
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.control.LoopDispatchers;
+import io.vedette.control.lease.LoopWriteMonitor;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardRuntime;
+import io.vedette.transport.AfterOutput;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends tasks from the shard's thread to two {@link AofActor}s, so that a write never queues behind
- * an fsync. The results go to the copy. Each actor starts with its first task, so a copy without an
- * append-only file has no disk thread.
+ * an fsync. Cheap writes stay on the shard's thread. The results go to the copy. Each actor starts
+ * with its first task, so a copy without an append-only file has no disk thread.
  */
 public final class AofAdapter implements AofDisk {
   private final class Worker {
@@ -30,7 +34,7 @@ public final class AofAdapter implements AofDisk {
       if (actor == null) {
         actor =
             children.spawn(
-                AofActor.create(files, inbox::tell, wait),
+                AofActor.create(disk, inbox::tell, wait),
                 name,
                 DispatcherSelector.fromConfig(LoopDispatchers.DISK));
       }
@@ -38,7 +42,10 @@ public final class AofAdapter implements AofDisk {
     }
   }
 
-  private final AofFiles files;
+  private final TimedAofFiles disk;
+  private final BooleanSupplier feedsReplicas;
+  private final Executor afterOutput;
+  private final LoopWriteMonitor loopMonitor = LoopWriteMonitor.ofCurrentThread();
   private final ChildActorsAdapter children;
   private final ScheduledExecutorService loop;
   private final ShardInbox inbox;
@@ -52,8 +59,10 @@ public final class AofAdapter implements AofDisk {
    *
    * @param fileName the prefix of all file names
    */
-  AofAdapter(Path directory, String fileName, ShardRuntime ports) {
-    this.files = new AofFiles(directory, fileName);
+  AofAdapter(Path directory, String fileName, ShardRuntime ports, BooleanSupplier feedsReplicas) {
+    this.disk = new TimedAofFiles(new AofFiles(directory, fileName), new LoopWritePolicy());
+    this.feedsReplicas = feedsReplicas;
+    this.afterOutput = AfterOutput.of(ports.loop());
     this.children = ports.children();
     this.loop = ports.loop();
     this.inbox = ports.inbox();
@@ -76,6 +85,31 @@ public final class AofAdapter implements AofDisk {
   }
 
   @Override
+  public boolean trySubmitToLoop(long chain, AofTask.Write write) {
+    // A write can wait for a running fsync of its file.
+    if (!syncs.wait.isIdle() || !disk.isCheap(write)) {
+      return false;
+    }
+    if (feedsReplicas.getAsBoolean()) {
+      // The replicas get the block first, so that all copies write it at the same time.
+      afterOutput.execute(() -> writeOnLoop(chain, write));
+    } else {
+      writeOnLoop(chain, write);
+    }
+    return true;
+  }
+
+  private void writeOnLoop(long chain, AofTask.Write write) {
+    loopMonitor.onWriteStarted();
+    AofTaskResult result = disk.run(chain, write);
+    long blockedMs = loopMonitor.onWriteEnded();
+    if (blockedMs > 0) {
+      inbox.tell(new AofMessage.LoopWasBlocked(blockedMs));
+    }
+    inbox.tell(result);
+  }
+
+  @Override
   public void wakeAfter(long delayNs) {
     if (delayNs <= 0) {
       wake.run();
@@ -87,6 +121,6 @@ public final class AofAdapter implements AofDisk {
 
   @Override
   public long completedFsyncs() {
-    return files.completedFsyncs();
+    return disk.files().completedFsyncs();
   }
 }

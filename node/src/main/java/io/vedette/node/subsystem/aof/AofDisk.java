@@ -20,6 +20,15 @@ public interface AofDisk {
   boolean submitAndAwait(long chain, AofTask task, long maxNs);
 
   /**
+   * Submits a write without an fsync to the shard's own thread, if it is unlikely to block.
+   *
+   * @return false if the caller must submit it to a disk thread
+   */
+  default boolean trySubmitToLoop(long chain, AofTask.Write write) {
+    return false;
+  }
+
+  /**
    * Schedules one call of {@link AppendOnlyFile#onWakeUp}. With a delay of 0, it runs after the
    * commands already received. Any other delay may replace an earlier call's timer.
    */

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Executes {@link AofTask}s with blocking I/O in the directory of an append-only file. The manifest
- * on disk always lists a complete chain of files. Two threads use it, but only as {@link AofTask}
- * allows.
+ * on disk always lists a complete chain of files. Several threads use it, but only as {@link
+ * AofTask} allows.
  */
 final class AofFiles {
   private static final String TEMPORARY = "temp-";
@@ -78,6 +78,14 @@ final class AofFiles {
   /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
   long completedFsyncs() {
     return fsyncs.get();
+  }
+
+  /**
+   * Whether the next small block needs only one system call, and has reserved space if the disk is
+   * full.
+   */
+  boolean isPlainAppend() {
+    return open != null && !open.needsTruncation() && reserve.isComplete();
   }
 
   static String reason(IOException e) {

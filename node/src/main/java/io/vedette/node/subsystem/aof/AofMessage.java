@@ -3,7 +3,11 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 
 /** A message to a shard copy's {@link AofSubsystem}. */
-sealed interface AofMessage extends SubsystemMessage permits AofTaskResult, AofMessage.WakeUp {
+sealed interface AofMessage extends SubsystemMessage
+    permits AofTaskResult, AofMessage.WakeUp, AofMessage.LoopWasBlocked {
+  /** A write has blocked the shard's thread, whose ticks could therefore not time it. */
+  record LoopWasBlocked(long durationMs) implements AofMessage {}
+
   /** The time requested with {@link AofDisk#wakeAfter} has passed. */
   enum WakeUp implements AofMessage {
     INSTANCE

@@ -78,7 +78,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   private AofDisk disk() {
-    return new AofAdapter(own.directory, own.fileName, copy.ports());
+    return new AofAdapter(
+        own.directory,
+        own.fileName,
+        copy.ports(),
+        () -> !stream.isReplica() && stream.hasEverHadReplicas());
   }
 
   private void follow(CopySettings settings) {
@@ -180,6 +184,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private void on(AofMessage message) {
     switch (message) {
       case AofTaskResult result -> aof.done(result);
+      case AofMessage.LoopWasBlocked blocked -> aof.onLoopWasBlocked(blocked.durationMs());
       case AofMessage.WakeUp _ -> aof.onWakeUp();
     }
   }

@@ -6,9 +6,9 @@ import io.vedette.protocol.aof.AofManifest;
 import java.util.List;
 
 /**
- * An I/O operation for a disk thread, which produces one {@link AofTaskResult}. A {@link Write}
- * without an fsync can run beside a {@link Sync} or an {@link Install}; any other task runs alone.
- * Immutable except for the arrays, which must not be modified until the result arrives.
+ * An I/O operation, which produces one {@link AofTaskResult}. A {@link Write} without an fsync can
+ * run beside a {@link Sync} or an {@link Install}; any other task runs alone. Immutable except for
+ * the arrays, which must not be modified until the result arrives.
  */
 public sealed interface AofTask {
   /** A range of the log's bytes, in a large value or else in an array. */
@@ -40,6 +40,15 @@ public sealed interface AofTask {
     @Override
     public boolean syncs() {
       return fsync != Fsync.NONE;
+    }
+
+    /** Returns the size of the block without its annotations. */
+    long bytes() {
+      long bytes = 0;
+      for (int i = 0; i < stream.size(); i++) {
+        bytes += stream.get(i).length();
+      }
+      return bytes;
     }
   }
 

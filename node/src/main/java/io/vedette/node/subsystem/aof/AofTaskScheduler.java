@@ -66,6 +66,15 @@ final class AofTaskScheduler {
     return disk.submitAndAwait(lifecycle.chainNumber(), task, maxNs);
   }
 
+  /** See {@link AofDisk#trySubmitToLoop}. */
+  boolean trySubmitToLoop(AofTask.Write write) {
+    boolean isSubmitted = disk.trySubmitToLoop(lifecycle.chainNumber(), write);
+    if (isSubmitted) {
+      onSubmitted(write);
+    }
+    return isSubmitted;
+  }
+
   private void onSubmitted(AofTask task) {
     submitted++;
     writeTask = allowsWrites(task) ? writeTask : submitted;

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
- * offset. A write is acknowledged only after the kernel has it. The I/O runs on other threads, so a
- * slow disk delays a read-only client by at most {@link FsyncWaitPolicy#MAX_NS}.
+ * offset. A write is acknowledged only after the kernel has it. Fsyncs run on other threads, and so
+ * do the writes that {@link LoopWritePolicy} does not expect to be fast.
  *
  * <p>All side effects go through {@link AofDisk}, {@link AofListener} and {@link BaseSnapshots}.
  * Confined to the shard's thread. Call {@link #afterBatch} after each message, but never inside a
@@ -176,6 +176,10 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
+  void onLoopWasBlocked(long durationMs) {
+    monitor.onUntickedOperation(durationMs);
+  }
+
   private boolean isHung() {
     return settings.refusesWhileHung && monitor.isHung(runningOperation);
   }
@@ -226,6 +230,9 @@ public final class AppendOnlyFile implements Durability {
   }
 
   private void submit(AofTask task, boolean isWriteWanted) {
+    if (task instanceof AofTask.Write plain && !plain.syncs() && tasks.trySubmitToLoop(plain)) {
+      return;
+    }
     AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
     if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));

@@ -18,14 +18,6 @@ final class DiskMonitor {
    */
   private static final long SLOW_MEMORY_MS = 30_000;
 
-  /** An operation that takes this long marks the disk as stalled. Writers are held from then on. */
-  private static final long STALLED_MS = 2_000;
-
-  /**
-   * An operation that takes this long counts like an error. A blocked thread gets the same time.
-   */
-  private static final long FAILED_MS = 10_000;
-
   /**
    * An operation that takes this long marks the disk as hung. By then, the sentinels have moved the
    * master role if any replica has a working disk.
@@ -60,16 +52,23 @@ final class DiskMonitor {
     slowestMs = slowForMs > 0 ? slowestMs : 0;
   }
 
+  /** Records an operation that has blocked the shard's thread. */
+  void onUntickedOperation(long durationMs) {
+    if (durationMs >= SLOW_MS) {
+      slowForMs = SLOW_MEMORY_MS;
+    }
+  }
+
   /** Returns the longest operation that has ended without hanging; 0 unless the disk is slow. */
   long slowestOperationMs() {
     return slowestMs;
   }
 
   DiskHealth health() {
-    if (hasError || stalledMs >= FAILED_MS) {
+    if (hasError || stalledMs >= DiskHealth.FAILED_MS) {
       return DiskHealth.FAILED;
     }
-    if (stalledMs >= STALLED_MS) {
+    if (stalledMs >= DiskHealth.STALLED_MS) {
       return DiskHealth.STALLED;
     }
     return slowForMs > 0 ? DiskHealth.SLOW : DiskHealth.OK;

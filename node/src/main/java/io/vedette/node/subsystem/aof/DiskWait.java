@@ -11,12 +11,15 @@ final class DiskWait {
   private volatile CpuAffinity disk;
   private volatile Thread waiting;
   private volatile long answered;
+  private volatile long finished;
   private long asked;
+  private long submitted;
 
   // ---- shard's thread
 
   /** Called when a task is submitted without waiting for it. */
   void onAsyncTask() {
+    submitted++;
     if (disk != null) {
       disk.release();
     }
@@ -26,9 +29,15 @@ final class DiskWait {
   void begin() {
     waiting = Thread.currentThread();
     asked++;
+    submitted++;
     if (disk != null) {
       disk.follow();
     }
+  }
+
+  /** Whether the disk thread has finished all tasks, and the work that follows their results. */
+  boolean isIdle() {
+    return finished == submitted;
   }
 
   /** Waits at most {@code maxNs} for the task; returns whether it has finished. */
@@ -51,5 +60,9 @@ final class DiskWait {
     if (disk == null) {
       disk = CpuAffinity.ofCurrentThread();
     }
+  }
+
+  void onFinished() {
+    finished = finished + 1;
   }
 }

@@ -149,6 +149,11 @@ final class IncrAofFile {
     }
   }
 
+  /** Whether a block without an fsync must truncate the file first. */
+  boolean needsTruncation() {
+    return mayHaveTornTail || reserve.isOpen();
+  }
+
   private void truncateToLastBlock() throws IOException {
     buffer.clear();
     reserve.giveUp(wholeBytes);

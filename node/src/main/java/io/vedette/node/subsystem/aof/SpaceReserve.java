@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * already executed can then still be stored and confirmed, while new ones are refused.
  *
  * <p>The space belongs to a file that is unlinked when it is opened, so no backup or later process
- * sees it. All methods block. Only one thread at a time may call them, except for {@link
+ * sees it. The methods block. Only one thread at a time may call them, except for {@link
  * #shortage}.
  */
 final class SpaceReserve {
@@ -68,6 +68,13 @@ final class SpaceReserve {
   String shortage() {
     String own = shortage;
     return own == null ? shortages.affecting(freeBytes) : own;
+  }
+
+  /**
+   * Whether the reserve has its full size, and no copy of this process lacks space. Does not block.
+   */
+  boolean isComplete() {
+    return channel != null && bytes >= wantedBytes && shortages.isEmpty();
   }
 
   /** Reserves the space when a file is opened. */

@@ -39,6 +39,10 @@ public final class SpaceShortages {
     byReserve.put(reserve, new Shortage(reason, neededBytes));
   }
 
+  boolean isEmpty() {
+    return byReserve.isEmpty();
+  }
+
   void remove(Path reserve) {
     byReserve.remove(reserve);
   }

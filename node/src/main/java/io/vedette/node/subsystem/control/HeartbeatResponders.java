@@ -1,10 +1,13 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.control.lease.HeartbeatResponder;
+import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Map;
 import java.util.Optional;
@@ -46,5 +49,14 @@ public final class HeartbeatResponders implements ControlOutbox {
     Optional<HealthReport> answer = of(check.shard()).onCheck(check, nowMs);
     answer.ifPresent(report -> send(check.from(), report));
     return answer.isPresent() && !HealthCheck.requestsWeight(check.seq());
+  }
+
+  /** Shows the responders a message for the copies, whose threads may be blocked. */
+  public void observe(ToMember message, long nowMs) {
+    if (message instanceof Fence fence && fence.handover() && !fence.mayMoveSlots()) {
+      of(fence.shard()).onHandoverRequested(nowMs);
+    } else if (message instanceof TopologyUpdate update) {
+      update.topology().shards().forEach(shard -> of(shard.name()).onTopology(shard));
+    }
   }
 }

@@ -15,11 +15,14 @@ final class SlowDisk {
     untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
   }
 
-  /** Called on the disk's own thread. */
+  /** Called on the thread that runs the task. */
   static void delay() {
-    long nowNs = System.nanoTime();
-    if (untilNs - nowNs > 0) {
-      LockSupport.parkNanos(Math.min(delayNs, untilNs - nowNs));
+    long endNs = System.nanoTime() + delayNs;
+    // An event loop may have a permit left from its last wait for the disk thread.
+    for (long nowNs = System.nanoTime();
+        untilNs - nowNs > 0 && endNs - nowNs > 0;
+        nowNs = System.nanoTime()) {
+      LockSupport.parkNanos(Math.min(endNs - nowNs, untilNs - nowNs));
     }
   }
 }

@@ -1,9 +1,14 @@
 package io.vedette.control.lease;
 
+import io.vedette.control.message.CopyActivity;
+import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +37,24 @@ public final class HeartbeatResponder {
    */
   public static final int MAX_RUNNING_MS = 60_000;
 
+  /** Why the copy does not answer. Each variant of its last report has a revision of its own. */
+  private enum Delay {
+    BUSY,
+    DISK_STALLED,
+    DISK_FAILED;
+
+    CopyCondition applyTo(CopyCondition condition) {
+      return switch (this) {
+        case BUSY -> condition.asBusy();
+        case DISK_STALLED -> condition.with(DiskHealth.STALLED, CopyActivity.BUSY);
+        // The sentinels would wait for a busy copy instead of excluding it.
+        case DISK_FAILED -> condition.with(DiskHealth.FAILED, CopyActivity.IDLE);
+      };
+    }
+  }
+
+  private static final int REVISIONS_PER_REPORT = 1 + Delay.values().length;
+
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
 
@@ -47,8 +70,13 @@ public final class HeartbeatResponder {
   /** The last published state together with its revision. */
   private HealthReport published;
 
-  /** The last published report, marked as busy; null until it is needed. */
-  private HealthReport busy;
+  private LoopWriteMonitor writes = new LoopWriteMonitor();
+
+  /** Whether this master was asked to hand over while a write blocked its thread. */
+  private boolean owesHandover;
+
+  /** Whether another copy has become the master since then. */
+  private boolean isReplaced;
 
   private final Predicate<Thread> isRunning;
   private Thread publisher;
@@ -69,6 +97,9 @@ public final class HeartbeatResponder {
   /** Records the copy's current report and returns its revision. */
   public synchronized long publish(HealthReport report) {
     publisher = Thread.currentThread();
+    writes = LoopWriteMonitor.ofCurrentThread();
+    owesHandover = false;
+    isReplaced = false;
     publishedMs = report.clockMs();
     if (report.seq() > 0) {
       forwardedMs.clear();
@@ -79,9 +110,7 @@ public final class HeartbeatResponder {
       // Start from the random incarnation, so that two processes do not use the same revisions.
       long previous = state == null ? report.incarnation() : published.revision();
       state = current;
-      // Skip one revision, which is reserved for the busy variant of the previous report.
-      published = current.withRevision(previous + 2);
-      busy = null;
+      published = current.withRevision(previous + REVISIONS_PER_REPORT);
     }
     return published.revision();
   }
@@ -103,11 +132,42 @@ public final class HeartbeatResponder {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
     }
-    if (state == null || isSuspended || isHung(nowMs)) {
+    if (state == null || isSuspended) {
       return Optional.empty();
     }
-    HealthReport report = nowMs - publishedMs >= BUSY_MS ? busyReport() : published;
-    return Optional.of(report.at(check.seq(), nowMs));
+    return currentReport(nowMs).map(report -> report.at(check.seq(), nowMs));
+  }
+
+  private Optional<HealthReport> currentReport(long nowMs) {
+    long blockedMs = writes.sampleBlockedMs(nowMs);
+    if (blockedMs < DiskHealth.STALLED_MS) {
+      return isHung(nowMs)
+          ? Optional.empty()
+          : Optional.of(nowMs - publishedMs >= BUSY_MS ? delayedReport(Delay.BUSY) : published);
+    }
+    if (owesHandover && !isReplaced) {
+      return Optional.empty();
+    }
+    boolean hasFailed = isReplaced || blockedMs >= DiskHealth.FAILED_MS;
+    return Optional.of(delayedReport(hasFailed ? Delay.DISK_FAILED : Delay.DISK_STALLED));
+  }
+
+  /**
+   * Handles the sentinels' decision to move the master role. A master that is blocked in a write
+   * cannot hand over, so it stops answering until a failover has replaced it. If all disks stall,
+   * the sentinels request no handover.
+   */
+  public synchronized void onHandoverRequested(long nowMs) {
+    owesHandover |=
+        state != null
+            && state.role() == CopyRole.MASTER
+            && writes.sampleBlockedMs(nowMs) >= DiskHealth.STALLED_MS;
+  }
+
+  /** Handles the copy's shard in a topology that the copy may be unable to receive. */
+  public synchronized void onTopology(Shard shard) {
+    isReplaced |=
+        owesHandover && shard.epoch() > state.epoch() && !shard.master().equals(state.node());
   }
 
   /** Answers nothing until the next {@link #publish}. */
@@ -125,14 +185,10 @@ public final class HeartbeatResponder {
     return silentMs >= MAX_RUNNING_MS || silentMs >= MAX_BUSY_MS && !isRunning.test(publisher);
   }
 
-  private HealthReport busyReport() {
-    if (busy == null) {
-      busy =
-          published
-              .with(published.more().with(published.condition().asBusy()))
-              .withRevision(published.revision() + 1);
-    }
-    return busy;
+  private HealthReport delayedReport(Delay delay) {
+    return published
+        .with(published.more().with(delay.applyTo(published.condition())))
+        .withRevision(published.revision() + 1 + delay.ordinal());
   }
 
   /**

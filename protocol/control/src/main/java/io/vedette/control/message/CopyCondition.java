@@ -53,9 +53,13 @@ public record CopyCondition(
 
   /** Returns this condition as the node reports it for a copy whose thread does not respond. */
   public CopyCondition asBusy() {
+    return with(disk, CopyActivity.BUSY);
+  }
+
+  public CopyCondition with(DiskHealth newDisk, CopyActivity newActivity) {
     return new CopyCondition(
         retention,
-        disk,
+        newDisk,
         loading,
         isolated,
         nextVotersReady,
@@ -64,7 +68,7 @@ public record CopyCondition(
         writtenOffset,
         inSync,
         policy,
-        CopyActivity.BUSY);
+        newActivity);
   }
 
   /**

@@ -12,6 +12,14 @@ public enum DiskHealth {
   /** An operation has not ended in 2 s. Reported from {@link FeatureLevel#RELEASE_0_7} on. */
   STALLED;
 
+  /** An operation that takes this long marks the disk as stalled. Writers are held from then on. */
+  public static final long STALLED_MS = 2_000;
+
+  /**
+   * An operation that takes this long counts like an error. A blocked thread gets the same time.
+   */
+  public static final long FAILED_MS = 10_000;
+
   /** Whether operations complete at present. */
   public boolean isWorking() {
     return this == OK || this == SLOW;
