@@ -35,14 +35,19 @@ final class ScratchClient implements Closeable {
 
   /** Sends a command and waits for its reply. Returns whether a push frame preceded the reply. */
   boolean call(String... arguments) throws IOException {
-    add(CommandText.of(arguments));
+    add(CommandText.of(arguments), 1);
     flush();
     return awaitReplies();
   }
 
-  void add(byte[] command) {
-    output.writeBytes(command);
-    unanswered++;
+  void add(byte[] commands, int count) {
+    output.writeBytes(commands);
+    unanswered += count;
+  }
+
+  /** Reads one Pub/Sub message. */
+  void awaitMessage() throws IOException {
+    from = readFrame();
   }
 
   void flush() throws IOException {

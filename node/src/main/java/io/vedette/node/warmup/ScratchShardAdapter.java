@@ -70,7 +70,9 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
           "maxmemory-policy",
           "notify-keyspace-events");
 
-  private static final int LEASE_MS = 5_000;
+  /** Outlasts any pause of a busy machine. */
+  private static final int LEASE_MS = 60_000;
+
   private static final long RENEWAL_INTERVAL_MS = 200;
   private static final long TIMEOUT_MS = 30_000;
   private static final long CLEANUP_TIMEOUT_MS = 1_000;

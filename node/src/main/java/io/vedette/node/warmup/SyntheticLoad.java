@@ -1,7 +1,6 @@
 package io.vedette.node.warmup;
 
-import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.node.warmup.SyntheticCommands.Request;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.random.RandomGenerator;
  */
 final class SyntheticLoad implements Closeable {
   private static final int CLIENTS = 16;
-  private static final int ROUNDS_PER_CONNECTION = 64;
 
   /** One in this many choices takes the less common alternative. */
   private static final int RARE = 16;
@@ -26,12 +24,12 @@ final class SyntheticLoad implements Closeable {
   private final RandomGenerator random = new SplittableRandom(0);
   private final SyntheticCommands mix = new SyntheticCommands(random);
   private final List<ScratchClient> clients = new ArrayList<>();
-  private final ScratchClient upstream = new ScratchClient();
+  private final ScratchClient subscriber = new ScratchClient();
+  private final ScratchUpstream upstream = new ScratchUpstream();
   private final int port;
   private final String password;
   private final boolean isBehindProxy;
-  private boolean numbersWrites;
-  private long lastNumber;
+  private boolean usesUpstream;
   private int rounds;
 
   SyntheticLoad(int port, String password, boolean isBehindProxy) {
@@ -46,19 +44,34 @@ final class SyntheticLoad implements Closeable {
 
   /** Runs this many rounds. Each sends some commands and waits for their replies. */
   void run(int count) throws IOException {
-    if (rounds == 0 && isBehindProxy) {
-      connectUpstream();
+    if (rounds == 0) {
+      prepare();
     }
     for (int i = 0; i < count; i++, rounds++) {
-      if (clients.size() < CLIENTS || rounds % ROUNDS_PER_CONNECTION == 0) {
-        connectClient();
+      usesUpstream = isBehindProxy && !nextIsRare();
+      switch (random.nextInt(2 * RARE)) {
+        case 0, 1 -> connectClient();
+        case 2 -> passListElement();
+        case 3 -> passStreamEntry();
+        case 4 -> publish();
+        case 5 -> runWatchedTransaction();
+        default -> sendMix();
       }
-      if (isBehindProxy && !nextIsRare()) {
-        runProxyRound();
-      } else {
-        runClientRound();
-      }
+      awaitReplies();
     }
+  }
+
+  private void prepare() throws IOException {
+    if (isBehindProxy) {
+      upstream.connect(port, password);
+    }
+    while (clients.size() < CLIENTS) {
+      connectClient();
+    }
+    subscriber.connect(port, password);
+    subscriber.call("XGROUP", "CREATE", "jobs", "workers", "$", "MKSTREAM");
+    subscriber.call("SUBSCRIBE", StubMaster.CHANNEL);
+    subscriber.call("PSUBSCRIBE", StubMaster.PATTERN);
   }
 
   private void connectClient() throws IOException {
@@ -74,65 +87,70 @@ final class SyntheticLoad implements Closeable {
     }
   }
 
-  private void connectUpstream() throws IOException {
-    upstream.connect(port, password);
-    upstream.call(
-        ProxyCommands.VEDETTE,
-        ProxyCommands.PROXY,
-        WarmUpThreads.NAME,
-        ScratchTopology.SHARD,
-        Long.toString(ScratchTopology.EPOCH));
-    upstream.call(ProxyCommands.VEDETTE, ProxyCommands.LOCKS);
-    numbersWrites = upstream.call(ProxyCommands.VEDETTE, ProxyCommands.CONFIRM);
-    if (numbersWrites) {
-      upstream.call(
-          ProxyCommands.VEDETTE, ProxyCommands.RESUME, Long.toString(Long.MAX_VALUE / 2), "1", "0");
+  private void passListElement() throws IOException {
+    send(clients.getFirst(), Request.Kind.BLOCKING, "brpop queue:high queue:low 60");
+    send(clients.getLast(), Request.Kind.WRITE, "lpush queue:low *300");
+  }
+
+  private void passStreamEntry() throws IOException {
+    String id = rounds + "-1";
+    send(
+        clients.getFirst(),
+        Request.Kind.BLOCKING,
+        "xreadgroup GROUP workers first COUNT 10 BLOCK 0 STREAMS jobs >");
+    send(
+        clients.getLast(),
+        Request.Kind.WRITE,
+        "xadd jobs MAXLEN ~ 100 " + id + " attempt 1 body *200");
+    awaitReplies();
+    send(clients.getFirst(), Request.Kind.WRITE, "xack jobs workers " + id);
+  }
+
+  private void publish() throws IOException {
+    String channel =
+        random.nextBoolean() ? StubMaster.CHANNEL : StubMaster.PATTERN.replace('*', '1');
+    send(clients.getFirst(), Request.Kind.WRITE, "publish " + channel + " *100");
+    awaitReplies();
+    subscriber.awaitMessage();
+  }
+
+  private void runWatchedTransaction() throws IOException {
+    send(clients.getFirst(), Request.Kind.READ, "watch account | hget account balance");
+    awaitReplies();
+    send(clients.getFirst(), Request.Kind.WRITE, "multi | hincrby account balance -1 | exec");
+  }
+
+  private void sendMix() throws IOException {
+    // A proxy sends one batch for several clients.
+    for (int senders = usesUpstream && !nextIsRare() ? 1 : nextCount(); senders > 0; senders--) {
+      List<Request> batch = new ArrayList<>();
+      for (int depth = usesUpstream || nextIsRare() ? nextCount() : 1; depth > 0; depth--) {
+        batch.add(mix.next());
+      }
+      send(clients.get(random.nextInt(CLIENTS)), batch);
     }
   }
 
-  private void runClientRound() throws IOException {
-    for (int active = nextCount(); active > 0; active--) {
-      ScratchClient client = clients.get(random.nextInt(clients.size()));
-      for (int depth = nextIsRare() ? nextCount() : 1; depth > 0; depth--) {
-        client.add(mix.fill(mix.next()));
-      }
-      client.flush();
+  private void send(ScratchClient client, Request.Kind kind, String commands) throws IOException {
+    send(client, List.of(Request.parse(kind, commands)));
+  }
+
+  private void send(ScratchClient client, List<Request> batch) throws IOException {
+    if (usesUpstream) {
+      upstream.send(batch);
+      return;
     }
+    for (Request request : batch) {
+      client.add(request.bytes(), request.commands());
+    }
+    client.flush();
+  }
+
+  private void awaitReplies() throws IOException {
+    upstream.awaitReplies();
     for (ScratchClient client : clients) {
       client.awaitReplies();
     }
-  }
-
-  private void runProxyRound() throws IOException {
-    long acknowledged = lastNumber;
-    do {
-      sendBatch(acknowledged);
-    } while (nextIsRare());
-    upstream.awaitReplies();
-  }
-
-  private void sendBatch(long acknowledged) throws IOException {
-    SyntheticCommands.Template[] batch = new SyntheticCommands.Template[nextCount()];
-    StringBuilder mask = new StringBuilder();
-    long first = lastNumber + 1;
-    for (int i = 0; i < batch.length; i++) {
-      batch[i] = mix.next();
-      mask.append(batch[i].isWrite() ? '1' : '0');
-      lastNumber += batch[i].isWrite() ? 1 : 0;
-    }
-    if (numbersWrites && lastNumber >= first) {
-      upstream.add(
-          CommandText.of(
-              ProxyCommands.VEDETTE,
-              ProxyCommands.NUMBER,
-              Long.toString(acknowledged),
-              Long.toString(first),
-              mask.toString()));
-    }
-    for (SyntheticCommands.Template command : batch) {
-      upstream.add(mix.fill(command));
-    }
-    upstream.flush();
   }
 
   private boolean nextIsRare() {
@@ -146,6 +164,7 @@ final class SyntheticLoad implements Closeable {
   @Override
   public void close() throws IOException {
     upstream.close();
+    subscriber.close();
     for (ScratchClient client : clients) {
       client.close();
     }

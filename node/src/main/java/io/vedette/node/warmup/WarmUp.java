@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** Runs the synthetic load in the background, for as long as the {@link WarmUpPolicy} allows. */
@@ -27,22 +28,30 @@ public final class WarmUp {
    * The rounds of each pass. Each pass has a new target, so that the compiler's profile includes
    * the first commands and the shutdown of one. These would otherwise invalidate the compiled code.
    */
-  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 5_000);
+  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 4_000);
 
   /** The launcher gives a standalone server higher thresholds for the C2 compiler. */
   private static final List<Integer> SERVER_PASS_ROUNDS = List.of(500, 2_000, 25_000);
 
+  private static final int MAX_ATTEMPTS = 3;
   private static final int ROUNDS_PER_BURST = 8;
   private static final long POLL_MS = 100;
   private static final long MEMBER_START_INTERVAL_MS = 6_000;
 
   private final StartedProcess process;
-  private final WarmUpPolicy policy = new WarmUpPolicy(nowMs());
+  private final WarmUpPolicy policy;
   private final Queue<Runnable> memberStarts = new ArrayDeque<>();
   private long nextMemberStartMs;
 
   private WarmUp(StartedProcess process) {
     this.process = process;
+    policy =
+        new WarmUpPolicy(
+            process.host().isPresent()
+                ? WarmUpPolicy.MIN_FREE_BYTES
+                : WarmUpPolicy.MIN_PROXY_FREE_BYTES,
+            CpuQuota.ofProcess(),
+            nowMs());
     process.membership().ifPresent(it -> memberStarts.addAll(it.startActions()));
   }
 
@@ -99,13 +108,27 @@ public final class WarmUp {
   /** Returns false if the policy has stopped the load. */
   private boolean runPasses() throws Exception {
     for (int rounds : process.membership().isPresent() ? PASS_ROUNDS : SERVER_PASS_ROUNDS) {
-      for (ScratchTarget target : createTargets()) {
-        if (!awaitPermission() || !exercise(target, rounds)) {
+      for (Supplier<ScratchTarget> targets : targetFactories()) {
+        if (!runPass(targets, rounds)) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  /** Repeats a pass that fails, because a target can time out on a busy machine. */
+  private boolean runPass(Supplier<ScratchTarget> targets, int rounds) throws Exception {
+    for (int attempt = 1; awaitPermission(); attempt++) {
+      try {
+        return exercise(targets.get(), rounds);
+      } catch (IOException | TimeoutException e) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+    return false;
   }
 
   /** Logs from another thread, because the log ignores the threads of the warm-up. */
@@ -116,10 +139,10 @@ public final class WarmUp {
         .start(() -> LoggerFactory.getLogger("Server").info("{}", text));
   }
 
-  private List<ScratchTarget> createTargets() {
-    List<ScratchTarget> targets = new ArrayList<>();
-    process.host().ifPresent(host -> targets.add(createShard(host)));
-    process.proxy().ifPresent(_ -> targets.add(new ScratchProxy()));
+  private List<Supplier<ScratchTarget>> targetFactories() {
+    List<Supplier<ScratchTarget>> targets = new ArrayList<>();
+    process.host().ifPresent(host -> targets.add(() -> createShard(host)));
+    process.proxy().ifPresent(_ -> targets.add(ScratchProxy::new));
     return targets;
   }
 
@@ -193,13 +216,15 @@ public final class WarmUp {
     }
     MemoryLedger ledger = MemoryLedger.ofProcess();
     long freeBytes = ledger.budgets().heap().liveBytes() - ledger.storedBytes();
+    CpuTimes cpu = CpuTimes.ofProcess();
     return new WarmUpPolicy.Sample(
         operations,
         commandsPerSecond,
         isSettled,
         process.isShuttingDown(),
         freeBytes,
-        CpuTimes.machineIdleMs());
+        CpuTimes.machineIdleMs(),
+        Math.round(1_000 * (cpu.userSeconds() + cpu.systemSeconds())));
   }
 
   private static long nowMs() {

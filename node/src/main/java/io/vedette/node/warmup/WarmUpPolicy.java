@@ -19,6 +19,15 @@ final class WarmUpPolicy {
   /** The heap that must be free of data, so that the scratch copies never cause an eviction. */
   static final long MIN_FREE_BYTES = 128L << 20;
 
+  /** The same for a process that is only a proxy, whose load stores nothing. */
+  static final long MIN_PROXY_FREE_BYTES = 32L << 20;
+
+  /**
+   * The part of a CPU quota that the process may use. The kernel stops all its threads when the
+   * quota is exhausted.
+   */
+  private static final double QUOTA_SHARE = 0.5;
+
   /** How long the start waits for an idle CPU, so that other new processes can finish starting. */
   static final long MAX_CPU_WAIT_MS = 15_000;
 
@@ -39,6 +48,7 @@ final class WarmUpPolicy {
    *     effect
    * @param isSettled false while it loads or saves data, syncs, or lacks a master
    * @param idleMs the total idle time of all CPUs so far
+   * @param cpuMs the CPU time of this process so far, with that of the compilers
    */
   record Sample(
       long operations,
@@ -46,9 +56,18 @@ final class WarmUpPolicy {
       boolean isSettled,
       boolean isShuttingDown,
       long freeBytes,
-      long idleMs) {}
+      long idleMs,
+      long cpuMs) {}
 
   private final long deadlineMs;
+  private final long minFreeBytes;
+  private final double quotaCpus;
+  private long seenCpuMs;
+
+  /** When the CPU time that was used so far is within the share of the quota. */
+  private long withinQuotaMs;
+
+  private long sampledMs;
   private long quietSinceMs;
   private long windowStartMs;
   private Sample windowStart;
@@ -56,7 +75,11 @@ final class WarmUpPolicy {
   private boolean hasRun;
   private long servedOperations;
 
-  WarmUpPolicy(long nowMs) {
+  WarmUpPolicy(long minFreeBytes, double quotaCpus, long nowMs) {
+    this.minFreeBytes = minFreeBytes;
+    this.quotaCpus = quotaCpus;
+    withinQuotaMs = nowMs;
+    sampledMs = nowMs;
     deadlineMs = nowMs + MAX_DURATION_MS;
     quietSinceMs = nowMs;
     windowStartMs = nowMs;
@@ -75,7 +98,7 @@ final class WarmUpPolicy {
   }
 
   private boolean mustStop(Sample sample, long nowMs) {
-    return sample.isShuttingDown || sample.freeBytes < MIN_FREE_BYTES || nowMs >= deadlineMs;
+    return sample.isShuttingDown || sample.freeBytes < minFreeBytes || nowMs >= deadlineMs;
   }
 
   /** Real load postpones a warm-up that has not started, and ends one that has. */
@@ -98,10 +121,20 @@ final class WarmUpPolicy {
     if (hasLoad || !sample.isSettled) {
       quietSinceMs = nowMs;
     }
-    if (nowMs - quietSinceMs < (hasRun || hasIdleCpu ? QUIET_MS : MAX_CPU_WAIT_MS)) {
+    chargeQuota(sample.cpuMs, nowMs);
+    if (nowMs < withinQuotaMs
+        || nowMs - quietSinceMs < (hasRun || hasIdleCpu ? QUIET_MS : MAX_CPU_WAIT_MS)) {
       return Decision.WAIT;
     }
     hasRun = true;
     return Decision.RUN;
+  }
+
+  private void chargeQuota(long cpuMs, long nowMs) {
+    long usedMs = hasRun ? cpuMs - seenCpuMs : 0;
+    withinQuotaMs =
+        Math.max(withinQuotaMs, sampledMs) + (long) (usedMs / (QUOTA_SHARE * quotaCpus));
+    seenCpuMs = cpuMs;
+    sampledMs = nowMs;
   }
 }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class WarmUpPolicyTest {
   private static final long STEP_MS = 100;
 
-  private final WarmUpPolicy policy = new WarmUpPolicy(0);
+  private WarmUpPolicy policy = new WarmUpPolicy(WarmUpPolicy.MIN_FREE_BYTES, CpuQuota.NONE, 0);
+  private long cpuMs;
   private long nowMs;
   private long operations;
   private long commandsPerSecond;
@@ -31,8 +32,15 @@ class WarmUpPolicyTest {
       decisions.add(
           policy.decide(
               new WarmUpPolicy.Sample(
-                  operations, commandsPerSecond, isSettled, isShuttingDown, freeBytes, idleMs),
+                  operations,
+                  commandsPerSecond,
+                  isSettled,
+                  isShuttingDown,
+                  freeBytes,
+                  idleMs,
+                  cpuMs),
               nowMs));
+      cpuMs += decisions.getLast() == RUN ? STEP_MS : 0;
     }
     return decisions.stream().distinct().toList();
   }
@@ -84,6 +92,13 @@ class WarmUpPolicyTest {
   }
 
   @Test
+  void usesHalfOfACpuQuota() {
+    policy = new WarmUpPolicy(WarmUpPolicy.MIN_FREE_BYTES, 0.5, 0);
+    pass(WarmUpPolicy.QUIET_MS + 40_000, 0);
+    assertThat(cpuMs).isBetween(9_500L, 10_500L);
+  }
+
+  @Test
   void stopsAtShutdown() {
     assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).endsWith(RUN);
     isShuttingDown = true;
@@ -105,6 +120,6 @@ class WarmUpPolicyTest {
 
   private WarmUpPolicy.Decision decideFailoverUnderLoad(boolean settled, long free) {
     return policy.decideFailover(
-        new WarmUpPolicy.Sample(1_000_000, 1_000, settled, false, free, 0), 0);
+        new WarmUpPolicy.Sample(1_000_000, 1_000, settled, false, free, 0, 0), 0);
   }
 }
