@@ -8,11 +8,15 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.RecoveryClient;
+import io.vedette.cluster.view.RecoveryView;
 import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
@@ -114,7 +118,7 @@ class MultipleFailuresIT {
     rewriteAof(cluster.masterOf(0));
     lost.forEach(cluster::kill);
     cluster.restart(survivor);
-    // The advice alone also appears while the master still seems to run.
+    awaitOnlyRunningCopy(survivor);
     awaitProblem("may hold newer data; if that data is lost for good, run 'vedette recover'");
 
     ExternalProgram.Output refused =
@@ -158,6 +162,29 @@ class MultipleFailuresIT {
     List<String> command = new ArrayList<>(List.of(arguments));
     command.addAll(List.of("--dir", cluster.cluster().dir().toString()));
     return Launcher.ofCheckout().run(WAIT_TIMEOUT, command);
+  }
+
+  /** Waits until every sentinel has noticed both the stopped nodes and the restarted one. */
+  private static void awaitOnlyRunningCopy(Running node) {
+    ClusterInventory all = cluster.state().inventory();
+    for (ClusterInventory.Entry sentinel : all.members(ProcessRole.SENTINEL)) {
+      RecoveryClient client =
+          new RecoveryClient(
+              new ClusterInventory(all.shards(), all.replicas(), List.of(sentinel), all.access()),
+              WAIT_TIMEOUT,
+              System.out::println);
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .ignoreException(ClusterException.class)
+          .untilAsserted(
+              () ->
+                  assertThat(client.survey().recovery().blocked())
+                      .filteredOn(RecoveryView.BlockedShard::needsMaster)
+                      .flatMap(RecoveryView.BlockedShard::copies)
+                      .filteredOn(RecoveryView.Holding::isRunning)
+                      .map(RecoveryView.Holding::node)
+                      .containsExactly(node.member().name()));
+    }
   }
 
   private static void awaitProblem(String text) {

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatResponderTest {
@@ -139,5 +144,76 @@ class HeartbeatResponderTest {
     assertThat(responder.onCheck(check(4), 400)).isEmpty();
     responder.publish(report(4, 500));
     assertThat(responder.onCheck(check(5), 600)).isEmpty();
+  }
+
+  /**
+   * Returns the disk's health in the answers to the heartbeats of a period, without repetitions.
+   */
+  private List<DiskHealth> diskReports(long fromMs, long toMs) {
+    return LongStream.iterate(fromMs, ms -> ms <= toMs, ms -> ms + 200)
+        .boxed()
+        .flatMap(ms -> responder.onHeartbeat(check(ms), ms).stream())
+        .map(it -> it.condition().disk())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns for how long the write was seen to block. */
+  private long duringAWrite(Runnable checks) {
+    responder.publish(report(1, 0));
+    LoopWriteMonitor.ofCurrentThread().onWriteStarted();
+    long blockedMs;
+    try {
+      checks.run();
+    } finally {
+      blockedMs = LoopWriteMonitor.ofCurrentThread().onWriteEnded();
+    }
+    return blockedMs;
+  }
+
+  @Test
+  void aBlockedWriteIsAStalledDiskAndNotADeadProcess() {
+    long blockedMs =
+        duringAWrite(
+            () -> {
+              assertThat(diskReports(0, 1_800)).containsExactly(DiskHealth.OK);
+              assertThat(diskReports(2_000, 9_800)).containsExactly(DiskHealth.STALLED);
+              assertThat(diskReports(10_000, 10_000)).containsExactly(DiskHealth.FAILED);
+            });
+    assertThat(blockedMs).isEqualTo(10_000);
+    assertThat(diskReports(10_200, 10_200)).containsExactly(DiskHealth.OK);
+  }
+
+  @Test
+  void aPauseOfTheProcessDuringAWriteIsNotBlamedOnTheDisk() {
+    duringAWrite(
+        () -> {
+          diskReports(0, 0);
+          responder.onHandoverRequested(30_000);
+          assertThat(diskReports(30_000, 30_200)).containsExactly(DiskHealth.OK);
+        });
+  }
+
+  @Test
+  void aBlockedMasterThatMustHandOverIsSilentUntilItIsReplaced() {
+    duringAWrite(
+        () -> {
+          diskReports(0, 2_000);
+          responder.onHandoverRequested(2_000);
+          responder.onTopology(shard(2, "node-1"));
+          assertThat(diskReports(2_200, 4_000)).isEmpty();
+          responder.onTopology(shard(3, "node-2"));
+          assertThat(diskReports(4_200, 4_200)).containsExactly(DiskHealth.FAILED);
+        });
+  }
+
+  private static Shard shard(long epoch, String master) {
+    return new Shard(
+        "shard-0",
+        SlotSet.even(0, 1),
+        epoch,
+        master,
+        5,
+        List.of(new CopyLocation(master, ANY, ANY)));
   }
 }
