@@ -1,5 +1,6 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
@@ -129,7 +130,10 @@ final class GrayFailures {
             && !copy.hasFsyncedPromptlySince(sinceMs - FSYNC_INTERVAL_MS);
     return switch (replica.condition().disk()) {
       case OK -> outlastedMs >= OUTLAST_MS;
-      case SLOW -> outlastedMs >= (mayBeEquallySlow ? LONG_STALL_MS : OUTLAST_MS);
+      // A busy replica with a slow disk may be blocked in a write itself.
+      case SLOW ->
+          replica.condition().activity() != CopyActivity.BUSY
+              && outlastedMs >= (mayBeEquallySlow ? LONG_STALL_MS : OUTLAST_MS);
       case STALLED, FAILED -> false;
     };
   }

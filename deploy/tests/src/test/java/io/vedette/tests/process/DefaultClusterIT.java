@@ -77,7 +77,8 @@ class DefaultClusterIT {
     try (RespClient client = cluster.connect();
         RespClient direct = RespClient.connect(master, TIMEOUT_MS, PASSWORD)) {
       client.require("SET", "key", "confirmed");
-      // No fsync is due after this, so the event loop performs the next write.
+      // No fsync is due after this, so the event loop performs the next write unless the disk was
+      // just slow.
       client.require("WAITAOF", "1", "0", "0");
       direct.require("VEDETTE", "DRILL", "SLOW-DISK", "600000", "600000");
     }

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs a server with the warm-up, which all other tests turn off. */
+/** Runs a server with the warm-up, which most tests turn off. */
 class WarmUpIT {
   /** A warm-up that runs to its end writes several times as much. */
   private static final long MAX_LATE_BYTES = 8 << 20;

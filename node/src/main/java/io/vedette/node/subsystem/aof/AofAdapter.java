@@ -21,6 +21,10 @@ import java.util.function.BooleanSupplier;
  * with its first task, so a copy without an append-only file has no disk thread.
  */
 public final class AofAdapter implements AofDisk {
+  /** With a policy for each copy, a slow disk would block the loop once per copy. */
+  private static final ThreadLocal<LoopWritePolicy> POLICY_OF_LOOP =
+      ThreadLocal.withInitial(LoopWritePolicy::new);
+
   private final class Worker {
     private final String name;
     private final DiskWait wait = new DiskWait();
@@ -60,7 +64,7 @@ public final class AofAdapter implements AofDisk {
    * @param fileName the prefix of all file names
    */
   AofAdapter(Path directory, String fileName, ShardRuntime ports, BooleanSupplier feedsReplicas) {
-    this.disk = new TimedAofFiles(new AofFiles(directory, fileName), new LoopWritePolicy());
+    this.disk = new TimedAofFiles(new AofFiles(directory, fileName), POLICY_OF_LOOP.get());
     this.feedsReplicas = feedsReplicas;
     this.afterOutput = AfterOutput.of(ports.loop());
     this.children = ports.children();
@@ -92,11 +96,20 @@ public final class AofAdapter implements AofDisk {
     }
     if (feedsReplicas.getAsBoolean()) {
       // The replicas get the block first, so that all copies write it at the same time.
-      afterOutput.execute(() -> writeOnLoop(chain, write));
+      afterOutput.execute(() -> writeDeferred(chain, write));
     } else {
       writeOnLoop(chain, write);
     }
     return true;
+  }
+
+  /** Checks again, because the write of another copy may have been slow meanwhile. */
+  private void writeDeferred(long chain, AofTask.Write write) {
+    if (disk.isCheap(write)) {
+      writeOnLoop(chain, write);
+    } else {
+      submit(chain, write);
+    }
   }
 
   private void writeOnLoop(long chain, AofTask.Write write) {

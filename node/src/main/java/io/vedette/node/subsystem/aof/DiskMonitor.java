@@ -9,8 +9,6 @@ import java.util.function.LongSupplier;
  * thread.
  */
 final class DiskMonitor {
-  /** An operation that takes this long marks the disk as slow. */
-  private static final long SLOW_MS = 500;
 
   /**
    * How long a disk stays marked as slow, so that the master role does not move back and forth
@@ -48,13 +46,16 @@ final class DiskMonitor {
     seenOperation = runningOperation;
     hasError = isFailing;
     slowForMs =
-        isFailing || stalledMs >= SLOW_MS ? SLOW_MEMORY_MS : Math.max(0, slowForMs - passedMs);
+        isFailing || stalledMs >= DiskHealth.SLOW_MS
+            ? SLOW_MEMORY_MS
+            : Math.max(0, slowForMs - passedMs);
     slowestMs = slowForMs > 0 ? slowestMs : 0;
   }
 
   /** Records an operation that has blocked the shard's thread. */
   void onUntickedOperation(long durationMs) {
-    if (durationMs >= SLOW_MS) {
+    if (durationMs >= DiskHealth.SLOW_MS) {
+      slowestMs = durationMs < HUNG_MS ? Math.max(slowestMs, durationMs) : slowestMs;
       slowForMs = SLOW_MEMORY_MS;
     }
   }

@@ -23,7 +23,7 @@ final class LoopWritePolicy {
   private static final long MAX_BACKOFF_NS = 60_000_000_000L;
 
   /** Starts as true, so that the disk thread tries a new disk first. */
-  private boolean isBackingOff = true;
+  private volatile boolean isBackingOff = true;
 
   private boolean wasSlow;
   private long backoffEndNs = Long.MIN_VALUE;
@@ -36,7 +36,7 @@ final class LoopWritePolicy {
    * Records a write on either thread. Only a fast write ends a backoff, so the loop never probes a
    * slow disk.
    */
-  void onWritten(long blockBytes, long startNs, long endNs) {
+  synchronized void onWritten(long blockBytes, long startNs, long endNs) {
     if (blockBytes > MAX_BLOCK_BYTES) {
       return;
     }

@@ -53,8 +53,8 @@ public final class HeartbeatResponders implements ControlOutbox {
 
   /** Shows the responders a message for the copies, whose threads may be blocked. */
   public void observe(ToMember message, long nowMs) {
-    if (message instanceof Fence fence && fence.handover() && !fence.mayMoveSlots()) {
-      of(fence.shard()).onHandoverRequested(nowMs);
+    if (message instanceof Fence fence && !fence.mayMoveSlots()) {
+      of(fence.shard()).onFence(fence.epoch(), nowMs);
     } else if (message instanceof TopologyUpdate update) {
       update.topology().shards().forEach(shard -> of(shard.name()).onTopology(shard));
     }

@@ -2,7 +2,6 @@ package io.vedette.control.lease;
 
 import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
-import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -40,12 +39,14 @@ public final class HeartbeatResponder {
   /** Why the copy does not answer. Each variant of its last report has a revision of its own. */
   private enum Delay {
     BUSY,
+    DISK_SLOW,
     DISK_STALLED,
     DISK_FAILED;
 
     CopyCondition applyTo(CopyCondition condition) {
       return switch (this) {
         case BUSY -> condition.asBusy();
+        case DISK_SLOW -> condition.with(DiskHealth.SLOW, CopyActivity.BUSY);
         case DISK_STALLED -> condition.with(DiskHealth.STALLED, CopyActivity.BUSY);
         // The sentinels would wait for a busy copy instead of excluding it.
         case DISK_FAILED -> condition.with(DiskHealth.FAILED, CopyActivity.IDLE);
@@ -72,11 +73,14 @@ public final class HeartbeatResponder {
 
   private LoopWriteMonitor writes = new LoopWriteMonitor();
 
-  /** Whether this master was asked to hand over while a write blocked its thread. */
-  private boolean owesHandover;
+  /**
+   * The epoch of the last fence that arrived while a write blocked the copy's thread; 0 if there is
+   * none.
+   */
+  private long missedFenceEpoch;
 
-  /** Whether another copy has become the master since then. */
-  private boolean isReplaced;
+  /** Whether the sentinels have since appointed another copy in that epoch or a later one. */
+  private boolean hasOtherMaster;
 
   private final Predicate<Thread> isRunning;
   private Thread publisher;
@@ -98,8 +102,8 @@ public final class HeartbeatResponder {
   public synchronized long publish(HealthReport report) {
     publisher = Thread.currentThread();
     writes = LoopWriteMonitor.ofCurrentThread();
-    owesHandover = false;
-    isReplaced = false;
+    missedFenceEpoch = 0;
+    hasOtherMaster = false;
     publishedMs = report.clockMs();
     if (report.seq() > 0) {
       forwardedMs.clear();
@@ -140,34 +144,39 @@ public final class HeartbeatResponder {
 
   private Optional<HealthReport> currentReport(long nowMs) {
     long blockedMs = writes.sampleBlockedMs(nowMs);
-    if (blockedMs < DiskHealth.STALLED_MS) {
+    if (blockedMs < DiskHealth.SLOW_MS) {
       return isHung(nowMs)
           ? Optional.empty()
           : Optional.of(nowMs - publishedMs >= BUSY_MS ? delayedReport(Delay.BUSY) : published);
     }
-    if (owesHandover && !isReplaced) {
+    if (!hasOtherMaster && (missedFenceEpoch > 0 || blockedMs >= MAX_RUNNING_MS)) {
       return Optional.empty();
     }
-    boolean hasFailed = isReplaced || blockedMs >= DiskHealth.FAILED_MS;
-    return Optional.of(delayedReport(hasFailed ? Delay.DISK_FAILED : Delay.DISK_STALLED));
+    if (hasOtherMaster || blockedMs >= DiskHealth.FAILED_MS) {
+      return Optional.of(delayedReport(Delay.DISK_FAILED));
+    }
+    return Optional.of(
+        delayedReport(blockedMs >= DiskHealth.STALLED_MS ? Delay.DISK_STALLED : Delay.DISK_SLOW));
   }
 
   /**
-   * Handles the sentinels' decision to move the master role. A master that is blocked in a write
-   * cannot hand over, so it stops answering until a failover has replaced it. If all disks stall,
-   * the sentinels request no handover.
+   * Handles a fence for a change of master. A copy whose write has stalled cannot answer it, so it
+   * stops answering heartbeats until the sentinels have elected a master without it. If all disks
+   * stall, the sentinels send no fence.
    */
-  public synchronized void onHandoverRequested(long nowMs) {
-    owesHandover |=
-        state != null
-            && state.role() == CopyRole.MASTER
-            && writes.sampleBlockedMs(nowMs) >= DiskHealth.STALLED_MS;
+  public synchronized void onFence(long epoch, long nowMs) {
+    if (writes.sampleBlockedMs(nowMs) >= DiskHealth.STALLED_MS
+        && epoch > Math.max(missedFenceEpoch, state.epoch())) {
+      missedFenceEpoch = epoch;
+      hasOtherMaster = false;
+    }
   }
 
   /** Handles the copy's shard in a topology that the copy may be unable to receive. */
   public synchronized void onTopology(Shard shard) {
-    isReplaced |=
-        owesHandover && shard.epoch() > state.epoch() && !shard.master().equals(state.node());
+    if (missedFenceEpoch > 0 && shard.epoch() >= missedFenceEpoch) {
+      hasOtherMaster = !shard.master().equals(state.node());
+    }
   }
 
   /** Answers nothing until the next {@link #publish}. */

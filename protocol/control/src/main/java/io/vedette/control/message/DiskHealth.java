@@ -12,6 +12,9 @@ public enum DiskHealth {
   /** An operation has not ended in 2 s. Reported from {@link FeatureLevel#RELEASE_0_7} on. */
   STALLED;
 
+  /** An operation that takes this long marks the disk as slow. */
+  public static final long SLOW_MS = 500;
+
   /** An operation that takes this long marks the disk as stalled. Writers are held from then on. */
   public static final long STALLED_MS = 2_000;
 

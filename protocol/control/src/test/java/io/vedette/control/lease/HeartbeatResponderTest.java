@@ -176,12 +176,14 @@ class HeartbeatResponderTest {
     long blockedMs =
         duringAWrite(
             () -> {
-              assertThat(diskReports(0, 1_800)).containsExactly(DiskHealth.OK);
+              assertThat(diskReports(0, 1_800)).containsExactly(DiskHealth.OK, DiskHealth.SLOW);
               assertThat(diskReports(2_000, 9_800)).containsExactly(DiskHealth.STALLED);
-              assertThat(diskReports(10_000, 10_000)).containsExactly(DiskHealth.FAILED);
+              assertThat(diskReports(10_000, 59_800)).containsExactly(DiskHealth.FAILED);
+              assertThat(diskReports(60_000, 60_000)).isEmpty();
             });
-    assertThat(blockedMs).isEqualTo(10_000);
-    assertThat(diskReports(10_200, 10_200)).containsExactly(DiskHealth.OK);
+    assertThat(blockedMs).isEqualTo(60_000);
+    responder.publish(report(0, 60_100));
+    assertThat(diskReports(60_200, 60_200)).containsExactly(DiskHealth.OK);
   }
 
   @Test
@@ -189,8 +191,8 @@ class HeartbeatResponderTest {
     duringAWrite(
         () -> {
           diskReports(0, 0);
-          responder.onHandoverRequested(30_000);
-          assertThat(diskReports(30_000, 30_200)).containsExactly(DiskHealth.OK);
+          responder.onFence(2, 30_000);
+          assertThat(diskReports(30_000, 30_000)).containsExactly(DiskHealth.OK);
         });
   }
 
@@ -199,7 +201,7 @@ class HeartbeatResponderTest {
     duringAWrite(
         () -> {
           diskReports(0, 2_000);
-          responder.onHandoverRequested(2_000);
+          responder.onFence(2, 2_000);
           responder.onTopology(shard(2, "node-1"));
           assertThat(diskReports(2_200, 4_000)).isEmpty();
           responder.onTopology(shard(3, "node-2"));
