@@ -2,8 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 /**
  * Decides from recent durations whether the event loop may write a block itself. That saves two
- * thread switches, but reads wait for the write. Does no I/O; times are monotonic nanoseconds. The
- * thread that performs the current write has exclusive access.
+ * thread switches, but reads wait for the write. Does no I/O; times are monotonic nanoseconds. Thread-safe, because the copies of an event loop and their disk threads share one instance.
  */
 final class LoopWritePolicy {
   /** Copying a larger block takes longer than passing it to the disk thread. */
