@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.view.CopyInfo;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.tests.process.TestDeployment;
 import io.vedette.tests.process.TestServer;
@@ -147,7 +148,10 @@ class ApplicationsIT {
         .until(
             () ->
                 cluster.view().shards().stream()
-                    .allMatch(shard -> shard.master().onlineReplicas() == REPLICAS));
+                    .allMatch(
+                        shard ->
+                            shard.master().onlineReplicas() == REPLICAS
+                                && shard.replicas().stream().allMatch(CopyInfo::follows)));
   }
 
   /** Returns a run's key prefix, with a hash tag if the application needs a single shard. */

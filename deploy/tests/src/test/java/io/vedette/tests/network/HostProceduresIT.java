@@ -323,10 +323,11 @@ class HostProceduresIT {
     hosts.replaceMachine(3);
     files.reinstall(3);
     hosts.start(3);
+    // The cluster is ready without this proxy, because the others serve.
+    haproxy.awaitUp(1, 2, 3);
     String status = awaitReady();
     assertThat(copies(status)).filteredOn("node-3"::equals).hasSize(SHARDS);
     assertReleases(status, "node-3", "proxy-3", "sentinel-3");
-    haproxy.awaitUp(1, 2, 3);
     verify(hosts.proxy(3), BALANCER);
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.tests.process;
 
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPoolConfig;
 import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisProtocol;
 
@@ -90,7 +92,7 @@ class ClientLibrariesIT {
       Scan members = new Scan(client, List.of("SSCAN", "set"));
       for (int i = 0; i < 10; i++) {
         assertThat(keys.next() & members.next()).isTrue();
-        handOver();
+        cluster.handOver(0);
       }
       Running node = cluster.nodeOfMaster(0);
       try {
@@ -104,20 +106,6 @@ class ClientLibrariesIT {
       assertThat(client.require(add)).isEqualTo(entry);
       assertThat(client.require("XLEN", "orders")).isEqualTo(new Reply.Number(1));
     }
-  }
-
-  private static void handOver() {
-    Address before = cluster.masterOf(0);
-    await()
-        .atMost(WAIT_TIMEOUT)
-        .until(
-            () -> {
-              try (RespClient sentinel =
-                  RespClient.connect(cluster.sentinels().getFirst(), Servers.TIMEOUT_MS)) {
-                return !(sentinel.call("SENTINEL", "FAILOVER", MASTER) instanceof Reply.Failure);
-              }
-            });
-    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
   }
 
   /** A scan that advances in steps of about 100 elements. */
@@ -181,6 +169,17 @@ class ClientLibrariesIT {
             """,
             pythonSentinels());
     ShardView shard = cluster.view().shards().getFirst();
+    // Readiness relies on the copies' own replies. A sentinel learns them from its next health
+    // check.
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "REPLICAS", MASTER)
+                            .items())
+                    .map(replica -> replica.fields().get("flags").text())
+                    .containsExactly("slave", "slave"));
     assertThat(RealTools.run(List.of(RealTools.PYTHON, "-c", script)).ofSuccess())
         .isEqualTo(
             String.format(
@@ -206,7 +205,8 @@ class ClientLibrariesIT {
     for (Address sentinel : cluster.sentinels()) {
       uri.withSentinel(sentinel.host(), sentinel.port());
     }
-    try (JedisSentinelPool jedis = new JedisSentinelPool(MASTER, sentinels());
+    try (JedisSentinelPool jedis =
+            new JedisSentinelPool(MASTER, sentinels(), new JedisPoolConfig(), TIMEOUT_MS);
         RedisClient lettuce = RedisClient.create();
         StatefulRedisConnection<String, String> connection = lettuce.connect(uri.build());
         StatefulRedisMasterReplicaConnection<String, String> spread =

@@ -48,7 +48,9 @@ class ClusterClientsIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestDeployment.start("cluster-clients", 2, "cluster-clients=yes");
+    cluster =
+        TestDeployment.start(
+            "cluster-clients", 2, "cluster-clients=yes", TestDeployment.TOLERATE_STALLS);
     Address node = cluster.masterOf(0);
     jedis =
         new JedisCluster(

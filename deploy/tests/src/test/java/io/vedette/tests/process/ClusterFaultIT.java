@@ -61,11 +61,9 @@ class ClusterFaultIT {
       for (int round = 0; round < PLANNED; round++) {
         writer.awaitMore(200);
         Address master = cluster.masterOf(0);
-        // Rejected until the sentinel knows of a replica that is in sync.
-        await().atMost(WAIT_TIMEOUT).until(() -> sentinel("SENTINEL", "FAILOVER", SHARD).is("OK"));
-        await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
+        cluster.handOver(0);
         cluster.awaitReady();
-        assertThat(CopyInfo.ask(master, ClientAccess.OPEN).role()).isEqualTo("slave");
+        assertThat(Servers.call(master, "ROLE").items().getFirst().text()).isEqualTo("slave");
       }
       writer.awaitMore(200);
     } finally {
@@ -380,11 +378,5 @@ class ClusterFaultIT {
                 assertThat(client.call("GET", "written")).isEqualTo(new Reply.Text(value));
               }
             });
-  }
-
-  private static Reply sentinel(String... command) throws IOException {
-    try (RespClient client = RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS)) {
-      return client.call(command);
-    }
   }
 }

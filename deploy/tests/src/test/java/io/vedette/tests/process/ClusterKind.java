@@ -11,7 +11,8 @@ public enum ClusterKind {
   THREE_ZONES,
   /**
    * Three shards on two nodes, with one sentinel, under {@link ContainerLimits}. It replaces a
-   * killed master at once, but a slow one only after 20 s.
+   * killed master at once, but a slow one only after 20 s. It never rebalances the masters, which
+   * would happen a minute after a kill, during another class.
    */
   CONTAINER;
 
@@ -26,6 +27,7 @@ public enum ClusterKind {
               3,
               "maxmemory=" + ContainerLimits.maxMemory(),
               "enable-debug-command=yes",
+              "spread-after-milliseconds=0",
               "down-after-milliseconds=20000");
     };
   }

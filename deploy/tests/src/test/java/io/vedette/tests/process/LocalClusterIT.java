@@ -41,6 +41,9 @@ class LocalClusterIT {
   /** Directives that say which cluster a node belongs to. */
   private static final Set<String> SHARED = Set.of("sentinels", "database", "control-secret-file");
 
+  /** Without this option, status fails if any process is late with a heartbeat. */
+  private static final String WAIT = "--wait=100";
+
   private static TestDeployment cluster;
 
   @BeforeAll
@@ -141,12 +144,13 @@ class LocalClusterIT {
 
   @Test
   void statusPrintsJsonAndText() {
-    String json = vedette("status", "--json").ofSuccess();
+    String json = vedette("status", "--json", WAIT).ofSuccess();
     assertThat(json)
         .startsWith("{\"proxy\":\"" + cluster.proxy() + "\",\"sentinels\":[\"127.0.0.1:")
         .contains("\"name\":\"shard-2\"", "\"role\":\"node\",\"name\":\"node-1\",\"pid\":")
         .contains("\"ready\":true");
-    assertThat(vedette("status").ofSuccess()).contains("shard-0", "master", "replica", "ready");
+    assertThat(vedette("status", WAIT).ofSuccess())
+        .contains("shard-0", "master", "replica", "ready");
   }
 
   @Test
@@ -157,7 +161,7 @@ class LocalClusterIT {
       await()
           .atMost(WAIT_TIMEOUT)
           .until(() -> Files.readString(logOf("sentinel-1")).contains(warning));
-      assertThat(vedette("status").text()).contains("warning: " + warning);
+      assertThat(vedette("status", WAIT).text()).contains("warning: " + warning);
       client.require("CONFIG", "SET", "backup-retention", "7d");
     }
   }
@@ -175,7 +179,7 @@ class LocalClusterIT {
                         .missing()
                         .isEmpty()))
         .isTrue();
-    assertThat(vedetteIn(elsewhere, "status", "--json", "--sentinel", sentinel).ofSuccess())
+    assertThat(vedetteIn(elsewhere, "status", "--json", WAIT, "--sentinel", sentinel).ofSuccess())
         .contains("\"proxy\":\"" + cluster.proxy(), "\"name\":\"shard-2\"", "\"ready\":true")
         .contains(httpPorts());
     Path backup = elsewhere.resolve("backup");
@@ -373,7 +377,7 @@ class LocalClusterIT {
   }
 
   @Test
-  void downStopsEveryProcessOfItsOwnClusterOnly() {
+  void downStopsEveryProcessOfItsOwnClusterOnly() throws IOException {
     try (TestDeployment other = TestDeployment.startSmall("local-cluster-down", 1)) {
       ClusterStateFile state = other.state();
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");
@@ -381,7 +385,9 @@ class LocalClusterIT {
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess())
           .contains("no cluster is running");
     }
-    assertThat(Await.answersPing(cluster.proxy())).as("the other cluster stays").isTrue();
+    assertThat(Servers.call(cluster.proxy(), "PING").text())
+        .as("the other cluster stays")
+        .isEqualTo("PONG");
   }
 
   private static RealTools.Output vedette(String... arguments) {

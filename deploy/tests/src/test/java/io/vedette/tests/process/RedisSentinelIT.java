@@ -1,5 +1,6 @@
 package io.vedette.tests.process;
 
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPoolConfig;
 import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -126,7 +128,7 @@ class RedisSentinelIT {
     for (Address each : sentinels) {
       awaitTrue(
           () -> {
-            try (Jedis sentinel = new Jedis(each.host(), each.port())) {
+            try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
               return sentinel.sentinelSentinels(MASTER).size() == sentinels.size() - 1
                   && sentinel.sentinelReplicas(MASTER).size() == SERVERS - 1;
             }
@@ -138,7 +140,7 @@ class RedisSentinelIT {
     return sentinels.stream()
         .map(
             each -> {
-              try (Jedis sentinel = new Jedis(each.host(), each.port())) {
+              try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
                 return sentinel.sentinelGetMasterAddrByName(MASTER).get(1);
               }
             })
@@ -169,7 +171,8 @@ class RedisSentinelIT {
     }
     awaitAcquaintance();
     Set<String> addresses = sentinels.stream().map(Address::toString).collect(Collectors.toSet());
-    try (JedisSentinelPool pool = new JedisSentinelPool(MASTER, addresses)) {
+    try (JedisSentinelPool pool =
+        new JedisSentinelPool(MASTER, addresses, new JedisPoolConfig(), TIMEOUT_MS)) {
       write(pool, "before");
       long killedNanos = System.nanoTime();
       master.close();
@@ -183,7 +186,7 @@ class RedisSentinelIT {
         int port = firstPort + i;
         awaitTrue(() -> port == successor || follows(port, successor));
       }
-      try (Jedis returned = new Jedis("127.0.0.1", firstPort)) {
+      try (Jedis returned = new Jedis("127.0.0.1", firstPort, TIMEOUT_MS)) {
         assertThat(returned.get("after")).isEqualTo("written");
       }
     }
@@ -238,7 +241,7 @@ class RedisSentinelIT {
    * Returns the field names that a sentinel reports for a master, a replica and another sentinel.
    */
   private static List<Set<String>> fieldsReportedBy(Address at) {
-    try (Jedis sentinel = new Jedis(at.host(), at.port())) {
+    try (Jedis sentinel = new Jedis(at.host(), at.port(), TIMEOUT_MS)) {
       return List.of(
           sentinel.sentinelMaster(MASTER).keySet(),
           sentinel.sentinelReplicas(MASTER).getFirst().keySet(),
@@ -270,7 +273,7 @@ class RedisSentinelIT {
   @Test
   void aMasterThatRestartsEmptyIsReplacedWithTheVoteOfARedisSentinel() throws Exception {
     startServers("redis-sentinel-empty");
-    try (Jedis client = new Jedis("127.0.0.1", firstPort)) {
+    try (Jedis client = new Jedis("127.0.0.1", firstPort, TIMEOUT_MS)) {
       client.set("key", "written");
       assertThat(client.waitReplicas(SERVERS - 1, WAIT_TIMEOUT.toMillis())).isEqualTo(SERVERS - 1);
     }
@@ -281,7 +284,7 @@ class RedisSentinelIT {
     startServer(0);
     awaitSuccessor(firstPort);
     int successor = Integer.parseInt(mastersToldOf().iterator().next());
-    try (Jedis client = new Jedis("127.0.0.1", successor)) {
+    try (Jedis client = new Jedis("127.0.0.1", successor, TIMEOUT_MS)) {
       assertThat(client.get("key")).isEqualTo("written");
     }
   }

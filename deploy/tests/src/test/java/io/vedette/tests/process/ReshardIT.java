@@ -42,7 +42,7 @@ class ReshardIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = TestDeployment.start("reshard", 2);
+    cluster = TestDeployment.start("reshard", 2, TestDeployment.TOLERATE_STALLS);
     try (RespClient client = cluster.connect()) {
       for (int i = 0; i < KEYS; i++) {
         client.send("SET", "old:" + i, "v" + i);
@@ -69,6 +69,9 @@ class ReshardIT {
     assertThat(output.status()).as(output.text()).isZero();
   }
 
+  /**
+   * Waits for the end of a reshard. New shards are listed and ready before their slots have moved.
+   */
   private static ClusterView awaitShards(int count) {
     ClusterView[] seen = new ClusterView[1];
     await()
@@ -78,6 +81,13 @@ class ReshardIT {
               seen[0] = ClusterView.look(cluster.state().inventory());
               assertThat(seen[0].shards()).hasSize(count);
               assertThat(seen[0].missing()).isEmpty();
+              // The next reshard goes to the first sentinel.
+              assertThat(
+                      Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "TOPOLOGY")
+                          .fields()
+                          .get("moves")
+                          .items())
+                  .isEmpty();
             });
     return seen[0];
   }

@@ -113,7 +113,8 @@ class RestoreIT {
   @Test
   void restoresTwoShardsIntoThreeAndThreeIntoOneServer() throws Exception {
     Path backups = TestDirectory.of("restore-backups");
-    try (TestDeployment cluster = TestDeployment.startSmall("restore-cluster", 2);
+    try (TestDeployment cluster =
+            TestDeployment.startSmall("restore-cluster", 2, TestDeployment.TOLERATE_STALLS);
         RespClient proxy = cluster.connect()) {
       Path dir = cluster.cluster().dir();
       Content.write(proxy, "c");

@@ -66,7 +66,8 @@ class S3BackupIT extends BackupStorageContract {
       String destination = SeaweedServer.BUCKET + "/scheduled";
       client.call("ACL", "SETUSER", "limited", "on", "nopass", "+config");
       try (RespClient limited = cluster.connect()) {
-        limited.call("AUTH", "limited", "any");
+        // A new user reaches the proxy's threads asynchronously.
+        await().atMost(WAIT_TIMEOUT).until(() -> limited.call("AUTH", "limited", "any").is("OK"));
         assertThat(limited.call("CONFIG", "SET", "backup-destination", destination).text())
             .startsWith("NOPERM");
       }

@@ -148,6 +148,8 @@ class ScriptsIT {
       }
       assertUndeclaredKeysWork(client);
       assertBusyDuringALongScript(cluster, client);
+      // Replication is asynchronous, and the replicas need the function.
+      cluster.awaitReady();
       cluster.kill(cluster.nodeOfMaster(0));
       assertKnown(client, sha);
       Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();

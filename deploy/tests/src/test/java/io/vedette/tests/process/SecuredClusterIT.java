@@ -313,14 +313,7 @@ class SecuredClusterIT {
         RespClient.connect(cluster.proxy(), TIMEOUT_MS, cluster.state().access())) {
       proxy.require("ACL", "SETUSER", "default", passwordRule);
     }
-    Address master = cluster.masterOf(0);
-    try (RespClient sentinel =
-        RespClient.connect(cluster.sentinels().getFirst(), TIMEOUT_MS, cluster.state().access())) {
-      await()
-          .atMost(WAIT_TIMEOUT)
-          .until(() -> sentinel.call("SENTINEL", "FAILOVER", "shard-0").is("OK"));
-    }
-    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
+    cluster.handOver(0);
     cluster.awaitReady();
   }
 

@@ -44,7 +44,7 @@ class SentinelAccessIT {
         TestDeployment.startSmall("sentinel-access", 1, "requirepass=first")) {
       assertThat(Servers.call(address(cluster), "ACL", "USERS").text()).startsWith("NOAUTH");
       assertRequires(cluster, "first");
-      runTool(cluster, "first", "status");
+      runTool(cluster, "first", "status", "--wait=100");
       runTool(cluster, "first", "reshard", "--shards", "2");
 
       // Processes that share a secret do not need auth-pass, so only the others have the password.

@@ -102,7 +102,13 @@ class StandbyIT {
     run("reshard", "--shards=3", "--dir=" + eastDir);
     call(east, "DEL", "expiring");
     awaitFollowed(west);
-    assertThat(ClusterView.look(west.state().inventory()).shards()).hasSize(3);
+    // A view has no shards if the only sentinel does not answer within 2 s.
+    assertThat(
+            await()
+                .atMost(WAIT_TIMEOUT)
+                .until(
+                    () -> ClusterView.look(west.state().inventory()).shards(), it -> !it.isEmpty()))
+        .hasSize(3);
     awaitReply(west, "" + KEYS, "DBSIZE");
     assertThat(call(west, "KEYS", "*").items()).hasSize(KEYS);
   }
@@ -113,7 +119,13 @@ class StandbyIT {
     awaitReply(west, "east", "SET", "last", "west", "GET");
     awaitFollowed(east);
     assertThat(call(east, "GET", "last").text()).isEqualTo("west");
-    assertThat(run("status", "--dir=" + eastDir)).containsPattern("site +standby, lag");
+    // The masters can follow the archive before their replicas are in sync.
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(run("status", "--dir=" + eastDir))
+                    .containsPattern("site +standby, lag"));
   }
 
   private void promoteBesideTheRunningPrimary() throws IOException {

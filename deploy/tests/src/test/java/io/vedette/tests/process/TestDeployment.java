@@ -19,6 +19,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,12 @@ import java.util.stream.Stream;
  * it.
  */
 public final class TestDeployment implements AutoCloseable {
+
+  /**
+   * A setting for tests that an unplanned failover would fail. A killed master is still replaced at
+   * once.
+   */
+  static final String TOLERATE_STALLS = "down-after-milliseconds=5000";
 
   private final LocalCluster cluster;
   private ClusterStateFile state;
@@ -161,6 +168,33 @@ public final class TestDeployment implements AutoCloseable {
     return state.nodeAt(masterOf(shard)).orElseThrow();
   }
 
+  /**
+   * Moves a shard's master to a replica. If a copy stalls for 1.5 s, the sentinels reappoint the
+   * old master by design, so that outcome is accepted once.
+   */
+  void handOver(int shard) throws IOException {
+    if (!tryHandOver(shard)) {
+      System.out.println("the sentinels kept the master of shard " + shard + "; asking again");
+      assertThat(tryHandOver(shard)).as("the second handover changed the master").isTrue();
+    }
+  }
+
+  private boolean tryHandOver(int shard) throws IOException {
+    ShardView before = view().shards().get(shard);
+    try (RespClient sentinel =
+        RespClient.connect(sentinels().getFirst(), TIMEOUT_MS, state.access())) {
+      // Rejected until the sentinel knows of a replica that is in sync.
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> sentinel.call("SENTINEL", "FAILOVER", before.name()).is("OK"));
+    }
+    ShardView after =
+        await()
+            .atMost(WAIT_TIMEOUT)
+            .until(() -> view().shards().get(shard), it -> it.epoch() > before.epoch());
+    return !after.master().address().equals(before.master().address());
+  }
+
   /** A connection through the proxy. */
   public RespClient connect() throws IOException {
     return RespClient.connect(proxy(), TIMEOUT_MS, state.password());
@@ -183,17 +217,26 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   public void restart(Running process) {
+    awaitReleased(process);
     state = cluster.restart(state, process.member());
   }
 
   /** Restarts a process with the jars of another build. */
   void restart(Running process, Launcher build) {
+    awaitReleased(process);
     state = new LocalCluster(cluster.dir(), build).restart(state, process.member());
   }
 
   /** Performs a rolling restart, like {@code vedette restart NAMES}. */
   public void restart(List<String> names) {
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
+  }
+
+  /** Looks up the member's latest process, because an earlier one's pid may have been reused. */
+  private void awaitReleased(Running process) {
+    state.processes().stream()
+        .filter(it -> it.member().equals(process.member()))
+        .forEach(it -> Servers.awaitReleased(it.id()));
   }
 
   /** Resumes the paused processes, restarts the dead ones, and waits until the cluster is ready. */
