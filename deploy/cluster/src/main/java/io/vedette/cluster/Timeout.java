@@ -24,6 +24,15 @@ public record Timeout(Duration maximum, Duration quiet) {
     return waitedMs >= maximum.toMillis() || quietMs >= quiet.toMillis();
   }
 
+  /**
+   * Returns whether a wait has expired that has made no progress since this value of {@link
+   * #nowMs}.
+   */
+  public boolean hasExpiredSince(long startMs) {
+    long waitedMs = nowMs() - startMs;
+    return hasExpired(waitedMs, waitedMs);
+  }
+
   /** Returns the timeout for a {@code --timeout} option, which is null if it was not given. */
   public static Timeout ofSeconds(Integer seconds) {
     return seconds == null ? whileProgressing() : atMost(Duration.ofSeconds(seconds));

@@ -278,7 +278,7 @@ public final class Drill {
         sleepUntil(start, options.faultAfterMs());
         requireRunning();
         faultNanos = System.nanoTime();
-        injector.injectFault();
+        injector.injectFault(progress);
         injectedNanos = System.nanoTime();
         progress.accept(options.fault().command());
         sleepUntil(start, options.healAfterMs());

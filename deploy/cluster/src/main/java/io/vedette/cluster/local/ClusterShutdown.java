@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
  */
 record ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String> progress) {
   static final Duration GRACE = Duration.ofSeconds(10);
-  private static final Duration KILLED = Duration.ofSeconds(5);
+
+  /** A killed process first completes its fsyncs. */
+  private static final Duration KILLED = Duration.ofSeconds(60);
+
   private static final int POLL_MS = 50;
   private static final int REPORT_AFTER_MS = 3_000;
 

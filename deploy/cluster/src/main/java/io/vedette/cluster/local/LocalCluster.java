@@ -168,7 +168,7 @@ public final class LocalCluster {
   public void removeSentinel(String name) {
     ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.named(dir, name));
     List<ClusterMember> removed = require().named(List.of(name));
-    remove(name);
+    unregister(name);
     alone(
         () -> {
           Directories.delete(removed.getFirst().dataDir(dir));
@@ -176,8 +176,13 @@ public final class LocalCluster {
         });
   }
 
-  /** Removes a process that has left the database and exited, so that it is not started again. */
+  /** Stops a process that has left the database, and removes it so that it is not started again. */
   public void remove(String name) {
+    ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.named(dir, name));
+    unregister(name);
+  }
+
+  private void unregister(String name) {
     alone(
         () -> {
           ClusterStateFile state = require();
@@ -191,8 +196,17 @@ public final class LocalCluster {
         });
   }
 
+  /** Waits until the processes that are exiting have released their ports and file locks. */
+  private static void awaitExiting(ClusterStateFile state) {
+    state.processes().stream()
+        .map(Running::id)
+        .filter(ProcessId::isExiting)
+        .forEach(ProcessId::awaitExit);
+  }
+
   private ClusterStateFile reviveAndAwait(Timeout timeout, Consumer<String> progress) {
     ClusterStateFile state = require();
+    awaitExiting(state);
     for (Running one : state.processes()) {
       if (!one.id().isAlive()) {
         state = restart(state, one.member());
@@ -329,6 +343,7 @@ public final class LocalCluster {
 
   /** Restarts a stopped process with its previous configuration. */
   public ClusterStateFile restart(ClusterStateFile state, ClusterMember member) {
+    awaitExiting(state);
     return start(state, member, List.of());
   }
 

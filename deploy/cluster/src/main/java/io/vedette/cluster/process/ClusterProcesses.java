@@ -74,7 +74,7 @@ public final class ClusterProcesses {
   private static List<String> commandLine(Path process, ProcessId id, byte[] buffer)
       throws IOException {
     for (int waitedMs = 0;
-        waitedMs < MAX_EXEC_MS && id.isAlive() && !id.isKernelThread();
+        waitedMs < MAX_EXEC_MS && id.isAlive() && !id.isExiting() && !id.isKernelThread();
         waitedMs++) {
       try (InputStream in = Files.newInputStream(process.resolve("cmdline"))) {
         // A second read could continue in the command line of the next program.

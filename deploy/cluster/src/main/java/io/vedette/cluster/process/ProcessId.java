@@ -1,10 +1,12 @@
 package io.vedette.cluster.process;
 
+import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,8 +26,12 @@ public record ProcessId(long pid, long startTicks) {
   /** States in which a thread executes nothing: stopped, traced, zombie, dead. */
   private static final Set<String> HALTED = Set.of("T", "t", "Z", "X");
 
+  private static final Set<String> EXITED = Set.of("Z", "X");
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
+
   private static final int STATE_FIELD = 0;
   private static final int FLAGS_FIELD = 6;
+  private static final int THREADS_FIELD = 17;
   private static final int START_TICKS_FIELD = 19;
   private static final long PF_KTHREAD = 0x0020_0000;
 
@@ -43,13 +49,32 @@ public record ProcessId(long pid, long startTicks) {
         : Optional.of(new ProcessId(pid, Long.parseLong(stat[START_TICKS_FIELD])));
   }
 
-  /** Whether it is still running (or stopped); a zombie is not. */
+  /**
+   * Returns whether any of its threads is left. A thread in an fsync outlives the main thread, and
+   * keeps the ports and file locks of the process.
+   */
   public boolean isAlive() {
-    String[] stat = stat(pid);
+    return isAlive(stat(pid));
+  }
+
+  private boolean isAlive(String[] stat) {
     return stat.length > 0
         && Long.parseLong(stat[START_TICKS_FIELD]) == startTicks
-        && !stat[STATE_FIELD].equals("Z")
-        && !stat[STATE_FIELD].equals("X");
+        && (!EXITED.contains(stat[STATE_FIELD]) || Integer.parseInt(stat[THREADS_FIELD]) > 1);
+  }
+
+  /** Returns whether it is still alive, although its main thread has exited. */
+  public boolean isExiting() {
+    String[] stat = stat(pid);
+    return isAlive(stat) && EXITED.contains(stat[STATE_FIELD]);
+  }
+
+  /** Waits for a process that is about to exit. Throws on timeout. */
+  public void awaitExit() {
+    if (!Await.until(EXIT_TIMEOUT, () -> !isAlive())) {
+      throw ClusterException.format(
+          "process %d has not exited after %d s; check its disk", pid, EXIT_TIMEOUT.toSeconds());
+    }
   }
 
   boolean isKernelThread() {

@@ -3,6 +3,7 @@ package io.vedette.cluster.view;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.util.Collections;
@@ -26,9 +27,10 @@ public final class CopyRebalanceClient {
   private CopyRebalanceClient() {}
 
   /** Sends the request to the first sentinel that is reachable. */
-  private static void begin(ClusterInventory inventory) {
+  private static void begin(ClusterInventory inventory, Consumer<String> progress) {
     try {
-      new SentinelRequests(inventory).call("SENTINEL", "SPREAD");
+      new SentinelCaller(inventory, Timeout.whileProgressing(), progress)
+          .call("SENTINEL", "SPREAD");
     } catch (ClusterException _) {
       // The sentinels spread the copies by themselves after a delay.
     }
@@ -36,6 +38,9 @@ public final class CopyRebalanceClient {
 
   /** Describes the pending moves; empty if there are none. */
   static Optional<String> remainingWork(ClusterView view) {
+    if (view.shards().isEmpty()) {
+      return Optional.of("no sentinel reports the topology");
+    }
     int wanted = view.inventory().replicas();
     for (ShardView shard : view.shards()) {
       if (shard.replicas().size() > wanted) {
@@ -59,7 +64,7 @@ public final class CopyRebalanceClient {
 
   /** Rebalances copies onto new nodes, and waits until that finishes or stops making progress. */
   public static void complete(ClusterInventory inventory, Consumer<String> progress) {
-    begin(inventory);
+    begin(inventory, progress);
     ClusterView view = ClusterView.look(inventory);
     long changedNs = System.nanoTime();
     Map<?, ?> before = view.nodes();

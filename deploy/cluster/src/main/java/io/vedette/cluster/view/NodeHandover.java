@@ -50,16 +50,35 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
 
   /** The shards whose masters the node has. */
   public List<String> mastersOn(String node) {
-    ClusterView view = ClusterView.look(inventory);
+    ClusterView view = awaitTopology();
     return view.shards().stream()
         .filter(shard -> node.equals(view.nodes().get(shard.master().address())))
         .map(ShardView::name)
         .toList();
   }
 
-  /** Sends all handover requests to the first reachable sentinel. */
+  /** A view without shards proves nothing while a sentinel is silent. */
+  private ClusterView awaitTopology() {
+    for (long startMs = Timeout.nowMs(); ; PollSleep.ms(POLL_MS)) {
+      ClusterView view = ClusterView.look(inventory);
+      if (!view.shards().isEmpty()
+          || view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable)) {
+        return view;
+      }
+      if (timeout.hasExpiredSince(startMs)) {
+        throw new ClusterException(
+            "no sentinel reports the masters; run 'vedette status' for details");
+      }
+      // Fails immediately if the sentinels are down or reject the login.
+      new SentinelCaller(inventory, timeout, progress).topology();
+    }
+  }
+
+  /**
+   * Sends all handover requests to the first reachable sentinel. If there is none, {@link #run}
+   * repeats them.
+   */
   private void ask(List<String> shards) {
-    String refusal = "no sentinel is known";
     for (Address address : inventory.sentinels()) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         for (String shard : shards) {
@@ -70,9 +89,8 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
         }
         return;
       } catch (IOException e) {
-        refusal = address + ": " + e.getMessage();
+        progress.accept("cannot request the handover at " + address + ": " + e.getMessage());
       }
     }
-    throw new ClusterException("cannot reach a sentinel to request the handover: " + refusal);
   }
 }

@@ -2,13 +2,19 @@ package io.vedette.cluster.view;
 
 import static io.vedette.cluster.Timeout.nowMs;
 
+import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -18,38 +24,42 @@ import java.util.stream.Stream;
  */
 public final class NodeLeave {
   private static final int POLL_MS = 100;
+  private static final int PROBE_TIMEOUT_MS = 1_000;
 
   /** A process announces its shutdown shortly before it exits and releases its ports. */
   private static final int EXIT_GRACE_MS = 3_000;
 
-  private final ClusterInventory inventory;
-  private final SentinelRequests sentinels;
+  private final SentinelCaller sentinels;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
   /** Whether the node was unreachable when it was asked to leave. */
   private boolean isLost;
 
+  /** The control port of the running node; empty once it has closed. */
+  private Optional<Address> controlPort = Optional.empty();
+
   public NodeLeave(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
-    this.inventory = inventory;
-    this.sentinels = new SentinelRequests(inventory);
+    this.sentinels = new SentinelCaller(inventory, timeout, progress);
     this.timeout = timeout;
     this.progress = progress;
   }
 
   /** Requests the removal. Throws if it is rejected. */
   public void begin(String node) {
-    Map<String, Reply> before = topology();
+    Map<String, Reply> before = sentinels.topology();
     // A sentinel that has restarted does not know a lost node without copies.
-    for (int i = 1; i < inventory.sentinels().size() && !isKnown(node, before); i++) {
+    for (int i = 1; i < sentinels.count() && !isKnown(node, before); i++) {
       sentinels.rotate();
-      before = topology();
+      before = sentinels.topology();
     }
     isLost = !isAlive(node, before);
-    Reply reply = sentinels.call("SENTINEL", "LEAVE", node);
+    controlPort =
+        liveEntry(node, before).map(it -> it.get("control")).map(it -> Address.parse(it.text()));
+    Reply reply = sentinels.request("SENTINEL", "LEAVE", node);
     // The request may have taken effect at a sentinel whose reply was lost.
     if (reply instanceof Reply.Failure failure
-        && (!isKnown(node, before) || isKnown(node, topology()))) {
+        && (!isKnown(node, before) || isKnown(node, sentinels.topology()))) {
       throw new ClusterException(failure.refusal().reason());
     }
   }
@@ -61,7 +71,7 @@ public final class NodeLeave {
 
   /** Cancels the removal. The node keeps its remaining copies. */
   public void cancel(String node) {
-    if (sentinels.call("SENTINEL", "STAY", node) instanceof Reply.Failure failure) {
+    if (sentinels.request("SENTINEL", "STAY", node) instanceof Reply.Failure failure) {
       throw new ClusterException(failure.refusal().reason());
     }
   }
@@ -72,10 +82,15 @@ public final class NodeLeave {
     long movedMs = startMs;
     List<String> lastReported = List.of();
     while (true) {
-      Map<String, Reply> topology = topology();
+      Map<String, Reply> topology = sentinels.topology();
       List<String> left = shardsOn(node, topology);
       boolean isThere = isLost ? isKnown(node, topology) : isAlive(node, topology);
-      if (left.isEmpty() && !isThere && !isExiting(node, topology)) {
+      boolean isRemoved = left.isEmpty() && !isThere;
+      if (isRemoved) {
+        // The sentinels report a stalled process like one that has exited.
+        controlPort = controlPort.filter(NodeLeave::isOpen);
+      }
+      if (isRemoved && controlPort.isEmpty() && !isExiting(node, topology)) {
         if (isLost) {
           // The lost node's incarnation may be unknown. Cancel, so that a new node can use its
           // name. A refusal means that the request is cancelled already.
@@ -105,8 +120,22 @@ public final class NodeLeave {
     }
   }
 
-  private Map<String, Reply> topology() {
-    return sentinels.call("SENTINEL", "TOPOLOGY").fields();
+  /**
+   * Returns whether a process holds a connection to this port open, as a stalled one does. A port
+   * that this host cannot reach counts as closed.
+   */
+  private static boolean isOpen(Address port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(port.host(), port.port()), PROBE_TIMEOUT_MS);
+      socket.setSoTimeout(PROBE_TIMEOUT_MS);
+      try {
+        return socket.getInputStream().read() >= 0;
+      } catch (SocketTimeoutException _) {
+        return true;
+      }
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private static List<String> shardsOn(String node, Map<String, Reply> topology) {
@@ -128,7 +157,13 @@ public final class NodeLeave {
   }
 
   private static boolean isAlive(String node, Map<String, Reply> topology) {
-    return entries(node, topology).anyMatch(it -> it.get("alive").equals(new Reply.Number(1)));
+    return liveEntry(node, topology).isPresent();
+  }
+
+  private static Optional<Map<String, Reply>> liveEntry(String node, Map<String, Reply> topology) {
+    return entries(node, topology)
+        .filter(it -> it.get("alive").equals(new Reply.Number(1)))
+        .findAny();
   }
 
   private static Stream<Map<String, Reply>> entries(String node, Map<String, Reply> topology) {

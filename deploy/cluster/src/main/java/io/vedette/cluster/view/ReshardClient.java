@@ -2,11 +2,14 @@ package io.vedette.cluster.view;
 
 import static io.vedette.cluster.Timeout.nowMs;
 
+import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
+import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +22,14 @@ public final class ReshardClient {
   private static final int POLL_MS = 200;
   private static final int REPORT_INTERVAL_MS = 1_000;
 
-  /** How long the sentinels may take to begin. */
-  private static final int BEGIN_MS = 5_000;
+  /** A sentinel forgets a request when it restarts or cannot commit it in time. */
+  private static final int REPEAT_MS = 5_000;
+
+  /** How long the sentinels may take to respond and to begin. Migrations have no limit. */
+  private static final Timeout TIMEOUT = Timeout.whileProgressing();
+
+  /** How long a sentinel may report the old number of shards after the last migration. */
+  private static final Timeout SETTLING = Timeout.ofSeconds(5);
 
   /**
    * A slot migration.
@@ -48,21 +57,20 @@ public final class ReshardClient {
     }
   }
 
-  private final SentinelRequests sentinels;
+  private final SentinelCaller sentinels;
   private final Consumer<String> progress;
 
+  /** The accepted request for a number of shards, until its migrations have appeared. */
+  private Optional<String[]> pendingRequest = Optional.empty();
+
   public ReshardClient(ClusterInventory inventory, Consumer<String> progress) {
-    this.sentinels = new SentinelRequests(inventory);
+    this.sentinels = new SentinelCaller(inventory, TIMEOUT, progress);
     this.progress = progress;
   }
 
   /** Returns the running and planned migrations in order. */
   public List<Move> currentMoves() {
-    return moves(topology());
-  }
-
-  private Map<String, Reply> topology() {
-    return sentinels.call("SENTINEL", "TOPOLOGY").fields();
+    return moves(sentinels.topology());
   }
 
   static List<Move> moves(Map<String, Reply> topology) {
@@ -84,12 +92,17 @@ public final class ReshardClient {
 
   /** Starts resharding to the given number of shards. Throws if it is rejected. */
   public void begin(int shards) {
-    check(order(Integer.toString(shards)));
+    submit("SENTINEL", "RESHARD", Integer.toString(shards));
   }
 
   /** Like {@link #begin}, but leaves automatic rebalancing as it is. Needs release 0.7. */
   public void beginDrill(int shards) {
-    check(sentinels.call("SENTINEL", "RESHARD", Integer.toString(shards), "DRILL"));
+    submit("SENTINEL", "RESHARD", Integer.toString(shards), "DRILL");
+  }
+
+  private void submit(String... command) {
+    check(sentinels.request(command));
+    pendingRequest = Optional.of(command);
   }
 
   /**
@@ -98,24 +111,42 @@ public final class ReshardClient {
    * @return why no slots move; empty if it has started
    */
   public Optional<Refusal> balance() {
-    Reply reply = order("BALANCE");
-    if (reply instanceof Reply.Failure failure && failure.is(ErrorCode.BALANCED)) {
-      return Optional.of(failure.refusal());
-    }
-    check(reply);
+    List<Reply> before = slots(sentinels.topology());
     long startMs = nowMs();
-    while (currentMoves().isEmpty() && nowMs() - startMs < BEGIN_MS) {
-      PollSleep.ms(POLL_MS);
+    for (boolean isRepeat = false; ; isRepeat = true) {
+      Reply reply = order("BALANCE");
+      if (reply instanceof Reply.Failure failure && failure.is(ErrorCode.BALANCED)) {
+        return Optional.of(failure.refusal());
+      }
+      if (!isRepeat) {
+        check(reply);
+      }
+      if (Await.until(Duration.ofMillis(REPEAT_MS), () -> hasBegun(before))) {
+        return Optional.empty();
+      }
+      if (TIMEOUT.hasExpiredSince(startMs)) {
+        throw new ClusterException(
+            "the sentinels have not begun to move slots; run 'vedette status' for details");
+      }
     }
-    return Optional.empty();
+  }
+
+  private boolean hasBegun(List<Reply> slotsBefore) {
+    Map<String, Reply> topology = sentinels.topology();
+    return !moves(topology).isEmpty() || !slots(topology).equals(slotsBefore);
+  }
+
+  private static List<Reply> slots(Map<String, Reply> topology) {
+    return topology.get("shards").items().stream().map(it -> it.fields().get("slots")).toList();
   }
 
   public void cancel() {
+    pendingRequest = Optional.empty();
     check(order("CANCEL"));
   }
 
   private Reply order(String what) {
-    return sentinels.call("SENTINEL", "RESHARD", what);
+    return sentinels.request("SENTINEL", "RESHARD", what);
   }
 
   private static void check(Reply reply) {
@@ -125,24 +156,37 @@ public final class ReshardClient {
   }
 
   /**
-   * Waits until no slots are migrating.
+   * Waits until no slots are migrating. Throws if the database does not reach the number of shards.
    *
    * @param shards the expected number of shards; 0 for any
    */
   public void await(int shards) {
-    long startMs = nowMs();
-    long lastReportMs = startMs - REPORT_INTERVAL_MS;
+    long idleSinceMs = nowMs();
+    long requestedMs = idleSinceMs;
+    long lastReportMs = idleSinceMs - REPORT_INTERVAL_MS;
+    Timeout idleTimeout = TIMEOUT;
     String told = "";
     while (true) {
-      Map<String, Reply> topology = topology();
+      boolean hasExpired = idleTimeout.hasExpiredSince(idleSinceMs);
+      Map<String, Reply> topology = sentinels.topology();
       List<Move> moves = moves(topology);
+      int count = topology.get("shards").items().size();
       long nowMs = nowMs();
-      boolean hasStarted =
-          shards == 0
-              || nowMs - startMs >= BEGIN_MS
-              || topology.get("shards").items().size() == shards;
-      if (moves.isEmpty() && hasStarted) {
+      if (!moves.isEmpty()) {
+        pendingRequest = Optional.empty();
+        idleSinceMs = nowMs;
+        idleTimeout = SETTLING;
+      } else if (shards == 0 || count == shards) {
         return;
+      } else if (hasExpired) {
+        throw ClusterException.format(
+            "the number of shards is %d, not %d: resharding was canceled or has not begun; run 'vedette status' for details",
+            count, shards);
+      } else if (pendingRequest.isPresent() && nowMs - requestedMs >= REPEAT_MS) {
+        progress.accept("resharding has not begun; requesting it again");
+        // A refusal can mean that the earlier request has just taken effect.
+        sentinels.request(pendingRequest.get());
+        requestedMs = nowMs();
       }
       String text = text(moves);
       if (!text.isEmpty() && !text.equals(told) && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {

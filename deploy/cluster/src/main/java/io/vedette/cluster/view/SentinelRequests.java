@@ -16,12 +16,14 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Sends an operator's requests to the sentinels. Blocking and not thread-safe. */
+/**
+ * Queries all sentinels, and repeats a request until they have committed it. Blocking and not
+ * thread-safe.
+ */
 final class SentinelRequests {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
@@ -42,28 +44,10 @@ final class SentinelRequests {
     this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
-  /** Returns the reply of the first sentinel that answers. */
-  Reply call(String... command) {
-    String failure = "no sentinel is known";
-    for (Entry sentinel : asked) {
-      try {
-        return call(sentinel.address(), command);
-      } catch (IOException e) {
-        failure = sentinel.address() + ": " + e.getMessage();
-      }
-    }
-    throw new ClusterException("cannot reach a sentinel: " + failure);
-  }
-
   private Reply call(Address sentinel, String... command) throws IOException {
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
       return client.call(command);
     }
-  }
-
-  /** Makes {@link #call} start with the next sentinel. */
-  void rotate() {
-    Collections.rotate(asked, -1);
   }
 
   /** Returns the reports of the sentinels that answer, the newest topology first. */

@@ -3,24 +3,20 @@ package io.vedette.cluster.view;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads and changes the role of a cluster among the sites that share an archive. Blocking. */
 public final class SiteClient {
-  private static final int TIMEOUT_MS = 2_000;
+
   private static final int POLL_MS = 50;
 
   /** A sentinel drops a request that is not repeated. */
@@ -31,28 +27,26 @@ public final class SiteClient {
   /** A standby that is this close to the newest cut applies new writes, which is no progress. */
   private static final long CAUGHT_UP_MS = 10_000;
 
-  private final ClientAccess access;
+  private final SentinelCaller sentinels;
 
-  /** The sentinels in the order in which they are tried; one that fails moves to the end. */
-  private final List<Address> sentinels;
-
+  /** Creates a client that waits for stalled sentinels. */
   public SiteClient(ClusterInventory inventory) {
-    this(inventory.sentinels(), inventory.access());
+    this.sentinels = new SentinelCaller(inventory, Timeout.whileProgressing(), _ -> {});
   }
 
+  /** Creates a client that tries each sentinel once. */
   public SiteClient(List<Address> sentinels, ClientAccess access) {
-    this.access = access;
-    this.sentinels = new ArrayList<>(sentinels);
+    this.sentinels = new SentinelCaller(sentinels, access, Timeout.atMost(Duration.ZERO), _ -> {});
   }
 
   /**
    * Returns the status; it prefers a sentinel that reports no error, as one that is cut off does.
    */
   public SiteStatus status() {
-    SiteStatus status = SiteStatus.parse(call("INFO", "sentinel").text());
-    for (int i = 1; i < sentinels.size() && !status.error().isEmpty(); i++) {
-      Collections.rotate(sentinels, -1);
-      status = SiteStatus.parse(call("INFO", "sentinel").text());
+    SiteStatus status = SiteStatus.parse(sentinels.call("INFO", "sentinel").text());
+    for (int i = 1; i < sentinels.count() && !status.error().isEmpty(); i++) {
+      sentinels.rotate();
+      status = SiteStatus.parse(sentinels.call("INFO", "sentinel").text());
     }
     return status;
   }
@@ -69,7 +63,7 @@ public final class SiteClient {
     String[] command =
         Stream.concat(Stream.of("SENTINEL", "STANDBY"), request.arguments().stream())
             .toArray(String[]::new);
-    if (call(command) instanceof Reply.Failure(String message)) {
+    if (sentinels.request(command) instanceof Reply.Failure(String message)) {
       throw new ClusterException(message.substring(message.indexOf(' ') + 1));
     }
     long sentMs = Timeout.nowMs();
@@ -80,7 +74,7 @@ public final class SiteClient {
       PollSleep.ms(POLL_MS);
       if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
         // A repeated request is refused once the first one has taken effect.
-        call(command);
+        sentinels.call(command);
         sentMs = Timeout.nowMs();
       }
       SiteStatus before = status;
@@ -98,18 +92,5 @@ public final class SiteClient {
       }
     }
     return status;
-  }
-
-  private Reply call(String... command) {
-    IOException failure = new IOException("no sentinel is known");
-    for (int i = 0; i < sentinels.size(); i++) {
-      try (RespClient client = RespClient.connect(sentinels.getFirst(), TIMEOUT_MS, access)) {
-        return client.call(command);
-      } catch (IOException e) {
-        failure = e;
-        Collections.rotate(sentinels, -1);
-      }
-    }
-    throw new ClusterException("no sentinel responds: " + failure.getMessage(), failure);
   }
 }

@@ -19,11 +19,13 @@ public final class UpgradeClient {
   private static final int REPORTED_MS = 10_000;
 
   private final SentinelRequests sentinels;
+  private final SentinelCaller caller;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
   public UpgradeClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.sentinels = new SentinelRequests(inventory);
+    this.caller = new SentinelCaller(inventory, timeout, progress);
     this.timeout = timeout;
     this.progress = progress;
   }
@@ -31,6 +33,10 @@ public final class UpgradeClient {
   /** Returns the current state. Fails unless a sentinel that knows feature levels responds. */
   public UpgradeView view() {
     List<SentinelReport> reports = sentinels.reports();
+    if (reports.isEmpty()) {
+      caller.awaitResponse();
+      reports = sentinels.reports();
+    }
     if (!reports.isEmpty() && reports.stream().allMatch(it -> it.upgrade().isEmpty())) {
       throw new ClusterException(
           "nothing was changed, because no sentinel that responds supports feature levels; upgrade one sentinel first");

@@ -2,8 +2,11 @@ package io.vedette.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vedette.client.Await;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,26 @@ class ProcessIdTest {
       process.waitFor();
       assertThat(id.isHalted()).isTrue();
       assertThat(id.isAlive()).isFalse();
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  @Test
+  void aProcessIsAliveUntilItsLastThreadHasExited() throws Exception {
+    Path python = Path.of("/usr/bin/python3");
+    assumeTrue(Files.isExecutable(python), "python3 is not installed");
+    String script =
+        "import ctypes, os, threading; threading.Thread(target=os.read, args=(0, 1)).start();"
+            + " ctypes.CDLL(None).pthread_exit(None)";
+    Process process = new ProcessBuilder(python.toString(), "-c", script).start();
+    try {
+      ProcessId id = ProcessId.of(process.pid());
+      assertThat(Await.until(SOON, () -> id.isExiting() || !id.isAlive())).isTrue();
+      assertThat(id.isAlive()).isTrue();
+      id.signal("KILL");
+      id.awaitExit();
+      assertThat(id.isHalted()).isTrue();
     } finally {
       process.destroyForcibly();
     }

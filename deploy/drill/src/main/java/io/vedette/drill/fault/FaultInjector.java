@@ -20,6 +20,11 @@ public interface FaultInjector {
   /** Injects the fault and returns once it is in effect. */
   void injectFault();
 
+  /** Like {@link #injectFault()}, and reports any step that it has to repeat. */
+  default void injectFault(Consumer<String> progress) {
+    injectFault();
+  }
+
   /** Undoes the fault. */
   void heal();
 

@@ -90,7 +90,7 @@ public final class FaultRunner {
       progress.accept(kind.id() + ": " + target + (holdMs > 0 ? " for " + holdMs + " ms" : ""));
       // A request that times out may still have taken effect, so it is undone as well.
       attempted.add(fault);
-      fault.injectFault();
+      fault.injectFault(progress);
     } catch (ClusterException e) {
       error = e.getMessage();
       progress.accept(kind.id() + " was not injected: " + error);

@@ -38,8 +38,14 @@ final class LeaveFault implements FaultInjector {
   @Override
   public void heal() {
     leave.await(node);
-    local.ifPresent(cluster -> cluster.restart(cluster.require(), member(cluster).member()));
+    local.ifPresent(this::restart);
     isInjected = false;
+  }
+
+  private void restart(LocalCluster cluster) {
+    Running process = member(cluster);
+    process.id().awaitExit();
+    cluster.restart(cluster.require(), process.member());
   }
 
   private Running member(LocalCluster cluster) {

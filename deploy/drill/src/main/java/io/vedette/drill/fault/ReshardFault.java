@@ -13,6 +13,7 @@ final class ReshardFault implements FaultInjector {
   private final int shards;
   private final IntConsumer reshard;
   private boolean isInjected;
+  private boolean isAccepted;
 
   ReshardFault(ClusterInventory roster) {
     this.moves = new ReshardClient(roster, _ -> {});
@@ -32,12 +33,13 @@ final class ReshardFault implements FaultInjector {
   public void injectFault() {
     isInjected = true;
     reshard.accept(shards + 1);
+    isAccepted = true;
   }
 
   /** Waits until the slots have migrated under load. */
   @Override
   public void heal() {
-    moves.await(shards + 1);
+    moves.await(isAccepted ? shards + 1 : 0);
   }
 
   @Override

@@ -10,7 +10,8 @@ import java.time.Duration;
 /** Kills or suspends the master's process with a signal. */
 record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
     implements FaultInjector {
-  private static final Duration INJECTION_TIMEOUT = Duration.ofSeconds(2);
+  /** A thread reacts to a signal only after its fsync. */
+  private static final Duration INJECTION_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public String victim() {

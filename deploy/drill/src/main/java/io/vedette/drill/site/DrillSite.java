@@ -1,7 +1,6 @@
 package io.vedette.drill.site;
 
 import io.vedette.client.Address;
-import io.vedette.client.Await;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +47,7 @@ final class DrillSite {
     List<ProcessId> processes =
         state.processes().stream().map(ClusterStateFile.Running::id).toList();
     ProcessId.signal("KILL", processes);
-    Await.until(
-        Duration.ofMillis(TIMEOUT_MS), () -> processes.stream().noneMatch(ProcessId::isAlive));
+    processes.forEach(ProcessId::awaitExit);
   }
 
   void destroy() {

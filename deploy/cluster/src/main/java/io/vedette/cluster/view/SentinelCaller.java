@@ -1,0 +1,121 @@
+package io.vedette.cluster.view;
+
+import static io.vedette.cluster.Timeout.nowMs;
+
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Sends commands to one sentinel, and changes to the next when it fails. It waits for sentinels
+ * that stall, but fails immediately if all reject the connection. Blocking and not thread-safe.
+ */
+final class SentinelCaller {
+  private static final int QUERY_TIMEOUT_MS = 2_000;
+  private static final int MAX_REQUEST_TIMEOUT_MS = 30_000;
+
+  private final List<Address> sentinels;
+  private final ClientAccess access;
+  private final Timeout timeout;
+  private final Consumer<String> progress;
+
+  SentinelCaller(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this(inventory.sentinels(), inventory.access(), timeout, progress);
+  }
+
+  /**
+   * @param timeout how long all sentinels may be silent
+   */
+  SentinelCaller(
+      List<Address> sentinels, ClientAccess access, Timeout timeout, Consumer<String> progress) {
+    this.sentinels = new ArrayList<>(sentinels);
+    this.access = access;
+    this.timeout = timeout;
+    this.progress = progress;
+  }
+
+  int count() {
+    return sentinels.size();
+  }
+
+  /** Changes to the next sentinel. */
+  void rotate() {
+    Collections.rotate(sentinels, -1);
+  }
+
+  /** Returns the fields of {@code SENTINEL TOPOLOGY}. An error reply is not an empty topology. */
+  Map<String, Reply> topology() {
+    Reply reply = call("SENTINEL", "TOPOLOGY");
+    for (int i = 1; i < count() && reply instanceof Reply.Failure; i++) {
+      rotate();
+      reply = call("SENTINEL", "TOPOLOGY");
+    }
+    if (reply instanceof Reply.Failure(String message)) {
+      throw new ClusterException(
+          "cannot query the sentinel at " + sentinels.getFirst() + ": " + message);
+    }
+    return reply.fields();
+  }
+
+  /** Waits until a sentinel responds. */
+  void awaitResponse() {
+    call("SENTINEL", "TOPOLOGY");
+  }
+
+  /**
+   * Requests a change. It selects a sentinel that responds and waits longer for its reply, because
+   * a stalled sentinel still executes the request later, and then refuses a duplicate.
+   */
+  Reply request(String... command) {
+    awaitResponse();
+    try {
+      return send(
+          Math.clamp(timeout.maximum().toMillis(), QUERY_TIMEOUT_MS, MAX_REQUEST_TIMEOUT_MS),
+          command);
+    } catch (IOException _) {
+      rotate();
+      return call(command);
+    }
+  }
+
+  /** Sends a command that is safe to repeat, and returns the first reply. */
+  Reply call(String... command) {
+    long startMs = nowMs();
+    for (int round = 0; ; round++) {
+      String failure = "no sentinel is known";
+      boolean isStalled = false;
+      for (int i = 0; i < count(); i++) {
+        try {
+          return send(QUERY_TIMEOUT_MS, command);
+        } catch (IOException e) {
+          failure = sentinels.getFirst() + ": " + e.getMessage();
+          isStalled |= e instanceof SocketTimeoutException;
+          rotate();
+        }
+      }
+      if (!isStalled || timeout.hasExpiredSince(startMs)) {
+        throw new ClusterException("cannot reach a sentinel: " + failure);
+      }
+      if (round == 0) {
+        progress.accept("waiting for a sentinel to respond");
+      }
+    }
+  }
+
+  private Reply send(int replyTimeoutMs, String... command) throws IOException {
+    try (RespClient client = RespClient.connect(sentinels.getFirst(), QUERY_TIMEOUT_MS, access)) {
+      client.setReadTimeoutMs(replyTimeoutMs);
+      return client.call(command);
+    }
+  }
+}
