@@ -1,6 +1,7 @@
 package io.vedette.tests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vedette.client.Await;
 import io.vedette.client.Reply;
@@ -136,11 +137,13 @@ class HostFaultIT {
   @Test
   @Order(4)
   void aPartitionedHostResyncsQuickly() {
-    int master = hosts.masterBySentinel(1);
+    int master = awaitMaster();
     int other = master % TestHosts.COUNT + 1;
     hosts.cut(master);
     long cutNanos = System.nanoTime();
-    assertThat(Await.until(START, () -> hosts.masterBySentinel(other) != master)).isTrue();
+    await()
+        .atMost(START)
+        .until(() -> hosts.masterBySentinel(other), host -> host != 0 && host != master);
     assertThat(Await.until(START, () -> isWritten(other))).isTrue();
     Await.until(CUT, () -> System.nanoTime() - cutNanos > CUT.toNanos());
     hosts.heal(master);
@@ -156,7 +159,7 @@ class HostFaultIT {
   @Test
   @Order(5)
   void writesResumeAfterASecondMasterHostFailsWhileDnsIsDown() throws IOException {
-    int master = hosts.masterBySentinel(1);
+    int master = awaitMaster();
     int other = master % TestHosts.COUNT + 1;
     hosts.silenceNames(true);
     hosts.kill(master);
@@ -178,6 +181,13 @@ class HostFaultIT {
   @Order(6)
   void noProcessLogsAnErrorThatItDidNotExpect() throws IOException {
     assertThat(hosts.stackTraces()).isEmpty();
+  }
+
+  private static int awaitMaster() {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(START)
+        .until(() -> hosts.masterBySentinel(1), host -> host != 0);
   }
 
   private static boolean isWritten(int proxyHost) {

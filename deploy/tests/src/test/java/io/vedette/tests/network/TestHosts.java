@@ -180,6 +180,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Deletes a stopped host's data, to simulate a replacement machine. */
   void empty(int host) throws IOException {
+    ROLES.forEach(role -> process(host, role).awaitExit());
     Directories.delete(files.installed(host).resolve("data"));
   }
 
@@ -409,6 +410,6 @@ final class TestHosts implements AutoCloseable {
         .filter(line -> line.matches("\\d+"))
         .map(Long::parseLong)
         .filter(pid -> pid != ProcessHandle.current().pid())
-        .forEach(pid -> ProcessId.of(pid).signal("KILL"));
+        .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
   }
 }

@@ -185,7 +185,7 @@ class ContainersIT {
     machine.run("systemctl start vedette-server");
     assertThat(host.run("printf 'set kept yes\\nwaitaof 1 0 0\\n' | %s", client))
         .isEqualTo("OK\n1\n0");
-    machine.setWatchdog("server", 5);
+    machine.setWatchdog("server", 15);
     machine.signalAndAwaitRestart("server", "KILL");
     assertThat(host.run("%s get kept", client)).isEqualTo("yes");
     assertThat(machine.run("journalctl -u vedette-server")).contains("Ready to accept connections");

@@ -54,6 +54,7 @@ class PersistentClusterIT {
   private void aProcessThatHasEndedIsStartedAgain() {
     Running node = node();
     node.id().signal("KILL");
+    node.id().awaitExit();
     ExternalProgram.Output status = run("status");
     assertThat(status.status()).as(status.text()).isEqualTo(1);
     assertThat(succeed("up"))

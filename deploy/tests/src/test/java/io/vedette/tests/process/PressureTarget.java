@@ -8,6 +8,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.view.ClusterView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,7 +87,12 @@ record PressureTarget(
     try {
       List<Address> masters = new ArrayList<>();
       List<Address> replicas = new ArrayList<>();
-      for (var shard : cluster.view().shards()) {
+      // A view has no shards if the only sentinel stalls.
+      ClusterView view =
+          await()
+              .atMost(Servers.WAIT_TIMEOUT)
+              .until(cluster::view, it -> it.shards().size() == shards);
+      for (var shard : view.shards()) {
         masters.add(shard.master().address());
         shard.replicas().forEach(replica -> replicas.add(replica.address()));
       }

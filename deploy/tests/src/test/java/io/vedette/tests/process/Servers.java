@@ -52,17 +52,6 @@ public final class Servers {
     }
   }
 
-  /**
-   * Waits until an exited process has released its ports and file locks. A thread that is in an
-   * fsync keeps them after the main thread has exited.
-   */
-  static void awaitReleased(ProcessId process) {
-    await()
-        .pollDelay(Duration.ZERO)
-        .atMost(WAIT_TIMEOUT)
-        .until(() -> process.isAlive() || process.isHalted());
-  }
-
   static RespClient connect(Address at) throws IOException {
     return RespClient.connect(at, TIMEOUT_MS);
   }

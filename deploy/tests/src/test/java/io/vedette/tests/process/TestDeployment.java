@@ -217,26 +217,17 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   public void restart(Running process) {
-    awaitReleased(process);
     state = cluster.restart(state, process.member());
   }
 
   /** Restarts a process with the jars of another build. */
   void restart(Running process, Launcher build) {
-    awaitReleased(process);
     state = new LocalCluster(cluster.dir(), build).restart(state, process.member());
   }
 
   /** Performs a rolling restart, like {@code vedette restart NAMES}. */
   public void restart(List<String> names) {
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
-  }
-
-  /** Looks up the member's latest process, because an earlier one's pid may have been reused. */
-  private void awaitReleased(Running process) {
-    state.processes().stream()
-        .filter(it -> it.member().equals(process.member()))
-        .forEach(it -> Servers.awaitReleased(it.id()));
   }
 
   /** Resumes the paused processes, restarts the dead ones, and waits until the cluster is ready. */

@@ -119,7 +119,6 @@ public final class TestServer implements AutoCloseable {
   /** Kills it if it still runs, and starts it again on the same port and files. */
   TestServer again() {
     kill();
-    Servers.awaitReleased(process);
     return start(launcher, address, log, arguments);
   }
 
