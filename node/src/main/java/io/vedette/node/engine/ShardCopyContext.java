@@ -8,6 +8,7 @@ import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.client.Clients;
 import io.vedette.node.engine.reply.HeldReplies;
 import io.vedette.node.engine.reply.PushMessages;
+import io.vedette.node.engine.reply.ReplyDelays;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.MessageRouter;
 import io.vedette.node.engine.runtime.ShardClock;
@@ -76,7 +77,11 @@ public final class ShardCopyContext {
     this.background = new BackgroundScheduler(clock, ports.timer(), messages);
     this.activeExpiry = new ActiveExpiry(keyspace);
     this.clients = new Clients(policy, authenticator, stats);
-    this.held = new HeldReplies(() -> state().mayAcknowledge(), ports.resume());
+    this.held =
+        new HeldReplies(
+            () -> state().mayAcknowledge(),
+            ports.resume(),
+            new ReplyDelays(keyspace::nowMs, clock::wallMs));
     this.pushes = new PushMessages(clients, held, ports.inbox(), clock);
     CrossProtocolWarning crossProtocolWarning = new CrossProtocolWarning();
     this.server =

@@ -101,6 +101,9 @@ public final class NodeStatsJson {
         json.put("command", words(entry.arguments()));
         json.put("client", entry.clientAddress());
         json.put("clientName", entry.clientName());
+        if (entry.waitedFor() != null) {
+          json.put("waitedFor", entry.waitedFor().label());
+        }
         commands.add(json);
       }
       copy.hotKeys()

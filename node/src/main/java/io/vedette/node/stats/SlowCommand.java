@@ -1,9 +1,12 @@
 package io.vedette.node.stats;
 
+import io.vedette.store.client.WaitCause;
+
 /**
  * A slow log entry.
  *
  * @param atSeconds when the command was executed, in Unix seconds
+ * @param waitedFor the main cause of the duration; null if that is the execution
  */
 public record SlowCommand(
     long id,
@@ -11,4 +14,5 @@ public record SlowCommand(
     long tookMicros,
     byte[][] arguments,
     String clientAddress,
-    String clientName) {}
+    String clientName,
+    WaitCause waitedFor) {}

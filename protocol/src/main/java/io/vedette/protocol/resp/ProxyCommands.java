@@ -196,6 +196,15 @@ public final class ProxyCommands {
   /** First element of the push frame that reports a change of the proven functions. */
   public static final String FUNCTIONS_PUSH = "functions";
 
+  /** Subcommand that asks a master which commands to report with {@link #SLOW}. */
+  public static final String SLOW_LOG = "SLOWLOG";
+
+  /** First element of the push frame that reports a change of the reply to {@link #SLOW_LOG}. */
+  public static final String SLOW_LOG_PUSH = "slowlog";
+
+  /** Subcommand that reports a command that was slow for a proxy's client. */
+  public static final String SLOW = "SLOW";
+
   /** Subcommand that requests the per-user write confirmation policies. */
   public static final String CONFIRM = "CONFIRM";
 

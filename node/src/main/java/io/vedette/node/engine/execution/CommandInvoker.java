@@ -179,11 +179,13 @@ public final class CommandInvoker {
     }
   }
 
-  /** Records the completion of a blocked command. Its duration counts from the client's request. */
+  /**
+   * Records the completion of a blocked command. The client asked for the wait, so it is not slow.
+   */
   void recordUnblocked(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
     stats.recordBlockedCall(spec, tookNs);
     if (observer.shouldTime(spec)) {
-      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), tookNs);
+      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), 0);
     }
   }
 

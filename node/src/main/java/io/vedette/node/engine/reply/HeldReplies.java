@@ -37,6 +37,7 @@ public final class HeldReplies {
   private final HeldReplyQueue[] queues =
       Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
   private final BooleanSupplier mayAcknowledge;
+  private final ReplyDelays delays;
   private final Consumer<ClientInputQueue> resume;
   private WriteConfirmation confirmation = WriteConfirmation.NONE;
   private long storedOffset = Durability.NOTHING;
@@ -49,7 +50,9 @@ public final class HeldReplies {
    * @param mayAcknowledge whether a write may be acknowledged right now
    * @param resume resumes a client whose commands may have been waiting
    */
-  public HeldReplies(BooleanSupplier mayAcknowledge, Consumer<ClientInputQueue> resume) {
+  public HeldReplies(
+      BooleanSupplier mayAcknowledge, Consumer<ClientInputQueue> resume, ReplyDelays delays) {
+    this.delays = delays;
     this.mayAcknowledge = mayAcknowledge;
     this.resume = resume;
   }
@@ -64,6 +67,10 @@ public final class HeldReplies {
   }
 
   // ---- queries
+
+  public ReplyDelays delays() {
+    return delays;
+  }
 
   /** Whether any client's replies may have to wait for a confirmation. */
   public boolean isConfirming() {
@@ -156,7 +163,7 @@ public final class HeldReplies {
       ConfirmPolicy policy) {
     HeldReplyQueue queue = of(policy);
     OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
-    queue.add(new Held(client, part, offset, untilStored, nowMs));
+    queue.add(new Held(client, part, offset, untilStored, nowMs, delays.batchTimeMs()));
     awaitedOffset = untilStored ? offset : awaitedOffset;
 
     request(queue);
@@ -221,6 +228,7 @@ public final class HeldReplies {
     if (!queue.hasReleasable(storedOffset)) {
       return;
     }
+    delays.record(queue.peek().heldAtMs, queue.policy == ConfirmPolicy.NO);
     boolean may = mayAcknowledge.getAsBoolean();
     while (queue.hasReleasable(storedOffset)) {
       Held next = queue.poll();
@@ -354,6 +362,7 @@ public final class HeldReplies {
   }
 
   private void refuse(Held held, Refusal refusal, boolean isResolvable) {
+    delays.record(held.heldAtMs, held.awaitsDisk(storedOffset));
     Session session = held.client.session();
     if (!held.isPush) {
       session.replies().refuse(held.reply, refusal.reply(), isResolvable && isNumbered(held));

@@ -27,6 +27,9 @@ final class HeldReplyQueue {
     final boolean untilStored;
     final boolean isPush;
 
+    /** The Unix time, for {@link ReplyDelays}. */
+    final long heldAtMs;
+
     /** Whether this entry has already been counted as timed out. */
     boolean isLate;
 
@@ -38,13 +41,19 @@ final class HeldReplyQueue {
         OrderedSocket.Part reply,
         long offset,
         boolean untilStored,
-        long sinceMs) {
+        long sinceMs,
+        long heldAtMs) {
+      this.heldAtMs = heldAtMs;
       this.client = client;
       this.reply = reply;
       this.offset = offset;
       this.untilStored = untilStored;
       this.sinceMs = sinceMs;
       this.isPush = offset == OPEN;
+    }
+
+    boolean awaitsDisk(long storedOffset) {
+      return untilStored && offset > storedOffset;
     }
   }
 
@@ -111,7 +120,7 @@ final class HeldReplyQueue {
 
   /** Returns whether the oldest entry can be released. */
   boolean hasReleasable(long storedOffset) {
-    Held next = overdue.isEmpty() ? waiting.peek() : overdue.peek();
+    Held next = peek();
     return next != null
         && (!next.untilStored || next.offset <= storedOffset)
         && isConfirmed(next.offset);
@@ -121,6 +130,11 @@ final class HeldReplyQueue {
   boolean hasWaitedSince(long ms) {
     Held next = waiting.peek();
     return next != null && next.sinceMs <= ms;
+  }
+
+  /** Returns the oldest entry, or null. */
+  Held peek() {
+    return overdue.isEmpty() ? waiting.peek() : overdue.peek();
   }
 
   /** Removes the oldest entry. */
@@ -180,7 +194,7 @@ final class HeldReplyQueue {
   /** Removes and returns the entries that wait for the local disk to pass this offset. */
   List<Held> takeUnstored(long storedOffset) {
     mergeOverdue();
-    Predicate<Held> isTaken = held -> held.untilStored && held.offset > storedOffset;
+    Predicate<Held> isTaken = held -> held.awaitsDisk(storedOffset);
     List<Held> taken = waiting.stream().filter(isTaken).toList();
     waiting.removeIf(isTaken);
     return taken;

@@ -191,15 +191,19 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   @Override
   public void onDurable(long offset) {
+    copy.held().delays().beginDiskResult();
     copy.held().onStored(aof.replyOffset());
     diskChanged();
+    copy.held().delays().endDiskResult();
   }
 
   @Override
   public void onStored() {
+    copy.held().delays().beginDiskResult();
     storedListener.run();
     copy.held().onStored(aof.replyOffset());
     stream.onStored(copy.clock().monotonicMs());
+    copy.held().delays().endDiskResult();
   }
 
   @Override

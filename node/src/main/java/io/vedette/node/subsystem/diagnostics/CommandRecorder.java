@@ -1,13 +1,16 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.control.lease.LivenessClientName;
 import io.vedette.node.engine.execution.CommandObserver;
 import io.vedette.node.engine.execution.CommandSampler;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.stats.LatencyHistograms;
+import io.vedette.store.client.SlowLogRules;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -24,7 +27,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>Reading the clock is expensive compared with a fast command. Only potentially slow commands
  * are therefore timed, unless the slow log threshold is very low or the latency monitor is on. As a
- * result, a fast command that the machine delayed does not appear in the slow log.
+ * result, a fast command that the machine delayed appears in the slow log only if a proxy reports
+ * it.
  */
 public final class CommandRecorder implements CommandObserver {
   /** Below this threshold of the slow log every command is timed. */
@@ -77,6 +81,14 @@ public final class CommandRecorder implements CommandObserver {
 
   public DiagnosticsSettings settings() {
     return settings;
+  }
+
+  SlowLog slowLog() {
+    return slowLog;
+  }
+
+  LatencyMonitor latency() {
+    return latency;
   }
 
   public void register(Commands commands) {
@@ -138,9 +150,10 @@ public final class CommandRecorder implements CommandObserver {
   public void recordDuration(
       CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs) {
     long micros = tookNs / 1000;
-    if (settings.slowerThanMicros >= 0
-        && micros >= settings.slowerThanMicros
-        && isClientCommand(spec, by)) {
+    if (settings.isSlow(micros)
+        && isClientCommand(spec, by)
+        && !SlowLogRules.isInternal(spec, batch, command)
+        && !isConnectionUpkeep(spec, by)) {
       slowLog.add(spec, by, batch, command, atMs, micros, settings, settings.slowLogEntries);
     }
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
@@ -161,6 +174,15 @@ public final class CommandRecorder implements CommandObserver {
       largeReplies.add(
           spec, by, batch, command, atMs, replyBytes, settings, settings.largeReplyEntries);
     }
+  }
+
+  /** Whether this is a handshake or heartbeat between Vedette's processes. */
+  private static boolean isConnectionUpkeep(CommandSpec spec, Session by) {
+    return spec.has(CommandCategory.CONNECTION)
+        && (by.kind() == ClientKind.MASTER
+            || by.proxy() != null
+            || by.name().startsWith("proxy:")
+            || LivenessClientName.matches(by.name()));
   }
 
   /** A replica does not log what its master has logged. */

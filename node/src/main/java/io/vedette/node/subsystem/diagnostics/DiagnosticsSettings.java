@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.store.client.SlowLogRules;
 import java.util.List;
 
 /**
@@ -38,4 +39,16 @@ public final class DiagnosticsSettings {
 
   /** {@code latency-tracking-info-percentiles}. */
   public List<Double> percentiles = List.of(50.0, 99.0, 99.9);
+
+  boolean isSlow(long micros) {
+    return slowerThanMicros >= 0 && micros >= slowerThanMicros;
+  }
+
+  SlowLogRules rules() {
+    long thresholdMicros =
+        Math.min(
+            slowerThanMicros < 0 ? Long.MAX_VALUE : slowerThanMicros,
+            latencyThresholdMs == 0 ? Long.MAX_VALUE : latencyThresholdMs * 1000);
+    return new SlowLogRules(thresholdMicros, slowLogArguments, slowLogArgumentBytes);
+  }
 }

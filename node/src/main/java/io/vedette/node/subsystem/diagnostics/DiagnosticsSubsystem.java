@@ -23,6 +23,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
   private final DiagnosticsSettings own = new DiagnosticsSettings();
   private final CommandRecorder recorder;
   private final HotKeyCommands hotKeys;
+  private final ProxySlowReports proxyReports;
 
   public DiagnosticsSubsystem(ShardCopyContext copy) {
     this.copy = copy;
@@ -31,6 +32,8 @@ public final class DiagnosticsSubsystem implements Subsystem {
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
     this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
     this.hotKeys = new HotKeyCommands(copy.clock(), samples, recorder);
+    this.proxyReports = new ProxySlowReports(copy, recorder);
+    proxyReports.register();
     copy.commands().registerLazily(CommandCategory.ADMIN, recorder::register);
     copy.commands().registerLazily(CommandCategory.ADMIN, hotKeys::register);
     copy.clients().onLeave(recorder.monitors()::remove);
@@ -56,6 +59,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
               settings.get(DiagnosticsDirectives.SLOWLOG_ENTRY_MAX_STRING_LEN);
           own.latencyThresholdMs = settings.get(DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD);
           own.percentiles = settings.get(DiagnosticsDirectives.INFO_PERCENTILES);
+          proxyReports.pushRules();
         });
     settings.subscribe(
         DiagnosticsDirectives.SLOWLOG_MAX_LEN,

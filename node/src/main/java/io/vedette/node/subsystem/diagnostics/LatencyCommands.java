@@ -69,10 +69,10 @@ final class LatencyCommands {
     int forgotten = 0;
     if (x.argumentCount() == 2) {
       forgotten = monitor.events().size();
-      monitor.events().clear();
+      monitor.forgetAll(x.nowMs());
     }
     for (int i = 2; i < x.argumentCount(); i++) {
-      forgotten += monitor.forget(x.text(i)) ? 1 : 0;
+      forgotten += monitor.forget(x.text(i), x.nowMs()) ? 1 : 0;
     }
     x.reply().integer(forgotten);
   }

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.store.client.WaitCause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +19,16 @@ public final class LatencyMonitor {
   private final DiagnosticsSettings settings;
   private final Map<String, LatencySeries> byEvent = new TreeMap<>();
 
+  /**
+   * When each wait event was last reset. A proxy's report of an earlier command can arrive later.
+   */
+  private final Map<String, Long> resetAtMs = new TreeMap<>();
+
   LatencyMonitor(DiagnosticsSettings settings) {
     this.settings = settings;
+    for (WaitCause cause : WaitCause.values()) {
+      resetAtMs.put(cause.event(), 0L);
+    }
   }
 
   /** Whether anything is monitored. */
@@ -44,8 +53,19 @@ public final class LatencyMonitor {
   }
 
   /** Deletes an event's samples; returns whether there were any. */
-  boolean forget(String event) {
+  boolean forget(String event, long nowMs) {
+    resetAtMs.replace(event, nowMs);
     return byEvent.remove(event) != null;
+  }
+
+  void forgetAll(long nowMs) {
+    resetAtMs.replaceAll((_, _) -> nowMs);
+    byEvent.clear();
+  }
+
+  boolean wasResetBetween(String waitEvent, long fromMs, long toMs) {
+    long atMs = resetAtMs.get(waitEvent);
+    return fromMs < atMs && atMs <= toMs;
   }
 
   /** Draws LATENCY GRAPH: one bar per sample, with its age below. */
@@ -147,6 +167,11 @@ public final class LatencyMonitor {
       case "fast-command" ->
           "Commands that are normally fast were slow. The machine is short of CPU or"
               + " memory, or the JVM paused for garbage collection.";
+      case "wait-master" -> "Commands waited for a failover, a busy master or the network.";
+      case "wait-replicas" -> "Commands waited for replicas. Check their load, disks and network.";
+      case "wait-disk" -> "Replies waited for the append-only file. Check the master's disk.";
+      case "wait-lock" -> "Commands waited for cross-shard locks. Give related keys one hash tag.";
+      case "wait-memory" -> "Large replies waited for memory. Give the proxies more memory.";
       case "expire-cycle" ->
           "Many keys expired at the same time. Spread out their expiration times.";
       default -> "Use LATENCY HISTORY to see when these events occurred.";

@@ -1,22 +1,56 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.node.engine.client.NullSocket;
 import io.vedette.node.stats.SlowCommand;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.store.client.SecretArguments;
+import io.vedette.store.client.SlowReport;
+import io.vedette.store.client.WaitCause;
 import io.vedette.store.command.Session;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Optional;
 
 /**
  * Holds the most recent slow commands. The other logs of COMMANDLOG use it too, with a size in
  * bytes in place of the duration. Confined to the shard's thread.
  */
 public final class SlowLog {
-  private final ArrayDeque<SlowCommand> latestFirst = new ArrayDeque<>();
+  /** Bounds the search for a reported command if {@code slowlog-max-len} is large. */
+  private static final int MAX_SEARCHED = 1024;
+
+  /** A position in the log, which a proxy's report can complete once. */
+  static final class Entry {
+    private SlowCommand command;
+    private boolean awaitsReport;
+
+    private Entry(SlowCommand command, boolean awaitsReport) {
+      this.command = command;
+      this.awaitsReport = awaitsReport;
+    }
+
+    long tookMicros() {
+      return command.tookMicros();
+    }
+
+    void complete(SlowReport report, long tookMicros, WaitCause waitedFor) {
+      awaitsReport = false;
+      command =
+          new SlowCommand(
+              command.id(),
+              command.atSeconds(),
+              tookMicros,
+              command.arguments(),
+              report.clientAddress(),
+              report.clientName(),
+              waitedFor);
+    }
+  }
+
+  private final ArrayDeque<Entry> latestFirst = new ArrayDeque<>();
   private long nextId;
+  private long clearedAtMs;
 
   void add(
       CommandSpec spec,
@@ -27,12 +61,42 @@ public final class SlowLog {
       long tookMicros,
       DiagnosticsSettings limits,
       int maxEntries) {
-    byte[][] arguments = arguments(spec, batch, command, limits);
+    byte[][] arguments = limits.rules().excerpt(spec, batch, command);
     // A script has no address; the entry for the script call identifies the client.
     String address = by.client() == by ? by.remoteAddress() : "";
+    // The session of a cross-shard transaction has no connection.
+    boolean isProxied =
+        by.client() == by && (by.proxy() != null || by.replies().wraps(NullSocket.INSTANCE));
     latestFirst.addFirst(
-        new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name()));
+        new Entry(
+            new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name(), null),
+            isProxied));
     shrink(maxEntries);
+  }
+
+  /** Adds a command that was slow only because it waited. */
+  void add(SlowReport report, long atMs, WaitCause waitedFor, int maxEntries) {
+    SlowCommand command =
+        new SlowCommand(
+            nextId++,
+            atMs / 1000,
+            report.tookMicros(),
+            report.commands().getLast(),
+            report.clientAddress(),
+            report.clientName(),
+            waitedFor);
+    latestFirst.addFirst(new Entry(command, false));
+    shrink(maxEntries);
+  }
+
+  /** Finds the oldest entry since a time for the execution of a command that a proxy reports. */
+  Optional<Entry> findUnreported(byte[][] arguments, long sinceMs, long maxMicros) {
+    return latestFirst.stream()
+        .limit(MAX_SEARCHED)
+        .filter(entry -> entry.awaitsReport && entry.tookMicros() <= maxMicros)
+        .filter(entry -> entry.command.atSeconds() >= sinceMs / 1000)
+        .filter(entry -> Arrays.deepEquals(entry.command.arguments(), arguments))
+        .reduce((_, older) -> older);
   }
 
   /** Drops the oldest entries beyond {@code maxEntries}. */
@@ -42,47 +106,14 @@ public final class SlowLog {
     }
   }
 
-  private static byte[][] arguments(
-      CommandSpec spec, CommandBatch batch, int command, DiagnosticsSettings limits) {
-    int maxArguments = limits.slowLogArguments;
-    int all = batch.argumentCount(command);
-    byte[][] kept = new byte[Math.min(all, maxArguments)][];
-    for (int i = 0; i < kept.length; i++) {
-      if (i == maxArguments - 1 && all > maxArguments) {
-        kept[i] = text("... (" + (all - maxArguments + 1) + " more arguments)");
-      } else if (SecretArguments.isSecret(spec, batch, command, i)) {
-        kept[i] = text(SecretArguments.REDACTED);
-      } else {
-        kept[i] = argument(batch, command, i, limits.slowLogArgumentBytes);
-      }
-    }
-    return kept;
-  }
-
-  private static byte[] argument(CommandBatch batch, int command, int argument, int maxBytes) {
-    byte[] first = batch.copy(command, argument, maxBytes);
-    int length = batch.length(command, argument);
-    if (length <= maxBytes) {
-      return first;
-    }
-    byte[] rest = text("... (" + (length - maxBytes) + " more bytes)");
-    byte[] shown = Arrays.copyOf(first, maxBytes + rest.length);
-    System.arraycopy(rest, 0, shown, maxBytes, rest.length);
-    return shown;
-  }
-
-  private static byte[] text(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
-  }
-
   /** The entries, the latest first. */
   Iterator<SlowCommand> entries() {
-    return latestFirst.iterator();
+    return latestFirst.stream().map(entry -> entry.command).iterator();
   }
 
   /** Id of the latest entry; 0 if there is none. */
   long lastId() {
-    return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().id();
+    return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().command.id();
   }
 
   /** Returns the duration of the latest entry; 0 if there is none. */
@@ -94,7 +125,12 @@ public final class SlowLog {
     return latestFirst.size();
   }
 
-  void clear() {
+  void clear(long nowMs) {
     latestFirst.clear();
+    clearedAtMs = nowMs;
+  }
+
+  boolean wasClearedBetween(long fromMs, long toMs) {
+    return fromMs < clearedAtMs && clearedAtMs <= toMs;
   }
 }

@@ -49,7 +49,7 @@ final class SlowLogCommands {
   }
 
   private static void reset(Execution x, SlowLog log) {
-    log.clear();
+    log.clear(x.nowMs());
     x.reply().ok();
   }
 

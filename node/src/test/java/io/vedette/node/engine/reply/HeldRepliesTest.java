@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class HeldRepliesTest {
   private boolean mayAcknowledge = true;
-  private final HeldReplies held = new HeldReplies(() -> mayAcknowledge, client -> {});
+  private final HeldReplies held =
+      new HeldReplies(() -> mayAcknowledge, client -> {}, new ReplyDelays(() -> 0, () -> 0));
 
   @Test
   void anFsyncReleasesAllRepliesUpToItsOffset() {

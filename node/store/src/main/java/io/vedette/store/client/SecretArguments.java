@@ -24,6 +24,11 @@ public final class SecretArguments {
           argument > 2
               && (word(batch, command, argument - 1).equals("auth")
                   || word(batch, command, argument - 2).equals("auth"));
+      case "migrate" ->
+          argument > 6
+              && (word(batch, command, argument - 1).equals("auth")
+                  || word(batch, command, argument - 1).equals("auth2")
+                  || word(batch, command, argument - 2).equals("auth2"));
       case "config|set" ->
           argument > 2
               && argument % 2 == 1

@@ -192,4 +192,8 @@ public final class OrderedSocket implements ClientSocket {
     }
     connection.abort();
   }
+
+  public boolean wraps(ClientSocket other) {
+    return connection == other;
+  }
 }

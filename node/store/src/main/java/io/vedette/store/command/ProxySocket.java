@@ -38,6 +38,7 @@ public final class ProxySocket {
   private boolean wantsOutputLimits;
   private boolean wantsHandovers;
   private boolean wantsVersion;
+  private boolean wantsSlowLogRules;
   private boolean wantsFunctions;
   private long knownRevocationCount;
   private boolean refusesHeldReplies;
@@ -94,6 +95,14 @@ public final class ProxySocket {
 
   public boolean wantsOutputLimits() {
     return wantsOutputLimits;
+  }
+
+  public void subscribeToSlowLogRules() {
+    wantsSlowLogRules = true;
+  }
+
+  public boolean wantsSlowLogRules() {
+    return wantsSlowLogRules;
   }
 
   public void subscribeToVersion() {

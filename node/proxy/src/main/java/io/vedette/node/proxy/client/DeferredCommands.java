@@ -113,6 +113,7 @@ final class DeferredCommands {
   PendingCommand beginBlock(Kind kind, int blockCommands) {
     begin(State.AWAITING_BLOCK);
     PendingCommand part = core.pool().take(session, kind);
+    part.timing().start(core.nowNs());
     part.request().setDb(place.request().db());
     part.replyTo((_, answer, from, to) -> onBlockReply(blockCommands, answer, from, to));
     return part;

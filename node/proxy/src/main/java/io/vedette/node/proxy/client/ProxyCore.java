@@ -18,6 +18,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.client.OutputLimits;
+import io.vedette.store.client.SlowLogRules;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class ProxyCore implements UpstreamContext {
   private boolean subscriptionsAreDirty;
   private List<ProxySession> paused = new ArrayList<>();
   private final ReplyLatencies replyLatencies = new ReplyLatencies();
+  private final SlowCommandReporter slowCommands = new SlowCommandReporter(this);
   private long nowNs;
   private long nowMs;
   private long lastWaitId;
@@ -244,6 +246,15 @@ public final class ProxyCore implements UpstreamContext {
   @Override
   public long nowNs() {
     return nowNs;
+  }
+
+  SlowCommandReporter slowCommands() {
+    return slowCommands;
+  }
+
+  @Override
+  public void setSlowLogRules(SlowLogRules rules) {
+    slowCommands.setRules(rules);
   }
 
   public ReplyLatencies replyLatencies() {

@@ -207,6 +207,11 @@ public final class ProxySession implements SessionReads.Client {
   }
 
   @Override
+  public void endTiming(PendingCommand command) {
+    core.slowCommands().onEnded(command, info);
+  }
+
+  @Override
   public void onRerouted() {
     if (reads != null) {
       reads.onUntrackedCommand();
@@ -251,6 +256,7 @@ public final class ProxySession implements SessionReads.Client {
   /** Registers a new command and reserves the next position in the reply order for it. */
   public PendingCommand begin(Kind kind, long requestBytes) {
     PendingCommand pending = core.pool().take(this, kind);
+    pending.timing().start(core.nowNs());
     hasUsedShards = true;
     pending.request().setDb(db);
     byte[] preface = preface();

@@ -56,6 +56,7 @@ abstract class Gather implements ReplyCollector {
   final PendingCommand part(int index, PendingCommand.Kind kind, int db) {
     PendingCommand part = core.pool().take(place.client(), kind);
     part.replyTo(this, index);
+    part.timing().start(core.nowNs());
     part.request().setDb(db);
     return part;
   }

@@ -213,7 +213,9 @@ public final class ShardReads implements ReplyCollector {
     isWaiting = false;
     session.onReadsInFlightChanged(-1);
     pool.stats().served().increment();
-    return reads.removeFirst().pending();
+    Read served = reads.removeFirst();
+    served.pending().timing().describeReplicaRead(served.request());
+    return served.pending();
   }
 
   private void waitOrFallBack() {

@@ -42,6 +42,7 @@ public final class TransactionForwarder implements CrossShardExecutor {
 
   @Override
   public void run(ProxySession session, PendingCommand part, CrossShardCommands commands) {
+    part.timing().describeCrossShard(commands.requests(), commands.isTransaction());
     new ForwardedTransaction(core, session, part, commands).start();
   }
 }

@@ -95,6 +95,7 @@ final class TransactionGroup implements CrossShardState.Group {
     }
     bytes += length;
     PendingCommand place = session.begin(commands.writes() ? Kind.WRITE : Kind.READ, length);
+    place.timing().describeCrossShard(commands.requests(), commands.isTransaction());
     members.add(new Member(place, commands, new Need(shard, commands.writes())));
     return true;
   }

@@ -12,6 +12,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.client.OutputLimits;
+import io.vedette.store.client.SlowLogRules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ final class ConfirmPolicyExchange {
   private static final byte[] FUNCTIONS_PUSH =
       ReplyBytes.ascii(">2\r\n$9\r\n" + ProxyCommands.FUNCTIONS_PUSH + "\r\n");
 
+  private static final byte[] SLOW_LOG_PUSH =
+      ReplyBytes.ascii(">2\r\n$7\r\n" + ProxyCommands.SLOW_LOG_PUSH + "\r\n");
+
   /** The subcommands of every handshake, in the order of their replies. */
   private static final List<String> QUERIES =
       List.of(
@@ -49,7 +53,8 @@ final class ConfirmPolicyExchange {
           ProxyCommands.LIMITS,
           ProxyCommands.VERSION,
           ProxyCommands.HANDOVER,
-          ProxyCommands.FUNCTIONS);
+          ProxyCommands.FUNCTIONS,
+          ProxyCommands.SLOW_LOG);
 
   private final ShardState shard;
   private final ProvenFunctions functions;
@@ -58,6 +63,7 @@ final class ConfirmPolicyExchange {
   private final ConfirmPolicy policy;
 
   private int answeredCount;
+  private boolean acceptsSlowReports;
 
   /** The latest report on this socket; null if there is none. */
   private String functionReport;
@@ -91,6 +97,15 @@ final class ConfirmPolicyExchange {
       setFunctionReport("");
       return true;
     }
+    if (answeredCount == QUERIES.indexOf(ProxyCommands.SLOW_LOG)) {
+      // A master of release 0.7 does not know the subcommand, and gets no reports.
+      answeredCount++;
+      acceptsSlowReports = bytes[from] == '$';
+      if (acceptsSlowReports) {
+        setSlowLogRules(bytes, from);
+      }
+      return !ShardError.of(bytes, from, to).isUnavailable();
+    }
     if (bytes[from] != '$') {
       answeredCount++;
       return bytes[from] != '-';
@@ -121,6 +136,10 @@ final class ConfirmPolicyExchange {
           OutputLimits.parse(ReplyBytes.textOf(bytes, from + LIMITS_PUSH.length)));
       return true;
     }
+    if (ReplyBytes.startsWith(SLOW_LOG_PUSH, bytes, from, to)) {
+      setSlowLogRules(bytes, from + SLOW_LOG_PUSH.length);
+      return true;
+    }
     if (ReplyBytes.startsWith(VERSION_PUSH, bytes, from, to)) {
       setVersion(bytes, from + VERSION_PUSH.length);
       return true;
@@ -143,6 +162,14 @@ final class ConfirmPolicyExchange {
   private void setFunctionReport(String report) {
     functions.replaceReport(functionReport, report);
     functionReport = report;
+  }
+
+  boolean acceptsSlowReports() {
+    return acceptsSlowReports;
+  }
+
+  private void setSlowLogRules(byte[] bytes, int from) {
+    shard.setSlowLogRules(SlowLogRules.parse(ReplyBytes.textOf(bytes, from)));
   }
 
   private void setVersion(byte[] bytes, int from) {

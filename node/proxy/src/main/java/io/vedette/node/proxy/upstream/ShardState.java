@@ -15,6 +15,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.store.client.OutputLimits;
+import io.vedette.store.client.SlowLogRules;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,6 +65,8 @@ public final class ShardState extends KnownMaster {
   /** The last known epoch of the master that was replaced, or removed with its shard. */
   private long replacedEpoch;
 
+  private long masterChangedMs = Long.MIN_VALUE;
+  private final SlowReportOutbox slowReports = new SlowReportOutbox();
   private RedisVersion redisVersion;
   private ReadSettings readSettings;
   private OutputLimits outputLimits = OutputLimits.DEFAULT;
@@ -96,6 +99,7 @@ public final class ShardState extends KnownMaster {
       return;
     }
     replacedEpoch = previousEpoch;
+    masterChangedMs = core.nowMs();
     startGeneration();
     boolean isPlanned = shard.earliestLosslessEpoch() <= previousEpoch;
     handovers.onMasterChanged(isPlanned, generation());
@@ -220,6 +224,18 @@ public final class ShardState extends KnownMaster {
 
   void setRedisVersion(RedisVersion version) {
     redisVersion = version;
+  }
+
+  public boolean hasNewMasterSince(long timeMs) {
+    return masterChangedMs > timeMs;
+  }
+
+  public SlowReportOutbox slowReports() {
+    return slowReports;
+  }
+
+  void setSlowLogRules(SlowLogRules rules) {
+    core.setSlowLogRules(rules);
   }
 
   /** Whether any user has a policy. */

@@ -159,6 +159,13 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
             || pipeline.awaitsOutcomes());
   }
 
+  /** Writes the reports of slow commands ahead of a batch, and returns their number. */
+  int writeSlowReports() {
+    return policyExchange.acceptsSlowReports()
+        ? shard.slowReports().drainTo(socket(), core.nowMs())
+        : 0;
+  }
+
   UpstreamPipeline pipeline() {
     return pipeline;
   }

@@ -4,12 +4,13 @@ import io.vedette.node.proxy.script.KnownScripts;
 import io.vedette.node.proxy.upstream.queue.QueueContext;
 import io.vedette.node.proxy.upstream.subscription.SubscriptionContext;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.store.client.SlowLogRules;
 
 /** The services that an event loop provides to its upstream connections. */
 public interface UpstreamContext extends SubscriptionContext, QueueContext {
 
-  /** The time of {@link #nowMs} in nanoseconds. */
-  long nowNs();
+  /** Applies the slow log settings that a master has reported. */
+  void setSlowLogRules(SlowLogRules rules);
 
   Topology topology();
 

@@ -226,14 +226,16 @@ final class UpstreamPipeline {
     if (end == sentCount) {
       return;
     }
+    int ownRequests = upstream.writeSlowReports();
     byte[] numbers = numbering.assign(queue, sentCount, end, db);
     if (numbers != null) {
       upstream.socket().write(numbers, 0, numbers.length);
+      ownRequests++;
     }
     db = UpstreamWriter.write(queue, sentCount, end, db, upstream.socket(), upstream.shard());
-    if (numbers != null) {
+    if (ownRequests > 0) {
       SendAttempt first = queue.get(sentCount).attempt();
-      first.expectReplies(first.repliesToSkip() + 1);
+      first.expectReplies(first.repliesToSkip() + ownRequests);
     }
     window.onSent(end - sentCount, sentCount, core.nowNs());
     sentCount = end;

@@ -91,7 +91,7 @@ class PolicyUpstreamsTest {
   void theHandshakeFailsIfTheMasterRefusesThePolicy() {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     ProxyHarness.FakeLink link = link(ConfirmPolicy.MAJORITY);
-    assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(8);
+    assertThat(link.upstream.writeSetup(new ReplyBuffer())).isEqualTo(9);
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
@@ -99,6 +99,7 @@ class PolicyUpstreamsTest {
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "+OK\r\n")).isTrue();
     assertThat(accepts(link, "$0\r\n\r\n")).isTrue();
+    assertThat(accepts(link, "-ERR unknown subcommand 'SLOWLOG'\r\n")).as("release 0.7").isTrue();
     assertThat(accepts(link, "-NOPERM no permission\r\n")).isFalse();
   }
 

@@ -71,6 +71,7 @@ class ProxyPortTest {
             "VEDETTE VERSION",
             "VEDETTE HANDOVER",
             "VEDETTE FUNCTIONS",
+            "VEDETTE SLOWLOG",
             "SET foo 1");
   }
 

@@ -56,7 +56,7 @@ public final class BufferedRequest {
   }
 
   /** Like {@link io.vedette.protocol.resp.RequestParser}, accepts any byte after the CR. */
-  private static int afterLine(byte[] bytes, int from) {
+  public static int afterLine(byte[] bytes, int from) {
     int end = from;
     while (bytes[end] != '\r') {
       end++;

@@ -98,4 +98,9 @@ final class CommandList implements Iterable<PendingCommand> {
       }
     };
   }
+
+  /** Returns the oldest command, or null. */
+  PendingCommand first() {
+    return first;
+  }
 }

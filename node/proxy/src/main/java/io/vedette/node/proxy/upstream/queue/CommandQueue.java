@@ -3,6 +3,7 @@ package io.vedette.node.proxy.upstream.queue;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.queue.CommandRouting.Delegation;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.store.client.WaitCause;
 import java.util.List;
 
 /**
@@ -116,12 +117,23 @@ public final class CommandQueue {
     heldCount += command.isHeld() ? 0 : 1;
     onlyCarrier = null;
     command.transitionTo(CommandState.HELD, reason);
+    command.timing().beginHold(causeOf(reason), loop.nowNs());
     if (reason.isEndedByQueue()) {
       schedulePass();
     }
   }
 
+  private WaitCause causeOf(HoldReason reason) {
+    return switch (reason) {
+      case LOCK -> WaitCause.LOCK;
+      case MEMORY -> WaitCause.MEMORY;
+      case EARLIER_COMMAND -> commands.first().timing().heldFor();
+      case ROUTE, SUBSCRIPTIONS, CONNECTION_STATE_LOST -> null;
+    };
+  }
+
   private void endHold(PendingCommand command, CommandState next) {
+    command.timing().endHold(loop.nowNs());
     heldCount -= command.isHeld() ? 1 : 0;
     command.transitionTo(next, null);
   }

@@ -48,6 +48,7 @@ public final class PendingCommand {
   private final CommandRoute route = new CommandRoute();
   private final SendAttempt attempt = new SendAttempt();
   private final ReplySlot slot = new ReplySlot();
+  private final CommandTiming timing = new CommandTiming();
   private final CommandList.Entry entry = new CommandList.Entry();
 
   private CommandState state = CommandState.ANSWERED;
@@ -86,6 +87,7 @@ public final class PendingCommand {
     request.reset();
     attempt.reset();
     slot.reset();
+    timing.reset();
   }
 
   /**
@@ -120,6 +122,10 @@ public final class PendingCommand {
 
   public SendAttempt attempt() {
     return attempt;
+  }
+
+  public CommandTiming timing() {
+    return timing;
   }
 
   public ReplySlot slot() {
@@ -247,6 +253,7 @@ public final class PendingCommand {
   /** Records that the command, or its subrequests, have blocked. */
   public void onBlocked() {
     hasBlocked = true;
+    endTiming();
     if (state == CommandState.SENT) {
       transitionTo(CommandState.BLOCKED, null);
     }
@@ -298,11 +305,18 @@ public final class PendingCommand {
 
   /** Ends the command without delivering a reply. */
   public void markAnswered() {
+    endTiming();
     if (entry.isLinked()) {
       queue().remove(this);
     }
     transitionTo(CommandState.ANSWERED, null);
     request.release();
+  }
+
+  private void endTiming() {
+    if (!isOwn()) {
+      client.endTiming(this);
+    }
   }
 
   /** Whether the client's queue has taken the command, so that no connection may keep it. */

@@ -4,6 +4,9 @@ import io.vedette.node.proxy.upstream.link.LinkContext;
 
 /** The services that an event loop provides to queued commands. */
 public interface QueueContext extends LinkContext {
+  /** The time of {@link #nowMs} in nanoseconds. */
+  long nowNs();
+
   CommandPool pool();
 
   CommandRouting commandRouting();

@@ -49,4 +49,7 @@ public interface Requester {
 
   /** Called when a command is no longer blocked. */
   void onUnblocked(PendingCommand wait);
+
+  /** Called when a command is answered or blocks, before its request is released. */
+  default void endTiming(PendingCommand command) {}
 }

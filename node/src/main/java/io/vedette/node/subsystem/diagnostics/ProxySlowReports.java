@@ -1,0 +1,101 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.client.SlowReport;
+import io.vedette.store.client.WaitCause;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Adds the commands that proxies report as slow to SLOWLOG and LATENCY. Only the proxy knows a
+ * command's client and its whole duration, and only the master knows why it held replies. Confined
+ * to the shard's thread.
+ */
+final class ProxySlowReports {
+  /** The time that a report may spend in the socket of a busy master and still find its entry. */
+  private static final long MAX_TRANSIT_MS = 60_000;
+
+  private final ShardCopyContext copy;
+  private final DiagnosticsSettings settings;
+  private final SlowLog log;
+  private final LatencyMonitor latency;
+
+  ProxySlowReports(ShardCopyContext copy, CommandRecorder recorder) {
+    this.copy = copy;
+    this.settings = recorder.settings();
+    this.log = recorder.slowLog();
+    this.latency = recorder.latency();
+  }
+
+  void register() {
+    copy.commands()
+        .register("vedette|slowlog", this::subscribe)
+        .register("vedette|slow", this::onReport);
+  }
+
+  private void subscribe(Execution x) {
+    x.requireProxy().subscribeToSlowLogRules();
+    x.reply().bulk(settings.rules().toText());
+  }
+
+  void pushRules() {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.pushFrame(2);
+    frame.bulk(ProxyCommands.SLOW_LOG_PUSH);
+    frame.bulk(settings.rules().toText());
+    copy.clients().sendToProxies(ProxySocket::wantsSlowLogRules, frame);
+  }
+
+  private void onReport(Execution x) {
+    x.requireProxy();
+    long nowMs = copy.clock().wallMs();
+    record(SlowReport.read(x), nowMs - SlowReport.readAgeMs(x), nowMs);
+    x.reply().ok();
+  }
+
+  private void record(SlowReport report, long endMs, long nowMs) {
+    long startMs = endMs - report.tookMicros() / 1000;
+    long executedMicros = 0;
+    SlowLog.Entry last = null;
+    for (byte[][] command : report.commands()) {
+      last =
+          log.findUnreported(command, startMs - MAX_TRANSIT_MS, report.tookMicros()).orElse(null);
+      if (last != null) {
+        executedMicros += last.tookMicros();
+        last.complete(report, last.tookMicros(), null);
+      }
+    }
+    long waitedMicros = report.tookMicros() - executedMicros;
+    WaitCause cause = mainCause(report, waitedMicros, startMs, endMs);
+    if (last != null) {
+      last.complete(report, report.tookMicros(), waitedMicros > executedMicros ? cause : null);
+    } else if (settings.isSlow(waitedMicros) && !log.wasClearedBetween(endMs, nowMs)) {
+      log.add(report, endMs, cause, settings.slowLogEntries);
+    }
+    if (!latency.wasResetBetween(cause.event(), endMs, nowMs)) {
+      latency.add(cause.event(), nowMs, waitedMicros * 1000);
+    }
+  }
+
+  private WaitCause mainCause(SlowReport report, long waitedMicros, long startMs, long endMs) {
+    Map<WaitCause, Long> micros = new EnumMap<>(WaitCause.class);
+    micros.put(WaitCause.LOCK, report.lockMicros());
+    micros.put(WaitCause.MEMORY, report.memoryMicros());
+    long restMicros = waitedMicros - report.lockMicros() - report.memoryMicros();
+    for (WaitCause cause : List.of(WaitCause.DISK, WaitCause.REPLICAS)) {
+      long heldMicros =
+          Math.min(restMicros, copy.held().delays().waitedMs(cause, startMs, endMs) * 1000);
+      micros.put(cause, heldMicros);
+      restMicros -= heldMicros;
+    }
+    micros.merge(report.defaultCause(), restMicros, Long::sum);
+    return Collections.max(micros.keySet(), Comparator.comparing(micros::get));
+  }
+}
