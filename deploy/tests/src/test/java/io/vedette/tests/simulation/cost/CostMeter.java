@@ -74,6 +74,8 @@ final class CostMeter {
     directives.addAll(
         List.of(
             "appendfsync", "no", "repl-ping-replica-period", "86400", "repl-timeout", "172800"));
+    // The delay that counts round trips would make every command a slow one.
+    directives.addAll(List.of("slowlog-log-slower-than", "1000000"));
     // Both features start actors, which the simulation does not have.
     directives.addAll(List.of("save", "", "lost-writes-max-bytes", "0"));
     return directives;

@@ -116,11 +116,15 @@ public final class CommandQueue {
   void hold(PendingCommand command, HoldReason reason) {
     heldCount += command.isHeld() ? 0 : 1;
     onlyCarrier = null;
-    command.transitionTo(CommandState.HELD, reason);
-    command.timing().beginHold(causeOf(reason), loop.nowNs());
+    setHoldReason(command, reason);
     if (reason.isEndedByQueue()) {
       schedulePass();
     }
+  }
+
+  void setHoldReason(PendingCommand command, HoldReason reason) {
+    command.transitionTo(CommandState.HELD, reason);
+    command.timing().beginHold(causeOf(reason), loop.nowNs());
   }
 
   private WaitCause causeOf(HoldReason reason) {

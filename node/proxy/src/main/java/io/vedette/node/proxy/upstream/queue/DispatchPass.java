@@ -117,7 +117,7 @@ final class DispatchPass {
 
   private void dispatch(PendingCommand command) {
     if (earlier.mustDelay(command)) {
-      command.transitionTo(CommandState.HELD, HoldReason.EARLIER_COMMAND);
+      queue.setHoldReason(command, HoldReason.EARLIER_COMMAND);
       command.request().isolate();
     } else if (!queue.tryDispatch(command)) {
       fail(command, CommandFailure.BUFFER_FULL);
