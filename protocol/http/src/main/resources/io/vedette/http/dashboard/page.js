@@ -149,7 +149,8 @@ function slowCommand(entry, longest) {
     text.length <= LONG_COMMAND ? make('code', {}, text)
       : make('details', {}, make('summary', {}, make('code', {}, text.slice(0, LONG_COMMAND) + '…')),
         make('code', {}, '…' + text.slice(LONG_COMMAND))),
-    make('small', {}, [when.toLocaleTimeString(), entry.shard, entry.clientName || entry.client].filter(Boolean).join(' · ')));
+    make('small', {}, [when.toLocaleTimeString(), entry.shard, entry.clientName || entry.client,
+      entry.waitedFor && 'waited for ' + entry.waitedFor].filter(Boolean).join(' · ')));
 }
 
 function hotKeys(entries) {
