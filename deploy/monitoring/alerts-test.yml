@@ -258,3 +258,26 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="VedetteDatabaseDown"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'vedette_problem{job="vedette", instance="a", code="no-quorum"}', values: '0x9'}
+      - {series: 'vedette_problem{job="vedette", instance="a", code="disk-slow", subject="node-1"}', values: '1x9'}
+      - {series: 'vedette_problem{job="vedette", instance="a", code="no-majority", subject="shard-0"}', values: '1x9'}
+      - {series: 'vedette_problem{job="vedette", instance="b", code="no-quorum", subject="cluster"}', values: '1x9'}
+      - {series: 'vedette_problem{job="vedette", instance="b", code="no-majority", subject="shard-1"}', values: '1x9'}
+    alert_rule_test:
+      - {alertname: VedetteProblem, eval_time: 2m}
+      - alertname: VedetteProblem
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, code: disk-slow, subject: node-1}
+            exp_annotations:
+              summary: node-1 has the problem disk-slow
+              description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'
+      - alertname: VedetteCriticalProblem
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, code: no-majority, subject: shard-0}
+            exp_annotations:
+              summary: shard-0 has the problem no-majority
+              description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'

@@ -218,3 +218,18 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} spends more than 1% of its time in garbage collection pauses'
           description: 'The heap is too small for the live data. See "Memory" in docs/CONFIGURATION.md.'
+      # These cover the problems that have no rule above. They ignore a sentinel that is cut off from the others.
+      - alert: VedetteCriticalProblem
+        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"sentinel-disk-failed|no-topology|election-blocked|master-cut-off|no-majority|too-few-copies"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.subject }} has the problem {{ $labels.code }}'
+          description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'
+      - alert: VedetteProblem
+        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"process-refused|writes-paused|disk-slow|replica-excluded|sentinel-joining|migration-stalled|data-loss"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.subject }} has the problem {{ $labels.code }}'
+          description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'

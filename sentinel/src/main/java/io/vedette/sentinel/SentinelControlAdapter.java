@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
@@ -19,6 +20,7 @@ import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.backup.BackupSupervisor;
+import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +51,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final Transport transport;
   private final String copiesPassword;
   private final BackupSupervisor backups;
+  private final ProblemCollector problems;
 
   /**
    * @param loop the event loop for connections to shard copies; must belong to the transport
@@ -60,7 +64,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
       EventLoop loop,
       Transport transport,
       String copiesPassword,
-      BackupSupervisor backups) {
+      BackupSupervisor backups,
+      SentinelConfig config) {
     this.sentinel = sentinel;
     this.system = system;
     this.wire = wire;
@@ -68,6 +73,12 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     this.transport = transport;
     this.copiesPassword = copiesPassword;
     this.backups = backups;
+    this.problems = new ProblemCollector(this, config, wire.queries());
+  }
+
+  @Override
+  public CompletableFuture<List<Problem>> problems(SentinelViews views) {
+    return problems.collect(views);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.vedette.http.dashboard.DashboardQueries;
 import io.vedette.http.dashboard.DashboardSource;
 import io.vedette.http.dashboard.DashboardViewer;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.json.Json;
 import io.vedette.sentinel.api.SentinelControl;
@@ -22,7 +21,6 @@ import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.dashboard.NodeStatsCache;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +95,9 @@ final class SentinelDashboard implements DashboardSource {
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
     record Seen(Map<String, Object> stats, Map<String, Endpoint> nodes) {}
-    return SentinelRoutes.look(control, views -> new Seen(ClusterStatsJson.of(views), nodes(views)))
+    return SentinelRoutes.diagnose(
+            control,
+            (views, problems) -> new Seen(ClusterStatsJson.of(views, problems), nodes(views)))
         .thenCompose(
             seen ->
                 use.look(seen.nodes())
@@ -126,20 +126,6 @@ final class SentinelDashboard implements DashboardSource {
     json.put("backups", backups.summary());
     SiteStatus site = control.siteStatus();
     json.put("site", site.isInUse() ? site.summary() : "");
-    List<Object> problemReasons = new ArrayList<>((List<?>) stats.get("troubles"));
-    if (!backups.error().isEmpty()) {
-      problemReasons.add("backups are failing: " + backups.error());
-    }
-    if (!site.error().isEmpty()) {
-      problemReasons.add("the standby is failing: " + site.error());
-    }
-    if (site.role() == SiteRole.FENCED) {
-      problemReasons.add("another site was promoted, so this cluster refuses writes");
-    }
-    problemReasons.addAll(site.health().problems());
-    problemReasons.addAll(site.health().warnings());
-    json.put("troubles", problemReasons);
-
     json.put("use", known);
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;

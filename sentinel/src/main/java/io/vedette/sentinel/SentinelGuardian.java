@@ -148,7 +148,8 @@ final class SentinelGuardian {
     BackupSupervisor backups =
         new BackupSupervisor(config, wire, settings.backupDefaults(), authPass);
     SentinelControlAdapter control =
-        new SentinelControlAdapter(sentinel, system, wire, loop, transport, authPass, backups);
+        new SentinelControlAdapter(
+            sentinel, system, wire, loop, transport, authPass, backups, config);
     SentinelPort port =
         new SentinelPort(
             loop,

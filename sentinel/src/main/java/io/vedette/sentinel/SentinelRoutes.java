@@ -4,6 +4,7 @@ import io.vedette.http.WebHealth;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
+import io.vedette.protocol.health.Problem;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.sentinel.metrics.EventCount;
@@ -11,6 +12,7 @@ import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,7 +39,7 @@ final class SentinelRoutes {
             "/metrics",
             WebRoutes.Audience.READERS,
             _ ->
-                look(control, views -> SentinelMetrics.of(views, events))
+                diagnose(control, (views, problems) -> SentinelMetrics.of(views, problems, events))
                     .thenApply(metrics -> BackupMetrics.collect(control.backupStatus(), metrics))
                     .thenApply(metrics -> BackupMetrics.collect(control.siteStatus(), metrics))
                     .thenApply(JvmMetrics::collect)
@@ -61,5 +63,13 @@ final class SentinelRoutes {
     CompletableFuture<T> answer = new CompletableFuture<>();
     control.query(question, found -> answer.completeAsync(() -> found));
     return answer;
+  }
+
+  /** Like {@link #look}, for a result that includes the cluster's problems. */
+  static <T> CompletableFuture<T> diagnose(
+      SentinelControl control, BiFunction<SentinelViews, List<Problem>, T> format) {
+    return look(control, views -> views)
+        .thenCompose(
+            views -> control.problems(views).thenApply(problems -> format.apply(views, problems)));
   }
 }

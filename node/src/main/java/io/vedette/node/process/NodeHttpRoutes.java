@@ -14,11 +14,13 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.copy.CopySubsystems;
 import io.vedette.node.metrics.CopyMetrics;
 import io.vedette.node.metrics.CopyStatsSnapshot;
+import io.vedette.node.metrics.MasterProblems;
 import io.vedette.node.metrics.NodeStatsJson;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.Tls;
@@ -128,6 +130,9 @@ public final class NodeHttpRoutes {
           return problems;
         };
     PeerQueries peerQueries = control.queries();
+    peerQueries.answer(
+        ProblemQuery.SUBJECT,
+        _ -> stats().thenApply(MasterProblems::of).thenApply(ProblemQuery::encode));
     peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
     peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));

@@ -1,5 +1,7 @@
 package io.vedette.protocol.topology;
 
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,23 +72,32 @@ public record SiteHealth(
   }
 
   /** Returns the reasons why the site is not ready. */
-  public List<String> problems() {
-    List<String> problems = new ArrayList<>();
+  public List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
     if (isPrimaryMissing) {
-      problems.add("no primary writes the archive; if it is lost, run 'vedette standby promote'");
+      problems.add(
+          ProblemCode.NO_PRIMARY.of(
+              Problem.CLUSTER,
+              "no primary writes the archive",
+              "if it is lost, run 'vedette standby promote'"));
     }
     if (!obstacle.isEmpty()) {
-      problems.add("this standby cannot take over: " + obstacle);
+      problems.add(
+          ProblemCode.STANDBY_FAILING.of(
+              Problem.CLUSTER, "this standby cannot take over: " + obstacle));
     }
     return problems;
   }
 
   /** Returns the findings that can be harmless. */
-  public List<String> warnings() {
+  public List<Problem> warnings() {
     return isUnconfirmed
         ? List.of(
-            "the primary has not confirmed that it sees this standby's files, so a promotion may not"
-                + " fence it; both sites must use the same bucket (release 0.6 never confirms)")
+            ProblemCode.CONFIGURATION.of(
+                Problem.CLUSTER,
+                "the primary has not confirmed that it sees this standby's files, so a promotion may not"
+                    + " fence it",
+                "both sites must use the same bucket (release 0.6 never confirms)"))
         : List.of();
   }
 }

@@ -52,6 +52,7 @@ final class DefaultUserGuard {
           "sentinel|masters",
           "sentinel|myid",
           "sentinel|pending-scripts",
+          "sentinel|problems",
           "sentinel|replicas",
           "sentinel|sentinels",
           "sentinel|slaves",

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -12,6 +13,7 @@ import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -92,6 +94,9 @@ public interface SentinelControl {
 
   /** Returns the database-wide settings that a backup stores, by directive. */
   Map<String, String> databaseSettings();
+
+  /** Returns the problems of the cluster in this state. The result may complete on any thread. */
+  CompletableFuture<List<Problem>> problems(SentinelViews views);
 
   BackupConfig backupConfig();
 

@@ -35,6 +35,8 @@ final class SentinelHelp {
         "    Return the ID of the sentinel.",
         "PENDING-SCRIPTS",
         "    Accepted for compatibility. Always returns an empty list.",
+        "PROBLEMS",
+        "    Show the problems of the cluster, with their causes and remedies.",
         "RECOVER PROMOTE <shard> <node> [<lost-node> ...] | FORGET <node> [<node> ...]"
             + " | TOPOLOGY | SENTINELS | ACKNOWLEDGE",
         "    Take a step that can lose data. Use 'vedette recover', which shows the choices.",

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.control.message.Role;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
@@ -65,6 +66,7 @@ final class SentinelSubcommands {
                 sub("settings", (s, args, out) -> ViewReply.state(control.databaseSettings(), out)),
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
+                sub("problems", this::problems),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
@@ -363,6 +365,11 @@ final class SentinelSubcommands {
           }
         });
     return found;
+  }
+
+  private void problems(SentinelSession session, String[] args, ReplyBuffer ignored) {
+    Consumer<List<Problem>> reply = ViewReply.defer(session, ProblemsReply::write);
+    control.snapshot(Optional.empty(), views -> control.problems(views).thenAccept(reply));
   }
 
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {

@@ -3,16 +3,18 @@ package io.vedette.sentinel.api;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.KnownMember;
-import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.RecoveryReport;
@@ -44,15 +46,18 @@ import java.util.Optional;
  *   <li>A current or former member has {@code roles name control release membership membership-ms
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
- *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk}; see {@link ZoneReport}.
+ *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk shards-without-majority};
+ *       see {@link ZoneReport}.
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryReport}. A blocked shard has {@code name has-master cut-off-master
  *       copies}, and each of its copies {@code node state voter data-epoch offset lost-bytes}. The
  *       epoch and offset are -1 if unknown.
- *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link
- *       GroupReport}. A voter has {@code name control}.
+ *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link GroupView}.
+ *       A voter has {@code name control}.
  *   <li>{@code upgrade} has {@code feature-level supported-level held holds waiting-for
  *       missing-defaults}.
+ *   <li>Each list {@code problems} is followed by {@code findings}, the same list as a {@link
+ *       ProblemsReply}.
  * </ul>
  */
 final class TopologyReply {
@@ -110,7 +115,7 @@ final class TopologyReply {
     upgrade(topology.sentinels(), views.group());
   }
 
-  private void upgrade(SentinelGroup group, GroupReport report) {
+  private void upgrade(SentinelGroup group, GroupView report) {
     out.map(6);
     field("feature-level", group.featureLevel().number());
     field("supported-level", FeatureLevel.SUPPORTED.number());
@@ -123,8 +128,8 @@ final class TopologyReply {
     defaults.forEach((directive, value) -> field(directive, value));
   }
 
-  private void group(GroupReport report) {
-    out.map(4);
+  private void group(GroupView report) {
+    out.map(5);
     out.bulk("voters");
     out.array(report.voters().size());
     for (SentinelGroup.Member voter : report.voters()) {
@@ -133,13 +138,13 @@ final class TopologyReply {
       field("control", voter.control().toString());
     }
     field("has-majority", report.hasMajority() ? 1 : 0);
-    list("problems", report.problems());
+    problems(report.findings());
     list("warnings", report.warnings());
   }
 
   private void recovery(RecoveryReport report) {
-    out.map(5);
-    list("problems", report.problems());
+    out.map(6);
+    problems(report.findings());
     list("data-losses", report.dataLosses());
     out.bulk("blocked");
     out.array(report.blocked().size());
@@ -156,6 +161,12 @@ final class TopologyReply {
     list("silent-nodes", report.silentNodes());
   }
 
+  private void problems(List<Problem> findings) {
+    list("problems", Problem.sentences(findings));
+    out.bulk("findings");
+    ProblemsReply.write(findings, out);
+  }
+
   private void holding(RecoveryReport.CopyHolding copy) {
     out.map(6);
     field("node", copy.node());
@@ -166,12 +177,13 @@ final class TopologyReply {
     field("lost-bytes", copy.lostBytes());
   }
 
-  private void zone(ZoneReport.Zone zone) {
-    out.map(4);
+  private void zone(ZoneView zone) {
+    out.map(5);
     field("name", zone.name());
     list("processes", zone.processes());
     list("shards-at-risk", zone.shardsAtRisk());
     field("quorum-at-risk", zone.isQuorumAtRisk() ? 1 : 0);
+    list("shards-without-majority", zone.shardsWithoutMajority());
   }
 
   private void shard(Shard shard, Optional<CopyWeight> weight) {

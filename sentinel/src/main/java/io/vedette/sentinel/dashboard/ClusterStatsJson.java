@@ -1,58 +1,41 @@
 package io.vedette.sentinel.dashboard;
 
 import io.vedette.control.message.HealthReport;
-import io.vedette.control.message.Role;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.metrics.SentinelMetrics;
-import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
   private final SentinelViews views;
-  private final List<String> problemReasons = new ArrayList<>();
-  private final Set<String> silentNodes = new HashSet<>();
 
   private ClusterStatsJson(SentinelViews views) {
     this.views = views;
   }
 
   /** Returns the description as maps and lists. */
-  public static Map<String, Object> of(SentinelViews views) {
+  public static Map<String, Object> of(SentinelViews views, List<Problem> problems) {
     ClusterStatsJson stats = new ClusterStatsJson(views);
-    stats.problemReasons.addAll(SentinelMetrics.problemReasons(views));
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("epoch", views.topology().version().epoch());
     json.put("processes", views.processes().stream().map(stats::process).toList());
     json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
     json.put("replicas", views.replicas());
     json.put("moves", views.moves().stream().map(stats::move).toList());
-    stats.problemReasons.addAll(views.zones().warnings());
-    json.put("troubles", stats.problemReasons);
+    json.put("problems", problems.stream().map(Problem::fields).toList());
+    json.put("troubles", Problem.sentences(problems));
     return json;
   }
 
   private Map<String, Object> process(ProcessView process) {
     String role = process.role().name().toLowerCase(Locale.ROOT);
-    if (!process.alive()) {
-      problemReasons.add(
-          role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
-      if (process.role() == Role.NODE) {
-        silentNodes.add(process.name());
-      }
-    } else if (process.problem().isPresent()) {
-      problemReasons.add(role + " " + process.name() + ": " + process.problem().get().reason());
-    }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("role", role);
     json.put("name", process.name());
@@ -66,10 +49,6 @@ public final class ClusterStatsJson {
   }
 
   private Map<String, Object> move(MoveView view) {
-    if (!view.problemReason().isEmpty()) {
-      problemReasons.add(
-          "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
-    }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("slots", view.move().slots().toString());
     json.put("from", view.move().from());
@@ -91,12 +70,6 @@ public final class ClusterStatsJson {
         "doing",
         views.master(shard.name()).map(master -> master.get("failover-state")).orElse(null));
     json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
-    views
-        .checkQuorum(shard.name())
-        .filter(check -> !check.isOk())
-        .map(QuorumCheck::text)
-        .filter(text -> !problemReasons.contains(text))
-        .ifPresent(problemReasons::add);
     return json;
   }
 
@@ -104,15 +77,6 @@ public final class ClusterStatsJson {
     boolean isMaster = copy.node().equals(shard.master());
     String problemReason =
         copy.report().map(report -> problemReason(isMaster, report)).orElse("no health report yet");
-    if (copy.down() && (isMaster || !silentNodes.contains(copy.node()))) {
-      problemReasons.add(
-          shard.name()
-              + (isMaster ? ": the master on " : ": the replica on ")
-              + copy.node()
-              + " is down");
-    } else if (!copy.down() && !problemReason.isEmpty()) {
-      problemReasons.add(shard.name() + " on " + copy.node() + ": " + problemReason);
-    }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("node", copy.node());
     json.put("down", copy.down());
@@ -123,6 +87,9 @@ public final class ClusterStatsJson {
   }
 
   private static String problemReason(boolean isMaster, HealthReport report) {
+    if (!report.condition().disk().isWorking()) {
+      return "disk hangs or fails";
+    }
     if (isMaster) {
       return report.leaseHeld() ? "" : "rejecting writes: no lease";
     }

@@ -36,7 +36,7 @@ public final class NodeStatsCache {
   private final Map<String, Node> nodes = new HashMap<>();
 
   /**
-   * @param statsQuery requests JSON statistics from a control address
+   * @param statsQuery requests statistics from a control address
    * @param clockMs a monotonic clock
    */
   public NodeStatsCache(
@@ -45,12 +45,23 @@ public final class NodeStatsCache {
     this.clockMs = clockMs;
   }
 
+  /** Like {@link #fetch}, for replies that are JSON. */
+  public CompletableFuture<Map<String, Json.Written>> look(Map<String, Endpoint> controls) {
+    return fetch(controls)
+        .thenApply(
+            replies -> {
+              Map<String, Json.Written> json = new LinkedHashMap<>();
+              replies.forEach((name, text) -> json.put(name, new Json.Written(text)));
+              return json;
+            });
+  }
+
   /**
    * Returns each node's statistics, after a short wait for fresh ones.
    *
    * @param controls the control addresses by node name; other nodes are evicted from the cache
    */
-  public CompletableFuture<Map<String, Json.Written>> look(Map<String, Endpoint> controls) {
+  public CompletableFuture<Map<String, String>> fetch(Map<String, Endpoint> controls) {
     CompletableFuture<?>[] asking;
     synchronized (this) {
       nodes.keySet().retainAll(controls.keySet());
@@ -86,12 +97,12 @@ public final class NodeStatsCache {
     return null;
   }
 
-  private synchronized Map<String, Json.Written> known() {
-    Map<String, Json.Written> known = new LinkedHashMap<>();
+  private synchronized Map<String, String> known() {
+    Map<String, String> known = new LinkedHashMap<>();
     nodes.forEach(
         (name, node) -> {
           if (node.response != null && clockMs.getAsLong() - node.respondedMs < OUTDATED_MS) {
-            known.put(name, new Json.Written(node.response));
+            known.put(name, node.response);
           }
         });
     return known;

@@ -1,11 +1,13 @@
 package io.vedette.sentinel.metrics;
 
 import io.vedette.http.metrics.MetricSet;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import io.vedette.sentinel.view.ZoneReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,17 +40,21 @@ public final class SentinelMetrics {
   private static final String DOWN = "s_down";
 
   /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
-  private static final ZoneReport.Zone NO_ZONE =
-      new ZoneReport.Zone("", List.of(), List.of(), List.of(), false);
+  private static final ZoneView NO_ZONE = new ZoneView("", List.of(), List.of(), List.of(), false);
 
   private final MetricSet out = new MetricSet();
 
   private SentinelMetrics() {}
 
   /** Collects the metrics from a view of the sentinel's state. */
-  public static MetricSet of(SentinelViews views, EventCount events) {
+  public static MetricSet of(SentinelViews views, List<Problem> problems, EventCount events) {
     SentinelMetrics metrics = new SentinelMetrics();
     metrics.collect(views);
+    problems.forEach(problem -> metrics.collect(problem.code(), problem.subject(), 1));
+    // Keeps the metric present in a healthy cluster.
+    for (ProblemCode code : ProblemCode.values()) {
+      metrics.collect(code, "", 0);
+    }
     COUNTED.forEach(
         (event, text) -> {
           String[] word = text.split(" ", 2);
@@ -83,7 +89,7 @@ public final class SentinelMetrics {
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
     views.topology().shards().forEach(shard -> collect(views, shard));
-    List<ZoneReport.Zone> zones = views.zones().zones();
+    List<ZoneView> zones = views.zones().zones();
     (zones.isEmpty() ? List.of(NO_ZONE) : zones).forEach(this::collect);
     for (ProcessView process : views.processes()) {
       out.gauge(
@@ -105,7 +111,20 @@ public final class SentinelMetrics {
     }
   }
 
-  private void collect(ZoneReport.Zone zone) {
+  private void collect(ProblemCode code, String subject, int value) {
+    out.gauge(
+        "vedette_problem",
+        "1 for each current problem, by code, severity and subject",
+        value,
+        "code",
+        code.text(),
+        "severity",
+        code.severity().text(),
+        "subject",
+        subject);
+  }
+
+  private void collect(ZoneView zone) {
     out.gauge(
         "vedette_zone_shards_at_risk",
         "Shards that would keep fewer than half of their copies if the zone were lost",

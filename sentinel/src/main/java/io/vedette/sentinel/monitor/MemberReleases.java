@@ -6,6 +6,8 @@ import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
@@ -119,10 +121,10 @@ public final class MemberReleases {
   }
 
   /** Describes the running processes that are too old for the committed level. */
-  public List<String> refusedProcesses(long nowMs) {
+  public List<Problem> refusedProcesses(long nowMs) {
     return old.values().stream()
         .filter(it -> isRefused(it) && nowMs - it.heardMs < Members.FRESH_MS)
-        .map(this::describeRefused)
+        .map(it -> ProblemCode.PROCESS_REFUSED.of(it.name, describeRefused(it)))
         .toList();
   }
 

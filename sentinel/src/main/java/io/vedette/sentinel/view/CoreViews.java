@@ -7,6 +7,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -22,6 +23,7 @@ import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.monitor.AdvertisedProxy;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
@@ -278,6 +280,12 @@ public final class CoreViews implements SentinelViews {
   }
 
   @Override
+  public long slowDiskWriteMs() {
+    JournalLatency latency = monitor.journalLatency();
+    return latency.isSlow(nowMs) ? latency.recentPeakMs(nowMs) : 0;
+  }
+
+  @Override
   public int replicas() {
     return monitor.desiredState().replicas();
   }
@@ -367,8 +375,8 @@ public final class CoreViews implements SentinelViews {
   }
 
   @Override
-  public GroupReport group() {
-    return GroupReport.of(config, monitor, reconciler.groupChanges().isStarting(nowMs), nowMs);
+  public GroupView group() {
+    return GroupDiagnosis.of(config, monitor, reconciler.groupChanges().isStarting(nowMs), nowMs);
   }
 
   private static boolean hasData(CopyView copy) {

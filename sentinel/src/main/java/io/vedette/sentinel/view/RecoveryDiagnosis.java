@@ -5,6 +5,8 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ProcessProblem;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -30,7 +32,7 @@ final class RecoveryDiagnosis {
   private final SentinelConfig config;
   private final HealthMonitor monitor;
   private final long nowMs;
-  private final List<String> problems = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
   private final List<BlockedShard> blocked = new ArrayList<>();
 
   RecoveryDiagnosis(SentinelConfig config, HealthMonitor monitor, long nowMs) {
@@ -61,17 +63,21 @@ final class RecoveryDiagnosis {
         recovery.offered().map(_ -> List.copyOf(recovery.silentNodes())).orElse(List.of());
     if (!silent.isEmpty()) {
       problems.add(
-          "the sentinels have lost the topology, and wait for "
-              + String.join(", ", silent)
-              + ", which may have the newest one; start the nodes, or "
-              + RECOVER);
+          ProblemCode.NO_TOPOLOGY.of(
+              Problem.CLUSTER,
+              "the sentinels have lost the topology, and wait for "
+                  + String.join(", ", silent)
+                  + ", which may have the newest one",
+              "start the nodes, or " + RECOVER));
     } else if (recovery.isBehind()) {
       problems.add(
-          "the sentinels change nothing until they have the topology that a node has reported;"
-              + " start all nodes");
+          ProblemCode.NO_TOPOLOGY.of(
+              Problem.CLUSTER,
+              "the sentinels change nothing until they have the topology that a node has reported",
+              "start all nodes"));
     }
     String offered = recovery.offered().map(it -> it.version().toString()).orElse("");
-    return new RecoveryReport(problems, losses, blocked, offered, silent);
+    return new RecoveryReport(Problem.ordered(problems), losses, blocked, offered, silent);
   }
 
   /**
@@ -89,12 +95,13 @@ final class RecoveryDiagnosis {
     FenceQuorum quorum = new FenceQuorum(config, monitor, shard);
     List<CopyFailureDetector> absent = quorum.absent(answers, nowMs);
     if (ready.isEmpty()) {
-      block(shard, false, "no copy is ready: " + describe(monitor.copies(shard).toList()));
+      block(shard, false, "no copy is ready: " + describe(monitor.copies(shard).toList()), "");
     } else if (absent.isEmpty() && quorum.isExcludedCopyAhead(answers)) {
       block(
           shard,
           false,
-          "the copy with the newest data is out of sync; restore the directory of "
+          "the copy with the newest data is out of sync",
+          "restore the directory of "
               + String.join(" or ", shard.voters().nodes())
               + ", or "
               + RECOVER);
@@ -105,24 +112,24 @@ final class RecoveryDiagnosis {
           waitMs > 0
                   && quorum.hasMajorityRecovered(answers)
                   && absent.stream().noneMatch(CopyFailureDetector::isRunning)
-              ? "; it goes on without an operator when the others have been running for "
+              ? "it goes on without an operator when the others have been running for "
                   + waitMs
                   + " ms"
-              : isLoading ? "" : "; if that data is lost for good, " + RECOVER;
+              : isLoading ? "" : "if that data is lost for good, " + RECOVER;
       block(
           shard,
           false,
           describeOlderDirectories(shard)
               + "the election waits for "
               + describe(absent)
-              + ", which may hold newer data"
-              + remedy);
+              + ", which may hold newer data",
+          remedy);
     } else if (ready.stream().allMatch(it -> it.priority() == 0 || isBehindAny(it, ready))) {
       block(
           shard,
           false,
-          "the copy with the newest data has replica-priority 0, and no other copy has caught up from it; if that lasts, raise the priority, or "
-              + RECOVER);
+          "the copy with the newest data has replica-priority 0, and no other copy has caught up from it",
+          "if that lasts, raise the priority, or " + RECOVER);
     }
   }
 
@@ -145,14 +152,14 @@ final class RecoveryDiagnosis {
   }
 
   private void reportCutOffMaster(Shard shard) {
-    problems.add(
-        shard.name()
-            + ": the master on "
+    add(
+        ProblemCode.MASTER_CUT_OFF,
+        shard,
+        "the master on "
             + shard.master()
             + " does not answer "
-            + String.join(", ", monitor.replicas().proxiesWithoutMaster(shard, nowMs))
-            + "; repair the network, or "
-            + RECOVER);
+            + String.join(", ", monitor.replicas().proxiesWithoutMaster(shard, nowMs)),
+        "repair the network, or " + RECOVER);
     blocked.add(new BlockedShard(shard.name(), true, shard.master(), holdings(shard)));
   }
 
@@ -201,20 +208,33 @@ final class RecoveryDiagnosis {
           outOfSync.containsAll(down)
               ? exclusion
               : "confirmed and cross-shard writes have no majority without " + describe(down);
-      String remedy =
-          down.stream().anyMatch(CopyFailureDetector::isAbsent)
-              ? "; if the copies are lost for good, " + RECOVER
-              : "; the master gets no confirmations from them, so check their logs and the network";
-      block(shard, true, reason + remedy);
+      block(shard, true, reason, remedyForLostVoters(down));
     } else if (2 * (down.size() + syncing.size()) >= voters && !syncing.isEmpty()) {
-      problems.add(
-          shard.name() + ": confirmed writes wait for the full resync of " + describe(syncing));
+      add(
+          ProblemCode.REPLICA_SYNCING,
+          shard,
+          "confirmed writes wait for the full resync of " + describe(syncing),
+          "");
     } else if (!outOfSync.isEmpty()) {
-      problems.add(shard.name() + ": " + exclusion);
+      add(ProblemCode.REPLICA_EXCLUDED, shard, exclusion, "");
     } else if (voters < shard.copies().size()
         && voters - down.size() <= monitor.desiredState().replicas()) {
-      problems.add(shard.name() + ": a new copy does not vote yet");
+      add(ProblemCode.REPLICA_SYNCING, shard, "a new copy does not vote yet", "");
     }
+  }
+
+  private static String remedyForLostVoters(List<CopyFailureDetector> lost) {
+    if (lost.stream().anyMatch(CopyFailureDetector::isAbsent)) {
+      return "if the copies are lost for good, " + RECOVER;
+    }
+    return lost.stream().anyMatch(RecoveryDiagnosis::hasFailedDisk)
+        ? "free or repair their disks"
+        : "the master gets no confirmations from them, so check their logs and the network";
+  }
+
+  private static boolean hasFailedDisk(CopyFailureDetector copy) {
+    return copy.isRunning()
+        && copy.reportedCondition().filter(now -> !now.disk().isWorking()).isPresent();
   }
 
   private void checkMinCopies(Shard shard) {
@@ -227,24 +247,26 @@ final class RecoveryDiagnosis {
                 master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
         .ifPresent(
             master ->
-                problems.add(
-                    shard.name()
-                        + ": writes are refused, because min-in-sync-copies is "
+                add(
+                    ProblemCode.TOO_FEW_COPIES,
+                    shard,
+                    "writes are refused, because min-in-sync-copies is "
                         + master.inSync().minCopies()
                         + " and the number of voters is "
-                        + voters
-                        + "; add replicas, or lower the setting"));
+                        + voters,
+                    "add replicas, or lower the setting"));
   }
 
   private void checkDisks(Shard shard) {
     monitor
         .copies(shard)
-        .filter(CopyFailureDetector::isRunning)
-        .filter(it -> it.reportedCondition().filter(now -> !now.disk().isWorking()).isPresent())
-        .forEach(
-            it ->
-                problems.add(
-                    shard.name() + ": the disk of " + it.copy().node() + " hangs or fails"));
+        .filter(RecoveryDiagnosis::hasFailedDisk)
+        .map(it -> it.copy().node())
+        .map(
+            node ->
+                ProblemCode.DISK_FAILED.of(
+                    node, shard.name() + ": the disk of " + node + " hangs or fails"))
+        .forEach(problems::add);
   }
 
   /** Reports the running sentinels that lack the topology, if there is no majority without them. */
@@ -261,10 +283,12 @@ final class RecoveryDiagnosis {
         && !byEmptiness.get(true).isEmpty()
         && 1 + byEmptiness.get(false).size() < monitor.electorate().majority()) {
       problems.add(
-          "no majority of the sentinels can vote, because "
-              + String.join(", ", byEmptiness.get(true))
-              + " started empty and may have lost a newer topology; start the other sentinels or all nodes, or "
-              + RECOVER);
+          ProblemCode.NO_TOPOLOGY.of(
+              Problem.CLUSTER,
+              "no majority of the sentinels can vote, because "
+                  + String.join(", ", byEmptiness.get(true))
+                  + " started empty and may have lost a newer topology",
+              "start the other sentinels or all nodes, or " + RECOVER));
     }
   }
 
@@ -272,15 +296,21 @@ final class RecoveryDiagnosis {
     for (Members.Member node : monitor.members().nodes()) {
       if (node.isFresh(nowMs) && monitor.members().isForeign(node.announce())) {
         problems.add(
-            node.announce().name()
-                + " cannot join: "
-                + node.announce().problem().map(ProcessProblem::reason).orElse(""));
+            ProblemCode.PROCESS_REFUSED.of(
+                node.announce().name(),
+                node.announce().name()
+                    + " cannot join: "
+                    + node.announce().problem().map(ProcessProblem::reason).orElse("")));
       }
     }
   }
 
-  private void block(Shard shard, boolean hasMaster, String reason) {
-    problems.add(shard.name() + ": " + reason);
+  private void add(ProblemCode code, Shard shard, String cause, String remedy) {
+    problems.add(code.of(shard.name(), shard.name() + ": " + cause, remedy));
+  }
+
+  private void block(Shard shard, boolean hasMaster, String cause, String remedy) {
+    add(hasMaster ? ProblemCode.NO_MAJORITY : ProblemCode.ELECTION_BLOCKED, shard, cause, remedy);
     blocked.add(new BlockedShard(shard.name(), hasMaster, "", holdings(shard)));
   }
 

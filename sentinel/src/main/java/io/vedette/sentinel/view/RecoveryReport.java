@@ -1,13 +1,14 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.health.Problem;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The problems that prevent a cluster from recovering automatically, as one sentinel sees them.
  *
- * @param problems one sentence per problem
+ * @param findings causes before their effects
  * @param dataLosses the recorded losses that no operator has acknowledged
  * @param blocked the shards that have no master, or no majority of voters
  * @param offeredTopology the version that this sentinel, which has no topology, has received from a
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param silentNodes the nodes that keep the sentinel from adopting that topology
  */
 public record RecoveryReport(
-    List<String> problems,
+    List<Problem> findings,
     List<String> dataLosses,
     List<BlockedShard> blocked,
     String offeredTopology,
@@ -45,4 +46,9 @@ public record RecoveryReport(
       boolean isVoter,
       Optional<ReplicationProgress> progress,
       long lostBytes) {}
+
+  /** Returns one sentence per finding. */
+  public List<String> problems() {
+    return Problem.sentences(findings);
+  }
 }

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -52,6 +53,9 @@ public interface SentinelViews {
   /** Why the disk keeps this sentinel from voting; empty when it does not. */
   String diskStall();
 
+  /** The duration of the slowest recent journal write; 0 unless the disk is slow. */
+  long slowDiskWriteMs();
+
   /** Returns the desired number of replicas per shard. */
   int replicas();
 
@@ -71,7 +75,7 @@ public interface SentinelViews {
   RecoveryReport recovery();
 
   /** The voting sentinels, and what is wrong with them. */
-  GroupReport group();
+  GroupView group();
 
   /** The current and former members, including those that send this sentinel no heartbeats. */
   List<KnownMember> members();

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
@@ -18,13 +19,14 @@ public record ViewSnapshot(
     List<String> infoLines,
     long tiltMs,
     String diskStall,
+    long slowDiskWriteMs,
     int replicas,
     LeavingNodes leaving,
     List<MoveView> moves,
     List<ProcessView> processes,
     ZoneReport zones,
     RecoveryReport recovery,
-    GroupReport group,
+    GroupView group,
     List<KnownMember> members)
     implements SentinelViews {
 
@@ -55,6 +57,7 @@ public record ViewSnapshot(
         live.infoLines(),
         live.tiltMs(),
         live.diskStall(),
+        live.slowDiskWriteMs(),
         live.replicas(),
         live.leaving(),
         live.moves(),

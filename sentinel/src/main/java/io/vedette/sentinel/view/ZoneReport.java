@@ -1,6 +1,9 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.Role;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -19,26 +22,10 @@ import java.util.function.BiPredicate;
  * @param zones ordered by name; empty if no process has a zone
  * @param unlabeled the nodes and sentinels without a zone, if any process has one
  */
-public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
+public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
   public static final ZoneReport NONE = new ZoneReport(List.of(), List.of());
 
   private static final int MAX_LISTED_NAMES = 5;
-
-  /**
-   * One zone.
-   *
-   * @param shardsAtRisk shards that would keep fewer than half of their voters. They could not fail
-   *     over, and could lose writes that a majority confirmed
-   * @param shardsWithoutMajority shards of more than two voters that would keep exactly half of
-   *     them. They would lose nothing, but could confirm no write
-   * @param isQuorumAtRisk whether too few sentinels would remain for leases and failovers
-   */
-  public record Zone(
-      String name,
-      List<String> processes,
-      List<String> shardsAtRisk,
-      List<String> shardsWithoutMajority,
-      boolean isQuorumAtRisk) {}
 
   /**
    * @param isDown whether a copy of a shard is down or has no data yet
@@ -60,11 +47,11 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
     }
     Set<String> unlabeled = names.getOrDefault("", Set.of());
     names.remove("");
-    List<Zone> zones = new ArrayList<>();
+    List<ZoneView> zones = new ArrayList<>();
     names.forEach(
         (zone, members) ->
             zones.add(
-                new Zone(
+                new ZoneView(
                     zone,
                     List.copyOf(members),
                     shardsLeftWith(topology, zone, isDown, (left, voters) -> 2 * left < voters),
@@ -107,29 +94,41 @@ public record ZoneReport(List<Zone> zones, List<String> unlabeled) {
 
   /** Returns one sentence per risk, for the operator. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    for (Zone zone : zones) {
-      String loss = "the loss of zone " + zone.name;
-      if (!zone.shardsAtRisk.isEmpty()) {
-        warnings.add(
-            loss
-                + " could lose data: it would leave fewer than half of the copies of "
-                + abbreviate(zone.shardsAtRisk));
+    return Problem.sentences(risks());
+  }
+
+  List<Problem> risks() {
+    List<Problem> risks = new ArrayList<>();
+    for (ZoneView zone : zones) {
+      if (!zone.shardsAtRisk().isEmpty()) {
+        risks.add(
+            risk(
+                zone,
+                "could lose data: it would leave fewer than half of the copies of "
+                    + abbreviate(zone.shardsAtRisk())));
       }
-      if (!zone.shardsWithoutMajority.isEmpty()) {
-        warnings.add(
-            loss
-                + " would stop confirmed and cross-shard writes: it would leave no majority of the copies of "
-                + abbreviate(zone.shardsWithoutMajority));
+      if (!zone.shardsWithoutMajority().isEmpty()) {
+        risks.add(
+            risk(
+                zone,
+                "would stop confirmed and cross-shard writes: it would leave no majority of the copies of "
+                    + abbreviate(zone.shardsWithoutMajority())));
       }
-      if (zone.isQuorumAtRisk) {
-        warnings.add(loss + " would stop all writes: too few sentinels would remain for a quorum");
+      if (zone.isQuorumAtRisk()) {
+        risks.add(risk(zone, "would stop all writes: too few sentinels would remain for a quorum"));
       }
     }
     if (!unlabeled.isEmpty()) {
-      warnings.add("availability-zone is not set on " + abbreviate(unlabeled));
+      risks.add(
+          ProblemCode.CONFIGURATION.of(
+              Problem.CLUSTER, "availability-zone is not set on " + abbreviate(unlabeled)));
     }
-    return warnings;
+    return risks;
+  }
+
+  private static Problem risk(ZoneView zone, String effect) {
+    return ProblemCode.ZONE_AT_RISK.of(
+        zone.name(), "the loss of zone " + zone.name() + " " + effect);
   }
 
   private static String abbreviate(List<String> names) {

@@ -5,9 +5,12 @@ import io.vedette.control.MemberAttributes;
 import io.vedette.control.MemberState;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.Shard;
@@ -21,8 +24,8 @@ import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
+import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.CopyView;
-import io.vedette.sentinel.view.GroupReport;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.RecoveryReport;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -85,8 +89,8 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public GroupReport group() {
-    return new GroupReport(List.of(), true, List.of(), List.of(), List.of());
+  public GroupView group() {
+    return new GroupView(List.of(), true, List.of(), List.of(), List.of());
   }
 
   @Override
@@ -291,12 +295,23 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public ZoneReport zones() {
     return new ZoneReport(
-        List.of(new ZoneReport.Zone("a", List.of("node-1"), List.of("shard-0"), List.of(), false)),
+        List.of(new ZoneView("a", List.of("node-1"), List.of("shard-0"), List.of(), false)),
         List.of());
   }
 
   @Override
   public void close() {
     thread.shutdownNow();
+  }
+
+  @Override
+  public long slowDiskWriteMs() {
+    return 0;
+  }
+
+  @Override
+  public CompletableFuture<List<Problem>> problems(SentinelViews views) {
+    return CompletableFuture.completedFuture(
+        ClusterDiagnosis.of(views, backupStatus(), siteStatus(), List.of()));
   }
 }

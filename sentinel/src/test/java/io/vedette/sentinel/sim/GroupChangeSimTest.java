@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.failover.OperatorRequest;
-import io.vedette.sentinel.view.GroupReport;
 import io.vedette.testkit.Seeds;
 import java.util.HashSet;
 import java.util.List;
@@ -67,7 +67,7 @@ class GroupChangeSimTest {
     return request(askedPort, new OperatorRequest.RemoveSentinel(name));
   }
 
-  private GroupReport report(int port) {
+  private GroupView report(int port) {
     return sentinel(port).core.views(sentinel(port).clockMs()).group();
   }
 

@@ -7,6 +7,7 @@ import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.SentinelViews;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests a sentinel's metrics and readiness during a master failure. */
@@ -23,7 +24,8 @@ class MetricsSimTest {
     cluster.sentinels.values().iterator().next().events.stream()
         .map(SentinelEvent::name)
         .forEach(events::add);
-    return new String(SentinelMetrics.of(views(), events).answer().body(), StandardCharsets.UTF_8);
+    return new String(
+        SentinelMetrics.of(views(), List.of(), events).answer().body(), StandardCharsets.UTF_8);
   }
 
   @Test

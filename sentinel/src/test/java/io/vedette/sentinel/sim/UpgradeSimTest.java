@@ -9,6 +9,7 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerCodec;
@@ -16,7 +17,6 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.monitor.MemberReleases;
-import io.vedette.sentinel.view.GroupReport;
 import io.vedette.testkit.Seeds;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ class UpgradeSimTest {
     return cluster.sentinels.get(new Endpoint("s", port));
   }
 
-  private GroupReport report() {
+  private GroupView report() {
     return sentinel(1).core.views(sentinel(1).clockMs()).group();
   }
 

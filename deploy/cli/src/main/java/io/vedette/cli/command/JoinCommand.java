@@ -10,7 +10,7 @@ import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.GroupView;
+import io.vedette.protocol.topology.GroupView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
-import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.NodeLeave;
 import io.vedette.cluster.view.SentinelGroupClient;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -85,8 +85,8 @@ final class LeaveCommand implements Callable<Integer> {
     }
     String name =
         sentinels.group().voters().stream()
-            .filter(it -> it.control().equals(node))
-            .map(GroupView.Voter::name)
+            .filter(it -> it.control().toString().equals(node))
+            .map(SentinelGroup.Member::name)
             .findAny()
             .orElse(node);
     sentinels.remove(node);

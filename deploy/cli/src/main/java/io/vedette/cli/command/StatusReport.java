@@ -12,13 +12,15 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.cluster.view.CopyInfo;
-import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.MemberView;
+import io.vedette.cluster.view.ProblemClient;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.cluster.view.SiteClient;
 import io.vedette.cluster.view.UpgradeView;
-import io.vedette.cluster.view.ZoneView;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.Severity;
+import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats a cluster's status as a text table or as JSON. */
@@ -37,11 +40,13 @@ final class StatusReport {
 
   /** Returns the reasons why the cluster is not ready. */
   static List<String> missing(ClusterView view, SiteStatus site) {
-    return Stream.concat(view.missing().stream(), site.health().problems().stream()).toList();
+    return Problem.sentences(ProblemClient.obstacles(view, site));
   }
 
   private static List<String> warnings(ClusterView view, SiteStatus site) {
-    return Stream.concat(view.warnings().stream(), site.health().warnings().stream()).toList();
+    return Stream.concat(
+            view.warnings().stream(), site.health().warnings().stream().map(Problem::sentence))
+        .toList();
   }
 
   static String json(ClusterView view, SiteStatus site) {
@@ -57,7 +62,8 @@ final class StatusReport {
     root.put("zoneWarnings", view.zoneWarnings());
     root.put("warnings", warnings(view, site));
     root.put(
-        "votingSentinels", view.group().voters().stream().map(GroupView.Voter::control).toList());
+        "votingSentinels",
+        view.group().voters().stream().map(it -> it.control().toString()).toList());
     root.put("dataLosses", view.recovery().dataLosses());
     root.put("featureLevel", view.upgrade().map(it -> it.level().number()).orElse(null));
     root.put("upgradeHeld", view.upgrade().map(UpgradeView::isHeld).orElse(false));
@@ -67,6 +73,7 @@ final class StatusReport {
     root.put("site", site.json());
     root.put("ready", missing(view, site).isEmpty());
     root.put("missing", missing(view, site));
+    root.put("problems", ProblemClient.problems(view, site).stream().map(Problem::fields).toList());
     return Json.write(root);
   }
 
@@ -195,14 +202,33 @@ final class StatusReport {
     if (!view.zones().isEmpty()) {
       out.append('\n').append(zones(view));
     }
-    Stream.concat(view.zoneWarnings().stream(), warnings(view, site).stream())
-        .forEach(line -> out.append("warning: ").append(line).append('\n'));
-    List<String> losses = view.recovery().dataLosses();
-    losses.forEach(line -> out.append("data loss: ").append(line).append('\n'));
-    out.append(losses.isEmpty() ? "" : "To clear this, run 'vedette recover --acknowledge'.\n");
-    List<String> missing = missing(view, site);
-    out.append('\n').append(missing.isEmpty() ? "ready" : "not ready:").append('\n');
-    missing.forEach(line -> out.append("  ").append(line).append('\n'));
+    return out.append(verdict(ProblemClient.problems(view, site), missing(view, site))).toString();
+  }
+
+  /** Lists the warnings that do not affect readiness above the verdict, and its reasons below. */
+  private static String verdict(List<Problem> problems, List<String> missing) {
+    if (missing.isEmpty()) {
+      return list(problems, "") + "\nready\n";
+    }
+    Map<Boolean, List<Problem>> byUrgency =
+        problems.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it -> it.severity() == Severity.CRITICAL || missing.contains(it.sentence())));
+    return list(byUrgency.get(false), "") + "\nnot ready:" + list(byUrgency.get(true), "  ");
+  }
+
+  /** Prints a remedy once, after the last of the problems that share it. */
+  private static String list(List<Problem> problems, String indent) {
+    StringBuilder out = new StringBuilder(problems.isEmpty() ? "" : "\n");
+    for (int i = 0; i < problems.size(); i++) {
+      Problem problem = problems.get(i);
+      out.append(indent + problem.severity().text() + ": " + problem.cause());
+      out.append(" [" + problem.code().text() + "]\n");
+      if (i + 1 == problems.size() || !problems.get(i + 1).remedy().equals(problem.remedy())) {
+        out.append(indent + "  -> " + problem.remedy() + "\n");
+      }
+    }
     return out.toString();
   }
 

@@ -3,7 +3,7 @@ package io.vedette.cli.hosts;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.GroupView;
+import io.vedette.protocol.topology.GroupView;
 import java.util.List;
 
 /** How far the processes of a joining host have come. */

@@ -8,6 +8,7 @@ import io.vedette.cluster.view.RecoveryClient.Survey;
 import io.vedette.cluster.view.RecoveryView;
 import io.vedette.cluster.view.RecoveryView.BlockedShard;
 import io.vedette.cluster.view.RecoveryView.Holding;
+import io.vedette.protocol.health.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,13 @@ class RecoveryPlanTest {
   @Test
   void aHungDiskIsAProblemThatNoStepSolves() {
     String problem = "shard-0: the disk of node-1 hangs or fails";
-    RecoveryView recovery = new RecoveryView(List.of(problem), List.of(), List.of(), "", List.of());
+    RecoveryView recovery =
+        new RecoveryView(
+            List.of(ProblemCode.UNCLASSIFIED.of("shard-0", problem)),
+            List.of(),
+            List.of(),
+            "",
+            List.of());
     RecoveryPlan plan =
         new RecoveryPlan(
             new Survey(List.of(), new Address("db1", 26379), true, true, recovery), Map.of());

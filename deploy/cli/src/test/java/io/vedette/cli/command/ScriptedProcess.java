@@ -1,6 +1,7 @@
 package io.vedette.cli.command;
 
 import io.vedette.client.Address;
+import io.vedette.protocol.health.Problem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +23,7 @@ final class ScriptedProcess implements AutoCloseable {
   private final ServerSocket listener;
   private final AtomicInteger connections = new AtomicInteger();
   private volatile Function<String, Object> script;
+  private volatile Object problems = new ErrorReply("ERR unknown subcommand");
 
   ScriptedProcess() throws IOException {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -39,7 +41,14 @@ final class ScriptedProcess implements AutoCloseable {
         command ->
             command.startsWith("SENTINEL CONFIG")
                 ? List.of("shards", "1", "replicas", "1")
-                : replies.apply(command));
+                : command.equals("SENTINEL PROBLEMS") ? problems : replies.apply(command));
+  }
+
+  /** Sets the reply to {@code SENTINEL PROBLEMS}, which is otherwise unknown, as in release 0.7. */
+  void report(Problem problem) {
+    List<String> fields = new ArrayList<>();
+    problem.fields().forEach((name, value) -> fields.addAll(List.of(name, value)));
+    problems = List.of(fields);
   }
 
   Address address() {

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.health.ProblemCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -79,6 +80,56 @@ class StatusTest {
           .containsPattern("node-1 .* 2\\.0 ")
           .containsPattern("sentinel-1 .* 1\\.0 ")
           .containsPattern("sentinel-2 .* 2\\.0 ");
+    }
+  }
+
+  @Test
+  void theCauseComesFirstEvenIfAMasterAnswersNoCommand() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess()) {
+      List<Object> copy = node.entry("node", "node-1", true);
+      List<?> topology =
+          List.of(
+              "epoch",
+              1,
+              "shards",
+              List.of(ScriptedProcess.shard(copy, copy)),
+              "processes",
+              List.of(copy, sentinel.entry("sentinel", "sentinel-1", true)));
+      sentinel.answerAsSentinel(_ -> topology);
+      sentinel.report(ProblemCode.DISK_FAILED.of("node-1", "a full disk", "free it"));
+      String address = sentinel.address().toString();
+
+      assertThat(status("--sentinel", address))
+          .contains(
+              "not ready:\n  critical: a full disk [disk-failed]\n    -> free it\n", "[no-master]");
+
+      node.answer(_ -> List.of());
+      assertThat(status("--json", "--sentinel", address))
+          .contains(
+              "\"problems\":[{\"code\":\"disk-failed\",\"severity\":\"critical\",\"subject\":\"node-1\"")
+          .doesNotContainPattern("\"missing\":\\[[^]]*a full disk");
+    }
+  }
+
+  @Test
+  void theProblemsOfASentinelWithoutCodesAreShown() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess()) {
+      List<?> group =
+          List.of(
+              "voters",
+              List.of(),
+              "has-majority",
+              0,
+              "problems",
+              List.of("no majority"),
+              "warnings",
+              List.of("files differ"));
+      List<?> processes = List.of(sentinel.entry("sentinel", "sentinel-1", true));
+      sentinel.answerAsSentinel(_ -> List.of("processes", processes, "sentinels", group));
+
+      assertThat(status("--sentinel", sentinel.address().toString()))
+          .containsSubsequence("warning: files differ", "not ready:", "no majority [unclassified]");
     }
   }
 

@@ -11,7 +11,6 @@ import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.GroupView;
 import io.vedette.cluster.view.SentinelGroupClient;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRole;
@@ -65,7 +64,7 @@ final class ReadinessCheck {
         timeout,
         view -> {
           List<String> voters =
-              view.group().voters().stream().map(GroupView.Voter::control).toList();
+              view.group().voters().stream().map(it -> it.control().toString()).toList();
           long kept =
               state.members(ProcessRole.SENTINEL).stream()
                   .filter(it -> voters.contains(it.member().controlAddress().toString()))

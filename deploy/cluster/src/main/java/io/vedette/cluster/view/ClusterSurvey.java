@@ -10,7 +10,10 @@ import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
@@ -85,7 +88,7 @@ public final class ClusterSurvey {
         () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
     Supplier<List<ProxyView>> proxies = Parallel.start(() -> queryProxies(hasMasters));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
-    List<Optional<String>> refusals =
+    List<Optional<Problem>> refusals =
         Parallel.each(served, shard -> refusal(shard, inventory.access()));
     return new ClusterView(
         completed
@@ -162,16 +165,17 @@ public final class ClusterSurvey {
     }
   }
 
-  private static Optional<String> refusal(ShardView shard, ClientAccess access) {
+  private static Optional<Problem> refusal(ShardView shard, ClientAccess access) {
     try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
       // Deletes nothing, but is refused exactly where a write would be.
       Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
       return reply instanceof Reply.Failure(String message)
               && !message.equals(SiteRole.STANDBY.writeRefusal().reply())
-          ? Optional.of(shard.name() + ": " + message)
+          ? Optional.of(ProblemCode.WRITES_REFUSED.of(shard.name(), shard.name() + ": " + message))
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.of(shard.name() + ": " + e.getMessage());
+      return Optional.of(
+          ProblemCode.PROBE_FAILED.of(shard.name(), shard.name() + ": " + e.getMessage()));
     }
   }
 
@@ -185,14 +189,14 @@ public final class ClusterSurvey {
     return "vedette:ready{" + i + "}";
   }
 
-  private static List<String> gaps(
+  private static List<Problem> gaps(
       ClusterInventory inventory, List<Entry> sentinels, List<SentinelReport> reports) {
     List<String> running =
         inventory.processes().stream()
             .filter(one -> one.condition() == Condition.RUNNING)
             .map(Entry::name)
             .toList();
-    List<String> gaps = new ArrayList<>();
+    List<Problem> gaps = new ArrayList<>();
     for (int i = 0; i < reports.size(); i++) {
       if (reports.get(i).isReachable()) {
         gaps.addAll(

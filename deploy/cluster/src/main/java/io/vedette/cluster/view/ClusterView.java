@@ -5,6 +5,10 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.topology.GroupView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +35,8 @@ public record ClusterView(
     List<SentinelView> sentinels,
     List<ShardView> shards,
     Map<Address, String> nodes,
-    List<String> gaps,
-    List<String> refusals,
+    List<Problem> gaps,
+    List<Problem> refusals,
     List<ProxyView> proxies,
     Map<String, MemberView> members,
     List<ZoneView> zones,
@@ -110,42 +114,76 @@ public record ClusterView(
     return proxy().orElseThrow(() -> new ClusterException(message));
   }
 
+  /** Returns one sentence per {@linkplain #obstacles obstacle}. */
+  public List<String> missing() {
+    return Problem.sentences(obstacles());
+  }
+
   /**
    * Returns the reasons why the cluster is not ready. Sentinels remember removed processes, so an
    * unreachable node counts only if it has copies, and an unreachable proxy only if no other proxy
    * serves.
    */
-  public List<String> missing() {
-    List<String> missing = new ArrayList<>();
+  public List<Problem> obstacles() {
+    List<Problem> missing = new ArrayList<>();
     for (Entry node : inventory.members(ProcessRole.NODE)) {
       boolean isSpare = node.condition() == Condition.SILENT && !nodes.containsValue(node.name());
       if (node.condition() != Condition.RUNNING && !isSpare) {
         String reason = member(node).hasLeft() ? " (it shut down cleanly)" : "";
-        missing.add(node.name() + " " + node.condition().text() + reason);
+        missing.add(
+            ProblemCode.PROCESS_DOWN.of(
+                node.name(), node.name() + " " + node.condition().text() + reason));
       }
     }
     for (SentinelView sentinel : sentinels) {
       if (!sentinel.reachable()) {
         missing.add(
-            "sentinel at " + sentinel.address() + " is not responding: " + sentinel.refusal());
+            notServing(
+                ProcessRole.SENTINEL,
+                sentinel.address(),
+                "sentinel at " + sentinel.address() + " is not responding: " + sentinel.refusal()));
       } else if (sentinel.epoch() == 0) {
-        missing.add("sentinel at " + sentinel.address() + " has no topology yet");
+        missing.add(
+            ProblemCode.NO_TOPOLOGY.of(
+                nameAt(ProcessRole.SENTINEL, sentinel.address()),
+                "sentinel at " + sentinel.address() + " has no topology yet"));
       }
     }
-    missing.addAll(group.problems());
-    missing.addAll(recovery.problems());
+    missing.addAll(group.findings());
+    missing.addAll(recovery.findings());
     if (shards.isEmpty() && inventory.shards() > 0) {
-      missing.add("0 of " + inventory.shards() + " shards have a master");
+      missing.add(
+          ProblemCode.NO_TOPOLOGY.of(
+              Problem.CLUSTER, "0 of " + inventory.shards() + " shards have a master"));
     }
-    shards.forEach(shard -> missing.addAll(shard.missing(inventory.replicas())));
+    shards.forEach(shard -> missing.addAll(shard.obstacles(inventory.replicas())));
     missing.addAll(refusals);
     missing.addAll(gaps);
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
     for (ProxyView proxy : proxies) {
       if (!proxy.serves() && !(proxy.silent() && isServed)) {
-        missing.add("proxy at " + proxy.address() + " is not ready: " + proxy.answer());
+        missing.add(
+            notServing(
+                ProcessRole.PROXY,
+                proxy.address(),
+                "proxy at " + proxy.address() + " is not ready: " + proxy.answer()));
       }
     }
-    return missing;
+    return Problem.ordered(missing);
+  }
+
+  private Problem notServing(ProcessRole role, Address address, String cause) {
+    boolean isRunning =
+        processAt(role, address).filter(it -> it.condition() == Condition.RUNNING).isPresent();
+    return (isRunning ? ProblemCode.PROBE_FAILED : ProblemCode.PROCESS_DOWN)
+        .of(nameAt(role, address), cause);
+  }
+
+  private String nameAt(ProcessRole role, Address address) {
+    return processAt(role, address).map(Entry::name).orElse(address.toString());
+  }
+
+  private Optional<Entry> processAt(ProcessRole role, Address address) {
+    return inventory.members(role).stream().filter(it -> it.address().equals(address)).findFirst();
   }
 }

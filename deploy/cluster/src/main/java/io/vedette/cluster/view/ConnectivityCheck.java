@@ -1,6 +1,8 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,21 +20,28 @@ final class ConnectivityCheck {
    * @param processes the processes in its reply to {@code SENTINEL TOPOLOGY}
    * @param running the names of the processes that should be reachable
    */
-  static List<String> gaps(String sentinel, List<Reply> processes, List<String> running) {
+  static List<Problem> gaps(String sentinel, List<Reply> processes, List<String> running) {
     Map<String, Map<String, Reply>> known = new HashMap<>();
     for (Reply process : processes) {
       Map<String, Reply> fields = process.fields();
       known.put(fields.get("name").text(), fields);
     }
-    List<String> gaps = new ArrayList<>();
+    List<Problem> gaps = new ArrayList<>();
     for (String name : running) {
       Map<String, Reply> fields = known.getOrDefault(name, Map.of());
       if (!fields.getOrDefault("alive", new Reply.Nil()).equals(new Reply.Number(1))) {
-        gaps.add(sentinel + " receives no heartbeats from " + name);
+        gaps.add(
+            ProblemCode.NO_HEARTBEATS.of(name, sentinel + " receives no heartbeats from " + name));
       } else if (fields.get("silent-ms") instanceof Reply.Number(long silentMs) && silentMs > 0) {
         gaps.add(
-            String.format(
-                Locale.ROOT, "%s has not responded to %s for %d ms", name, sentinel, silentMs));
+            ProblemCode.NO_HEARTBEATS.of(
+                name,
+                String.format(
+                    Locale.ROOT,
+                    "%s has not responded to %s for %d ms",
+                    name,
+                    sentinel,
+                    silentMs)));
       }
     }
     return gaps;

@@ -1,6 +1,11 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.health.CertificateRenewal;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,12 +19,10 @@ import java.util.TreeSet;
  *
  * @param certificateDays days until the TLS certificate or its CA expires, by process name
  */
-public record NoticeView(List<String> warnings, SortedMap<String, Long> certificateDays) {
-  /** The Prometheus alert rule for certificate expiry uses the same threshold. */
-  private static final int WARNING_DAYS = 30;
+public record NoticeView(List<Problem> configuration, SortedMap<String, Long> certificateDays) {
 
   static NoticeView of(List<SentinelReport> reports) {
-    Set<String> warnings = new TreeSet<>();
+    Set<Problem> warnings = new TreeSet<>(Comparator.comparing(Problem::cause));
     SortedMap<String, Long> days = new TreeMap<>();
     reports.stream()
         .flatMap(report -> report.processes().stream())
@@ -30,22 +33,42 @@ public record NoticeView(List<String> warnings, SortedMap<String, Long> certific
         .forEach(
             process -> {
               String name = process.get("name").text();
-              process.get("warnings").items().forEach(it -> warnings.add(name + " " + it.text()));
+              process
+                  .get("warnings")
+                  .items()
+                  .forEach(
+                      it ->
+                          warnings.add(ProblemCode.CONFIGURATION.of(name, name + " " + it.text())));
               if (process.get("certificate-days") instanceof Reply.Number(long left)) {
                 days.merge(name, left, Math::min);
               }
             });
+    return new NoticeView(List.copyOf(warnings), days);
+  }
+
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>(configuration);
+    certificateDays.forEach(
+        (name, days) -> CertificateRenewal.check(name, days).ifPresent(problems::add));
+    return problems;
+  }
+
+  /** Returns the problems as sentences, with one for all certificates. */
+  List<String> warnings() {
+    Set<String> warnings = new TreeSet<>(Problem.sentences(configuration));
     List<String> expiring =
-        days.keySet().stream().filter(name -> days.get(name) < WARNING_DAYS).toList();
+        certificateDays.keySet().stream()
+            .filter(name -> certificateDays.get(name) < CertificateRenewal.WARNING_DAYS)
+            .toList();
     if (!expiring.isEmpty()) {
       warnings.add(
           "renew the TLS certificates of "
               + String.join(", ", expiring)
               + ": they, or their CA, have less than "
-              + WARNING_DAYS
+              + CertificateRenewal.WARNING_DAYS
               + " days left");
     }
-    return new NoticeView(List.copyOf(warnings), days);
+    return List.copyOf(warnings);
   }
 
   /** Describes the first expiry; empty if no process uses TLS. */

@@ -1,6 +1,7 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.health.Problem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
  * @param silentNodes the nodes that keep the sentinel from adopting that topology
  */
 public record RecoveryView(
-    List<String> problems,
+    List<Problem> findings,
     List<String> dataLosses,
     List<BlockedShard> blocked,
     String offeredTopology,
@@ -63,6 +64,11 @@ public record RecoveryView(
     }
   }
 
+  /** Returns one sentence per finding. */
+  public List<String> problems() {
+    return Problem.sentences(findings);
+  }
+
   /** Reads the field {@code recovery} of {@code SENTINEL TOPOLOGY}, which earlier releases lack. */
   static RecoveryView of(Reply reply) {
     if (reply == null) {
@@ -70,7 +76,7 @@ public record RecoveryView(
     }
     Map<String, Reply> fields = reply.fields();
     return new RecoveryView(
-        texts(fields.get("problems")),
+        HealthReplies.findings(fields),
         texts(fields.get("data-losses")),
         fields.get("blocked").items().stream().map(it -> shard(it.fields())).toList(),
         fields.get("offered-topology").text(),

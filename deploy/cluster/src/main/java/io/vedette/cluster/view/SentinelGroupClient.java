@@ -3,6 +3,7 @@ package io.vedette.cluster.view;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.topology.GroupView;
 import java.util.function.Consumer;
 
 /** Changes the voting sentinels, and waits for the result. Blocking and not thread-safe. */

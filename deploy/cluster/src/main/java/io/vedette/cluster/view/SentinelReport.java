@@ -11,6 +11,8 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.control.message.ProcessRelease;
+import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.topology.GroupView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,13 +79,13 @@ record SentinelReport(
           replyFields.getOrDefault("processes", new Reply.Nil()).items(),
           replyFields.getOrDefault("members", new Reply.Nil()).items(),
           replyFields.getOrDefault("zones", new Reply.Nil()).items().stream()
-              .map(ZoneView::of)
+              .map(HealthReplies::zone)
               .toList(),
           replyFields.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
           RecoveryView.of(replyFields.get("recovery")),
-          GroupView.of(replyFields.get("sentinels")),
+          HealthReplies.group(replyFields),
           UpgradeView.of(replyFields.get("upgrade")),
           ReshardClient.moves(replyFields),
           client

@@ -1,5 +1,7 @@
 package io.vedette.cluster.view;
 
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,10 +34,12 @@ public record ShardView(
    * Returns why the shard lacks a serving master or {@code wanted} replicas in sync. A replica is
    * in sync if it follows the master and has reached {@code beforeBytes}.
    */
-  public List<String> missing(int wanted) {
-    List<String> missing = new ArrayList<>();
+  public List<Problem> obstacles(int wanted) {
+    List<Problem> missing = new ArrayList<>();
     if (!master.isMaster()) {
-      missing.add(name + ": " + master.address() + " is not master yet (" + master.role() + ")");
+      missing.add(
+          ProblemCode.NO_MASTER.of(
+              name, name + ": " + master.address() + " is not master yet (" + master.role() + ")"));
       return missing;
     }
     long inSync =
@@ -44,12 +48,14 @@ public record ShardView(
             .count();
     if (inSync < wanted || master.onlineReplicas() < wanted) {
       missing.add(
-          String.format(
-              Locale.ROOT,
-              "%s: %d of %d replicas in sync",
+          ProblemCode.REPLICA_MISSING.of(
               name,
-              Math.min(inSync, master.onlineReplicas()),
-              wanted));
+              String.format(
+                  Locale.ROOT,
+                  "%s: %d of %d replicas in sync",
+                  name,
+                  Math.min(inSync, master.onlineReplicas()),
+                  wanted)));
     }
     return missing;
   }

@@ -3,6 +3,7 @@ package io.vedette.cluster.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.health.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,9 @@ class ConnectivityCheckTest {
     List<Reply> processes =
         List.of(process("node-1", 1, 0), process("node-2", 0, 0), process("proxy-1", 1, 4000));
     assertThat(
-            ConnectivityCheck.gaps(
-                "sentinel-1", processes, List.of("node-1", "node-2", "proxy-1", "sentinel-2")))
+            Problem.sentences(
+                ConnectivityCheck.gaps(
+                    "sentinel-1", processes, List.of("node-1", "node-2", "proxy-1", "sentinel-2"))))
         .containsExactly(
             "sentinel-1 receives no heartbeats from node-2",
             "proxy-1 has not responded to sentinel-1 for 4000 ms",
@@ -33,7 +35,10 @@ class ConnectivityCheckTest {
 
   @Test
   void ignoresProcessesThatAreNotRequired() {
-    assertThat(ConnectivityCheck.gaps("sentinel-1", List.of(process("node-9", 0, 9000)), List.of()))
+    assertThat(
+            Problem.sentences(
+                ConnectivityCheck.gaps(
+                    "sentinel-1", List.of(process("node-9", 0, 9000)), List.of())))
         .isEmpty();
   }
 }

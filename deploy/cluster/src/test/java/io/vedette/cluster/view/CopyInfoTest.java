@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
+import io.vedette.protocol.health.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,10 +31,13 @@ class CopyInfoTest {
     assertThat(replica.follows()).isTrue();
     ShardView shard = new ShardView("shard-0", "0-1", 1, 110, master, List.of(replica), 0, 0);
     assertThat(shard.lagBytes(replica)).isEqualTo(20);
-    assertThat(shard.missing(1)).containsExactly("shard-0: 0 of 1 replicas in sync");
-    assertThat(shard.missing(0)).isEmpty();
+    assertThat(Problem.sentences(shard.obstacles(1)))
+        .containsExactly("shard-0: 0 of 1 replicas in sync");
+    assertThat(Problem.sentences(shard.obstacles(0))).isEmpty();
     ShardView written = new ShardView("shard-0", "0-1", 1, 100, master, List.of(replica), 0, 0);
-    assertThat(written.missing(1)).as("clients write while the copies are asked").isEmpty();
+    assertThat(Problem.sentences(written.obstacles(1)))
+        .as("clients write while the copies are asked")
+        .isEmpty();
   }
 
   private static Reply slave(String state, long offset) {

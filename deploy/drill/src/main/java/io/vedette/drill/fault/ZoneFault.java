@@ -7,7 +7,7 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.ZoneView;
+import io.vedette.protocol.health.ZoneView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

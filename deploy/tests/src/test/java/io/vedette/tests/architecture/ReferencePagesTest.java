@@ -2,6 +2,7 @@ package io.vedette.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,12 +71,30 @@ class ReferencePagesTest {
     Map<String, String> sources = sources("");
     String writers =
         sources.get("StatusReport.java")
+            + sources.get("Problem.java")
             + sources.get("BackupStatus.java")
             + sources.get("SiteStatus.java");
     String firstColumn =
         String.join("", find("(?m)^\\| (`[^|]+)\\|", Files.readString(PAGES.resolve("STATUS.md"))));
     assertThat(find("`(\\w+)`", firstColumn))
         .isEqualTo(find("(?:root|json)\\.put\\(\\s*\"(\\w+)\"", writers));
+  }
+
+  @Test
+  void theRunbookHasOneEntryForEachProblemCode() throws IOException {
+    String runbook = Files.readString(Checkout.resolve("docs/RUNBOOK.md"));
+    assertThat(find("(?m)^\\| (`[a-z-]+` \\| \\w+) \\| .+ \\| .+ \\|$", runbook))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(ProblemCode.values())
+                .map(code -> "`" + code.text() + "` | " + code.severity().text())
+                .toList());
+  }
+
+  @Test
+  void theAlertRulesNameOnlyExistingProblemCodes() throws IOException {
+    String rules = Files.readString(Checkout.resolve("deploy/monitoring/alerts.yml"));
+    assertThat(String.join("|", find("code=~?\"([^\"]+)", rules)).split("\\|"))
+        .isSubsetOf(Stream.of(ProblemCode.values()).map(ProblemCode::text).toList());
   }
 
   private static Set<String> find(String regex, String text) {

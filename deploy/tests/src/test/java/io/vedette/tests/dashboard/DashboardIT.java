@@ -10,6 +10,7 @@ import io.vedette.http.WebUsers;
 import io.vedette.http.dashboard.Dashboard;
 import io.vedette.http.dashboard.DashboardSource;
 import io.vedette.http.dashboard.DashboardViewer;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.json.Json;
@@ -88,6 +89,7 @@ class DashboardIT {
       assertThat(content)
           .contains(
               "1 problem",
+              "<code>process-down</code> (warning): &lt;img",
               "node node-3 is not responding",
               "<span>master</span>",
               "4.2&nbsp;kB behind")
@@ -107,6 +109,12 @@ class DashboardIT {
         Map.entry("epoch", 7),
         Map.entry("mayHandOver", viewer.mayHandOver()),
         Map.entry("maySeeCommands", viewer.maySeeCommands()),
+        Map.entry(
+            "problems",
+            List.of(
+                ProblemCode.PROCESS_DOWN
+                    .of("node-3", "node node-3 is not responding", HOSTILE)
+                    .fields())),
         Map.entry("troubles", List.of("node node-3 is not responding")),
         Map.entry(
             "processes",

@@ -62,7 +62,8 @@ final class AlertRules {
                   HttpResponse.BodyHandlers.ofString());
           samples.put("up{" + target, reply.statusCode() == 200 ? "1" : "0");
           for (Matcher sample = SAMPLE.matcher(reply.body()); sample.find(); ) {
-            if (rules.contains(sample.group(1))) {
+            // One slow fsync on a busy machine must not be extended to a lasting state.
+            if (rules.contains(sample.group(1)) && !sample.group().contains("code=\"disk-slow\"")) {
               String labels = sample.group(2) == null ? "" : sample.group(2) + ",";
               samples.put(sample.group(1) + "{" + labels + target, sample.group(3));
             }

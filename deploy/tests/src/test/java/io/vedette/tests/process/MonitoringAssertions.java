@@ -7,7 +7,11 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.view.ProblemClient;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.testkit.Checkout;
 import java.io.IOException;
 import java.net.URI;
@@ -92,6 +96,38 @@ final class MonitoringAssertions {
     try (HttpClient client = HttpClient.newHttpClient()) {
       await().atMost(WAIT_TIMEOUT).until(() -> ask(client, page).contains(sample));
     }
+  }
+
+  /** Waits until {@code status}, the dashboard and the metrics all name the problem. */
+  static void awaitProblem(TestDeployment cluster, ProblemCode code, String subject) {
+    String at =
+        "http://127.0.0.1:"
+            + cluster.state().members(ProcessRole.SENTINEL).getLast().member().httpPort();
+    String labels =
+        String.format(
+            Locale.ROOT,
+            "code=\"%s\",severity=\"%s\",subject=\"%s\"",
+            code.text(),
+            code.severity().text(),
+            subject);
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .untilAsserted(
+              () -> {
+                assertThat(ask(client, at + "/metrics"))
+                    .contains("vedette_problem{" + labels + "} 1");
+                assertThat(ask(client, at + "/cluster.json"))
+                    .contains(labels.replaceAll("(\\w+)=", "\"$1\":"));
+              });
+    }
+
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(ProblemClient.problems(cluster.view(), SiteStatus.NONE))
+                    .anyMatch(code.of(subject, "")::isSameAs));
   }
 
   private static Set<String> metrics(String text) {

@@ -8,6 +8,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.protocol.health.ProblemCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,6 +68,8 @@ class OutageIT {
               assertThat(rules.firing(samples, samples, HEALTHY_MINUTES)).isEmpty();
             });
     Map<String, String> healthy = rules.scrape(cluster.state().processes());
+
+    pauseAndRefuseWrites();
 
     call("CONFIG", "SET", "maxmemory", "1");
     await().atMost(WAIT_TIMEOUT).until(() -> call("SET", "key", "1").text().startsWith("OOM"));
@@ -133,6 +136,26 @@ class OutageIT {
     cluster.kill(members(ProcessRole.SENTINEL).getLast());
     cluster.state().processes().forEach(process -> process.id().signal("TERM"));
     awaitExit(cluster.state().processes());
+  }
+
+  /** Covers the faults of a drill that the sentinels' simulation cannot model. */
+  private static void pauseAndRefuseWrites() throws IOException {
+    callEveryCopy("CLIENT", "PAUSE", "600000", "WRITE");
+    MonitoringAssertions.awaitProblem(cluster, ProblemCode.WRITES_PAUSED, "shard-0");
+    callEveryCopy("CLIENT", "UNPAUSE");
+    call("CONFIG", "SET", "min-replicas-to-write", "9");
+    MonitoringAssertions.awaitProblem(cluster, ProblemCode.WRITES_REFUSED, "shard-0");
+    call("CONFIG", "SET", "min-replicas-to-write", "0");
+  }
+
+  /** Includes the replicas, because the master can change on a busy machine. */
+  private static void callEveryCopy(String... command) throws IOException {
+    for (Running node : members(ProcessRole.NODE)) {
+      try (RespClient client =
+          RespClient.connect(node.member().address(), (int) WAIT_TIMEOUT.toMillis())) {
+        client.require(command);
+      }
+    }
   }
 
   private static void awaitCritical(AlertRules rules, Map<String, String> healthy, String name) {

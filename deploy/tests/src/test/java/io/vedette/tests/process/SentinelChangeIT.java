@@ -6,7 +6,7 @@ import io.vedette.cli.command.VedetteCommand;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
-import io.vedette.cluster.view.GroupView;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class SentinelChangeIT {
 
   private static List<String> voters(TestDeployment cluster) {
     cluster.awaitReady();
-    return cluster.view().group().voters().stream().map(GroupView.Voter::name).toList();
+    return cluster.view().group().voters().stream().map(SentinelGroup.Member::name).toList();
   }
 
   @Test

@@ -95,6 +95,7 @@ public final class ClientSubsystem implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.CLIENTS) {
       ClientInfo.report(out, copy, blocked.get());
+      out.metricOnly("writes_paused", pause.holdsWrites() ? 1 : 0);
     }
   }
 }

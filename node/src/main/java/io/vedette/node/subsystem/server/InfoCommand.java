@@ -5,6 +5,7 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.InfoText;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import java.util.EnumSet;
@@ -34,11 +35,13 @@ public final class InfoCommand {
       reportSection(copy, section, out);
     }
     CopyState state = copy.state();
-    boolean isRefusing =
-        state.diskRefusal() != null || state.writeRefusal(null) != null || state.lacksMemory();
+    Refusal refusal = state.diskRefusal() != null ? state.diskRefusal() : state.writeRefusal(null);
+    boolean isRefusing = refusal != null || state.lacksMemory();
     out.flag("accepts_reads", !state.isLoading() && state.readRefusal(null) == null)
         .flag("accepts_writes", !state.isLoading() && !isRefusing)
-        .flag("has_lease", state.mayAcknowledge());
+        .flag("has_lease", state.mayAcknowledge())
+        .flag("lacks_memory", state.lacksMemory())
+        .text("write_refusal", refusal == null ? "" : refusal.reply());
   }
 
   private static void reportSection(ShardCopyContext copy, InfoSection section, StatsSink out) {

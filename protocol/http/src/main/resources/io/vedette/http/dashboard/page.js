@@ -179,13 +179,30 @@ async function slow() {
   }
 }
 
-function state(text, isWell) {
-  if (at('state').textContent !== text) {
+/** Shows problems with the same code and remedy together. A sentinel of release 0.7 sends only sentences. */
+function problems(news) {
+  const all = news.problems ?? news.troubles.map(cause => ({cause, severity: 'critical'}));
+  const groups = new Map();
+  for (const problem of all) {
+    const key = problem.code + ' ' + problem.remedy;
+    groups.set(key, [...groups.get(key) ?? [], problem]);
+  }
+  show(at('troubles'), [...groups.values()].map(group => {
+    const {code, severity, remedy} = group[0];
+    return make('li', {class: severity}, group.map(({cause}) => make('p', {}, cause)),
+      code && make('small', {}, make('code', {}, code), ' (' + severity + '): ' + remedy));
+  }));
+  if (!all.length) return state('Healthy', 'well');
+  state(all.length + (all.length > 1 ? ' problems' : ' problem'), all.some(({severity}) => severity === 'critical') ? 'bad' : 'warn');
+}
+
+function state(text, kind) {
+  if (at('state').textContent !== text || at('state').className !== kind) {
     at('state').textContent = text;
-    const colour = isWell ? '%231a7f4b' : '%23c4281c';
+    const colour = {well: '%231a7f4b', warn: '%23c98a00', bad: '%23c4281c'}[kind];
     at('icon').href = `data:image/svg+xml,<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 8 8"><circle cx="4" cy="4" r="3.5" fill="${colour}"/></svg>`;
   }
-  at('state').className = isWell ? 'well' : 'bad';
+  at('state').className = kind;
 }
 
 let slowAskedMs = 0;
@@ -203,8 +220,7 @@ async function look() {
       make('span', {}, 'backups: ' + (news.backups ?? 'off')),
       ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
       news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
-    show(at('troubles'), news.troubles.map(text => make('li', {}, text)));
-    state(wrong ? wrong + (wrong > 1 ? ' problems' : ' problem') : 'Healthy', !wrong);
+    problems(news);
     use(news);
     memory(news);
     size(news);
@@ -220,7 +236,7 @@ async function look() {
       slow();
     }
   } catch (error) {
-    state('Update failed: ' + error.message.trim(), false);
+    state('Update failed: ' + error.message.trim(), 'bad');
     at('main').className = 'old';
   }
   setTimeout(look, document.hidden ? 10 * EVERY_MS : EVERY_MS);

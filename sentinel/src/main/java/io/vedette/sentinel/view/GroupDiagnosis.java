@@ -1,8 +1,11 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.DownVotes;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SentinelGroup.Member;
 import io.vedette.sentinel.config.AgreedSetting;
@@ -19,26 +22,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The state of the sentinel group, for the operator.
- *
- * @param voters the voting sentinels; their names are empty until a topology records them
- * @param hasMajority whether a majority of the voters is running
- * @param problems processes that are too old, sentinels that run without a vote, and voters that
- *     have never been heard
- * @param upgradeObstacles what prevents a raise of the feature level, apart from a hold
- * @param warnings configuration files that disagree with the agreed settings
- */
-public record GroupReport(
-    List<Member> voters,
-    boolean hasMajority,
-    List<String> problems,
-    List<String> warnings,
-    List<String> upgradeObstacles) {
+/** Builds the {@link GroupView} of a sentinel. */
+final class GroupDiagnosis {
+  private GroupDiagnosis() {}
+
   /**
    * @param isStarting whether a running voter may not have been heard yet
    */
-  static GroupReport of(
+  static GroupView of(
       SentinelConfig config, HealthMonitor monitor, boolean isStarting, long nowMs) {
     Electorate electorate = monitor.electorate();
     SentinelGroup group = electorate.committed();
@@ -46,7 +37,7 @@ public record GroupReport(
         monitor.sentinels().isMajorityRunning(electorate.votersOf(electorate.accepted()), nowMs);
     if (group.isNone()) {
       List<Member> configured = config.sentinels().stream().map(it -> new Member(it, "")).toList();
-      return new GroupReport(
+      return new GroupView(
           configured,
           hasMajority,
           List.of(),
@@ -58,12 +49,15 @@ public record GroupReport(
     for (DownVotes peer : monitor.sentinels().running(nowMs)) {
       files.put(new Member(peer.from(), peer.name()), peer.standing().settings());
     }
-    List<String> problems = new ArrayList<>(monitor.releases().refusedProcesses(nowMs));
+    List<Problem> problems = new ArrayList<>(monitor.releases().refusedProcesses(nowMs));
     if (!hasMajority && !isStarting) {
       problems.add(
-          "no majority of the voting sentinels "
-              + electorate.accepted().members()
-              + " is running; start them, or if they are gone for good, run 'vedette recover --forget-sentinels'");
+          ProblemCode.NO_QUORUM.of(
+              Problem.CLUSTER,
+              "no majority of the voting sentinels "
+                  + electorate.accepted().members()
+                  + " is running",
+              "start them, or if they are gone for good, run 'vedette recover --forget-sentinels'"));
     }
     for (Member sentinel : files.keySet()) {
       if (!group.contains(sentinel.control())) {
@@ -71,20 +65,27 @@ public record GroupReport(
             group.find(sentinel.name()).stream()
                 .anyMatch(it -> monitor.sentinels().isRunning(it.control(), nowMs));
         problems.add(
-            sentinel
-                + (isNameTaken
-                    ? " cannot join, because a running sentinel has the same name"
-                    : " does not vote yet; it must reach every running master first"));
+            isNameTaken
+                ? ProblemCode.PROCESS_REFUSED.of(
+                    sentinel.name(),
+                    sentinel + " cannot join, because a running sentinel has the same name")
+                : ProblemCode.SENTINEL_JOINING.of(
+                    sentinel.name(),
+                    sentinel + " does not vote yet",
+                    "it must reach every running master first"));
       }
     }
     for (PeerObservation voter : monitor.peers()) {
       if (voter.last().isEmpty() && group.contains(voter.control()) && hasMajority && !isStarting) {
+        Member silent = group.find(voter.control().toString()).getFirst();
         problems.add(
-            group.find(voter.control().toString()).getFirst()
-                + " is not responding; start it, or remove it with 'vedette leave'");
+            ProblemCode.PROCESS_DOWN.of(
+                silent.name().isEmpty() ? silent.toString() : silent.name(),
+                silent + " is not responding",
+                "start it, or remove it with 'vedette leave'"));
       }
     }
-    return new GroupReport(
+    return new GroupView(
         group.members(),
         hasMajority,
         problems,

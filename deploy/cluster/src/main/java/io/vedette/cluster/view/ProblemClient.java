@@ -1,0 +1,97 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.view.ClusterView.SentinelView;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.topology.SiteStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Fetches the list of problems from the sentinels, and adds what only this tool observes. Blocking.
+ */
+public final class ProblemClient {
+  private static final int TIMEOUT_MS = 2_000;
+
+  private ProblemClient() {}
+
+  /** Returns the reasons why the cluster is not ready, including those that concern its site. */
+  public static List<Problem> obstacles(ClusterView view, SiteStatus site) {
+    return Stream.concat(view.obstacles().stream(), site.health().problems().stream()).toList();
+  }
+
+  /** Returns all problems, causes first. They include the {@link #obstacles}. */
+  public static List<Problem> problems(ClusterView view, SiteStatus site) {
+    List<Problem> diagnosed = diagnosis(view);
+    List<Problem> observed =
+        obstacles(view, site).stream().map(it -> classify(it, diagnosed)).toList();
+    List<Problem> all = new ArrayList<>(observed);
+    diagnosed.stream().filter(it -> observed.stream().noneMatch(it::isSameAs)).forEach(all::add);
+    warnings(view, site).stream()
+        .filter(it -> diagnosed.stream().noneMatch(other -> other.cause().equals(it.cause())))
+        .forEach(all::add);
+    return Problem.ordered(all);
+  }
+
+  /** During an upgrade, the view can come from a sentinel that reports no codes. */
+  private static Problem classify(Problem observed, List<Problem> diagnosed) {
+    return diagnosed.stream()
+        .filter(it -> it.sentence().equals(observed.sentence()))
+        .findAny()
+        .orElse(observed);
+  }
+
+  /** Prefers a sentinel that has a quorum, because one that is cut off sees everything as down. */
+  private static List<Problem> diagnosis(ClusterView view) {
+    List<SentinelView> newestFirst =
+        view.sentinels().stream()
+            .filter(SentinelView::reachable)
+            .sorted(Comparator.comparingLong(SentinelView::epoch).reversed())
+            .toList();
+    List<List<Problem>> answers =
+        Parallel.each(newestFirst, it -> ask(it.address(), view.inventory().access())).stream()
+            .flatMap(Optional::stream)
+            .toList();
+    return answers.stream()
+        .filter(answer -> answer.stream().noneMatch(it -> it.code() == ProblemCode.NO_QUORUM))
+        .findFirst()
+        .or(() -> answers.stream().findFirst())
+        .orElse(List.of());
+  }
+
+  private static Optional<List<Problem>> ask(Address sentinel, ClientAccess access) {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
+      return client.call("SENTINEL", "PROBLEMS") instanceof Reply.Many list
+          ? Optional.of(HealthReplies.problems(list))
+          : Optional.empty();
+    } catch (IOException _) {
+      // Another sentinel may answer.
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the warnings in the view. Sentinels of release 0.7 report them only there. */
+  private static List<Problem> warnings(ClusterView view, SiteStatus site) {
+    List<Problem> warnings = new ArrayList<>(site.health().warnings());
+    view.zoneWarnings()
+        .forEach(text -> warnings.add(ProblemCode.ZONE_AT_RISK.of(Problem.CLUSTER, text)));
+    view.group()
+        .warnings()
+        .forEach(text -> warnings.add(ProblemCode.CONFIGURATION.of(Problem.CLUSTER, text)));
+    warnings.addAll(view.notices().problems());
+    view.recovery()
+        .dataLosses()
+        .forEach(
+            text -> warnings.add(ProblemCode.DATA_LOSS.of(Problem.CLUSTER, "data loss: " + text)));
+    return warnings;
+  }
+}

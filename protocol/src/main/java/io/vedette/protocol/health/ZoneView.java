@@ -1,0 +1,26 @@
+package io.vedette.protocol.health;
+
+import java.util.List;
+
+/**
+ * An availability zone and what its loss would cost, as a sentinel reports it.
+ *
+ * @param processes the names of the processes in the zone
+ * @param shardsAtRisk shards that would keep fewer than half of their voters. They could not fail
+ *     over, and could lose writes that a majority confirmed
+ * @param shardsWithoutMajority shards of more than two voters that would keep exactly half of them.
+ *     They would lose nothing, but could confirm no write
+ * @param isQuorumAtRisk whether too few sentinels would remain
+ */
+public record ZoneView(
+    String name,
+    List<String> processes,
+    List<String> shardsAtRisk,
+    List<String> shardsWithoutMajority,
+    boolean isQuorumAtRisk) {
+
+  /** Returns whether the cluster keeps its data and its sentinel quorum without this zone. */
+  public boolean isLossTolerated() {
+    return shardsAtRisk.isEmpty() && !isQuorumAtRisk;
+  }
+}

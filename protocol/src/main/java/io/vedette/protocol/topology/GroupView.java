@@ -1,0 +1,34 @@
+package io.vedette.protocol.topology;
+
+import io.vedette.protocol.health.Problem;
+import java.util.List;
+
+/**
+ * The voting sentinels, as one sentinel reports them.
+ *
+ * @param voters empty if no sentinel responds; their names are empty until a topology records them
+ * @param hasMajority whether a majority of the voters is running
+ * @param findings these affect readiness, unlike the warnings
+ * @param warnings configuration files that disagree with the agreed settings
+ * @param upgradeObstacles what prevents a raise of the feature level, apart from a hold
+ */
+public record GroupView(
+    List<SentinelGroup.Member> voters,
+    boolean hasMajority,
+    List<Problem> findings,
+    List<String> warnings,
+    List<String> upgradeObstacles) {
+  public static final GroupView NONE =
+      new GroupView(List.of(), true, List.of(), List.of(), List.of());
+
+  /** Returns one sentence per finding. */
+  public List<String> problems() {
+    return Problem.sentences(findings);
+  }
+
+  public boolean contains(String nameOrAddress) {
+    return voters.stream()
+        .anyMatch(
+            it -> it.name().equals(nameOrAddress) || it.control().toString().equals(nameOrAddress));
+  }
+}

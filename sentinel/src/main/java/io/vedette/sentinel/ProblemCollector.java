@@ -1,0 +1,71 @@
+package io.vedette.sentinel;
+
+import io.vedette.control.message.Notices;
+import io.vedette.control.message.Role;
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemQuery;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.api.SentinelControl;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.dashboard.NodeStatsCache;
+import io.vedette.sentinel.view.ClusterDiagnosis;
+import io.vedette.sentinel.view.ProcessView;
+import io.vedette.sentinel.view.SentinelViews;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Gathers the inputs of {@link ClusterDiagnosis}. It asks the other processes over the control
+ * plane, where no command can be held, and goes on without those that answer late. Thread-safe.
+ */
+final class ProblemCollector {
+  private final SentinelControl control;
+  private final SentinelConfig config;
+  private final NodeStatsCache replies;
+
+  ProblemCollector(SentinelControl control, SentinelConfig config, PeerQueries queries) {
+    this.control = control;
+    this.config = config;
+    this.replies =
+        new NodeStatsCache(
+            peer -> queries.ask(peer, ProblemQuery.SUBJECT, ""), SentinelGuardian::monotonicMs);
+    queries.answer(
+        ProblemQuery.SUBJECT,
+        _ ->
+            SentinelRoutes.look(control, views -> views)
+                .thenApply(this::ownProblems)
+                .thenApply(ProblemQuery::encode));
+  }
+
+  CompletableFuture<List<Problem>> collect(SentinelViews views) {
+    return replies
+        .fetch(peers(views))
+        .thenApplyAsync(
+            byPeer -> {
+              List<Problem> reported = new ArrayList<>(ownProblems(views));
+              byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
+              reported.sort(Comparator.comparing(Problem::subject));
+              return ClusterDiagnosis.of(
+                  views, control.backupStatus(), control.siteStatus(), reported);
+            });
+  }
+
+  private List<Problem> ownProblems(SentinelViews views) {
+    return ClusterDiagnosis.ofSelf(
+        views, config.name(), Notices.ofProcess(control.backupConfig().warnings()));
+  }
+
+  private Map<String, Endpoint> peers(SentinelViews views) {
+    return views.processes().stream()
+        .filter(process -> process.alive() && process.role() != Role.PROXY)
+        .map(ProcessView::control)
+        .filter(peer -> !peer.equals(config.control()))
+        .distinct()
+        .collect(Collectors.toMap(Endpoint::toString, peer -> peer));
+  }
+}

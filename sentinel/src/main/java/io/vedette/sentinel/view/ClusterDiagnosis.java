@@ -1,0 +1,210 @@
+package io.vedette.sentinel.view;
+
+import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Notices;
+import io.vedette.control.message.Role;
+import io.vedette.protocol.health.CertificateRenewal;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.topology.GroupView;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.SiteStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives the list of problems that {@code status}, the dashboard and the metrics show. */
+public final class ClusterDiagnosis {
+  private final SentinelViews views;
+  private final List<Problem> problems = new ArrayList<>();
+
+  private ClusterDiagnosis(SentinelViews views) {
+    this.views = views;
+  }
+
+  /**
+   * Returns all problems of the cluster, causes first.
+   *
+   * @param selfReported the problems that the nodes and sentinels, including this one, report about
+   *     themselves
+   */
+  public static List<Problem> of(
+      SentinelViews views, BackupStatus backups, SiteStatus site, List<Problem> selfReported) {
+    ClusterDiagnosis diagnosis = new ClusterDiagnosis(views);
+    diagnosis.problems.addAll(selfReported);
+    diagnosis.checkRecovery();
+    diagnosis.checkSentinels();
+    views.processes().forEach(diagnosis::checkProcess);
+    diagnosis.checkProxies();
+    views.topology().shards().forEach(diagnosis::checkShard);
+    views.moves().forEach(diagnosis::checkMove);
+    diagnosis.problems.addAll(views.zones().risks());
+    diagnosis.checkBackupsAndSite(backups, site);
+    return Problem.ordered(diagnosis.problems);
+  }
+
+  /** Returns the problems of this sentinel that the other sentinels cannot observe. */
+  public static List<Problem> ofSelf(SentinelViews views, String name, Notices notices) {
+    ClusterDiagnosis diagnosis = new ClusterDiagnosis(views);
+    diagnosis.checkSelf(name);
+    diagnosis.checkNotices(name, notices);
+    return List.copyOf(diagnosis.problems);
+  }
+
+  private void checkSelf(String name) {
+    if (views.topology().isNone()) {
+      add(ProblemCode.NO_TOPOLOGY, name, name + " has no topology yet");
+    }
+    if (views.tiltMs() >= 0) {
+      add(ProblemCode.SENTINEL_TILT, name, name + " is in TILT mode");
+    }
+    if (!views.diskStall().isEmpty()) {
+      add(ProblemCode.SENTINEL_DISK_FAILED, name, name + " cannot vote: " + views.diskStall());
+    } else if (views.slowDiskWriteMs() > 0) {
+      add(
+          ProblemCode.DISK_SLOW,
+          name,
+          "the disk of " + name + " is slow: a write took " + views.slowDiskWriteMs() + " ms");
+    }
+  }
+
+  private void checkRecovery() {
+    problems.addAll(views.recovery().findings());
+    for (Shard shard : views.topology().shards()) {
+      if (!shard.dataLoss().isEmpty()) {
+        add(
+            ProblemCode.DATA_LOSS,
+            shard.name(),
+            "data loss: " + shard.name() + ": " + shard.dataLoss());
+      }
+    }
+  }
+
+  private void checkSentinels() {
+    GroupView group = views.group();
+    problems.addAll(group.findings());
+    group
+        .warnings()
+        .forEach(text -> problems.add(ProblemCode.CONFIGURATION.of(Problem.CLUSTER, text)));
+    views.topology().shards().stream()
+        .findFirst()
+        .flatMap(shard -> views.checkQuorum(shard.name()))
+        .filter(check -> !check.isOk())
+        .ifPresent(check -> add(ProblemCode.NO_QUORUM, Problem.CLUSTER, check.text()));
+  }
+
+  private void checkProcess(ProcessView process) {
+    String name = process.name();
+    String title = process.role().actorName() + " " + name;
+    if (!process.alive()) {
+      add(
+          ProblemCode.PROCESS_DOWN,
+          name,
+          title + " at " + process.endpoint().host() + " is not responding");
+      return;
+    }
+    if (!isListed(ProblemCode.PROCESS_REFUSED, name)) {
+      process
+          .problem()
+          .ifPresent(it -> add(ProblemCode.PROCESS_STUCK, name, title + ": " + it.reason()));
+    }
+    checkNotices(name, process.notices());
+  }
+
+  private void checkNotices(String name, Notices notices) {
+    notices
+        .warnings()
+        .forEach(text -> problems.add(ProblemCode.CONFIGURATION.of(name, name + " " + text)));
+    notices
+        .certificateDays()
+        .ifPresent(days -> CertificateRenewal.check(name, days).ifPresent(problems::add));
+  }
+
+  private void checkProxies() {
+    List<ProcessView> proxies =
+        views.processes().stream().filter(it -> it.role() == Role.PROXY).toList();
+    if (!proxies.isEmpty() && proxies.stream().noneMatch(ProcessView::alive)) {
+      add(ProblemCode.NO_PROXY, Problem.CLUSTER, "no proxy is running");
+    }
+  }
+
+  private void checkShard(Shard shard) {
+    String name = shard.name();
+    List<HealthReport> running =
+        views.copies(name).stream()
+            .filter(copy -> !copy.down())
+            .flatMap(copy -> copy.report().stream())
+            .toList();
+    running.forEach(this::checkDiskLatency);
+    Optional<HealthReport> master =
+        running.stream().filter(copy -> copy.node().equals(shard.master())).findAny();
+    String title = name + ": the master on " + shard.master();
+    if (master.isEmpty()) {
+      add(ProblemCode.NO_MASTER, name, title + " is down");
+      return;
+    }
+    if (!master.get().leaseHeld()) {
+      add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
+    }
+    long linked =
+        running.stream()
+            .filter(copy -> !copy.node().equals(shard.master()) && copy.linkUp())
+            .count();
+    if (linked < views.replicas()) {
+      add(
+          ProblemCode.REPLICA_MISSING,
+          name,
+          name + ": " + linked + " of " + views.replicas() + " replicas in sync");
+    }
+  }
+
+  private void checkDiskLatency(HealthReport copy) {
+    if (copy.condition().disk() == DiskHealth.SLOW
+        && !isListed(ProblemCode.DISK_FAILED, copy.node())) {
+      add(
+          ProblemCode.DISK_SLOW,
+          copy.node(),
+          "the disk of " + copy.node() + " is slow, or has failed recently");
+    }
+  }
+
+  private void checkMove(MoveView view) {
+    if (!view.problemReason().isEmpty()) {
+      add(
+          ProblemCode.MIGRATION_STALLED,
+          view.move().to(),
+          "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
+    }
+  }
+
+  private void checkBackupsAndSite(BackupStatus backups, SiteStatus site) {
+    if (!backups.error().isEmpty()) {
+      add(ProblemCode.BACKUP_FAILING, Problem.CLUSTER, "backups are failing: " + backups.error());
+    }
+    if (!site.error().isEmpty()) {
+      add(ProblemCode.STANDBY_FAILING, Problem.CLUSTER, "the standby is failing: " + site.error());
+    }
+    if (site.role() == SiteRole.FENCED) {
+      add(
+          ProblemCode.SITE_FENCED,
+          Problem.CLUSTER,
+          "another site was promoted, so this cluster refuses writes");
+    }
+    problems.addAll(site.health().problems());
+    problems.addAll(site.health().warnings());
+  }
+
+  /** Adds a problem, unless an earlier check has found it. */
+  private void add(ProblemCode code, String subject, String cause) {
+    if (!isListed(code, subject)) {
+      problems.add(code.of(subject, cause));
+    }
+  }
+
+  private boolean isListed(ProblemCode code, String subject) {
+    return problems.stream().anyMatch(it -> it.code() == code && it.subject().equals(subject));
+  }
+}

@@ -1,0 +1,212 @@
+package io.vedette.sentinel.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.DiskHealth;
+import io.vedette.control.message.Notices;
+import io.vedette.control.message.Role;
+import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemQuery;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.json.Json;
+import io.vedette.sentinel.api.ProblemsReply;
+import io.vedette.sentinel.dashboard.ClusterStatsJson;
+import io.vedette.sentinel.metrics.EventCount;
+import io.vedette.sentinel.metrics.SentinelMetrics;
+import io.vedette.sentinel.view.ClusterDiagnosis;
+import io.vedette.sentinel.view.SentinelViews;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Injects the faults of the drills, and compares the reply that {@code status} prints with the
+ * dashboard's data and the metric.
+ */
+class ProblemsSimTest {
+  private static final String SHARD = "shard-0";
+  private static final int SETTLE_MS = 8_000;
+
+  private final Cluster cluster = new Cluster(5, 3, 3, 1, 2);
+  private final List<SimSentinel> sentinels = List.copyOf(cluster.sentinels.values());
+  private final SimSentinel asked = sentinels.getFirst();
+  private final SimSentinel other = sentinels.getLast();
+  private SimNode master;
+
+  @BeforeEach
+  void startHealthy() {
+    Iterator<SimSentinel> neighbors = sentinels.iterator();
+    cluster.nodes.values().forEach(node -> node.zone = neighbors.next().config.zone());
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+    assertThat(problemsAfter(SETTLE_MS)).isEmpty();
+    master = cluster.masterNode(SHARD);
+  }
+
+  /** A power loss and a frozen VM look like a partition and a suspended host. */
+  @ParameterizedTest
+  @ValueSource(strings = {"kill", "pause", "suspend", "cut", "lose-disk"})
+  void aLostMasterIsNamedUntilItReturns(String fault) {
+    switch (fault) {
+      case "kill" -> master.crash();
+      case "pause" -> master.pause();
+      case "suspend" -> master.sleep();
+      case "cut" -> cluster.world.isolate(master.control);
+      default -> {
+        master.crash();
+        master.disk.clear();
+      }
+    }
+    assertThat(problemsAfter(SETTLE_MS))
+        .startsWith("process-down " + master.name)
+        .contains("replica-missing " + SHARD);
+    cluster.heal();
+    assertThat(problemsAfter(SETTLE_MS)).isEmpty();
+  }
+
+  @Test
+  void aLostZoneNamesItsProcesses() {
+    master.pause();
+    other.pause();
+    assertThat(problemsAfter(SETTLE_MS))
+        .startsWith("process-down " + master.name, "process-down " + other.config.name());
+  }
+
+  @Test
+  void theLossOfAllNodesBlocksTheElection() {
+    cluster.nodes.values().forEach(SimNode::crash);
+    assertThat(problemsAfter(SETTLE_MS))
+        .containsSubsequence(
+            "process-down " + master.name, "election-blocked " + SHARD, "no-master " + SHARD);
+  }
+
+  @Test
+  void theLossOfMostSentinelsStopsWrites() {
+    sentinels.subList(1, 3).forEach(SimSentinel::crash);
+    assertThat(problemsAfter(SETTLE_MS))
+        .containsSubsequence("no-quorum cluster", "writes-refused " + SHARD);
+  }
+
+  @Test
+  void aKilledOrPausedProxyIsNamed() {
+    asked.receive(
+        new Announce(
+            new Endpoint("proxy", 1),
+            Cluster.DATABASE,
+            Role.PROXY,
+            "proxy-1",
+            1,
+            "proxy",
+            2,
+            1,
+            cluster.topology().version()));
+    assertThat(problemsAfter(SETTLE_MS))
+        .containsExactly("process-down proxy-1", "no-proxy cluster");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handover", "reshard", "join-and-leave"})
+  void aPlannedChangeLeavesNoProblem(String change) {
+    Topology before = cluster.topology();
+    switch (change) {
+      case "handover" -> asked.core.requestFailover(SHARD, asked.clockMs());
+      case "reshard" -> asked.core.requestReshard(2, asked.clockMs());
+      default -> {
+        SimNode added = cluster.addNode();
+        added.zone = master.zone;
+        added.startIfDown();
+        cluster.say(
+            LeavingNodes.SETTING,
+            LeavingNodes.NONE.with(master.name, master.incarnation).toString());
+      }
+    }
+    assertThat(problemsAfter(3 * SETTLE_MS)).isEmpty();
+    assertThat(cluster.topology().shards()).isNotEqualTo(before.shards());
+  }
+
+  @Test
+  void fullDisksComeBeforeTheirEffects() {
+    cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.FAILED);
+    assertThat(problemsAfter(SETTLE_MS).subList(0, 3))
+        .allMatch(it -> it.startsWith("disk-failed "))
+        .contains("disk-failed " + master.name);
+    assertThat(views(asked).recovery().problems())
+        .noneMatch(it -> it.contains("network"))
+        .first()
+        .asString()
+        .contains("the disk of");
+  }
+
+  @Test
+  void slowDisksDoNotAffectReadiness() {
+    master.diskHealth = DiskHealth.SLOW;
+    other.slowDisk(1_500);
+    asked.core.requestFailover(SHARD, asked.clockMs());
+    assertThat(problemsAfter(SETTLE_MS))
+        .containsExactlyInAnyOrder("disk-slow " + master.name, "disk-slow " + other.config.name());
+    assertThat(views(other).recovery().problems()).isEmpty();
+    assertThat(views(other).group().problems()).isEmpty();
+  }
+
+  @Test
+  void theFullDiskOfAnotherSentinelIsNamed() {
+    other.slowDisk(SimSentinel.NEVER);
+    asked.core.requestFailover(SHARD, asked.clockMs());
+    assertThat(problemsAfter(3 * SETTLE_MS))
+        .containsExactly("sentinel-disk-failed " + other.config.name());
+  }
+
+  private static SentinelViews views(SimSentinel sentinel) {
+    return sentinel.core.views(sentinel.clockMs());
+  }
+
+  /** Returns the code and subject of each problem, after checking that all outputs agree. */
+  private List<String> problemsAfter(int durationMs) {
+    cluster.world.runFor(durationMs);
+    List<Problem> reported =
+        sentinels.stream()
+            .filter(it -> it.isUp() && !it.isPaused())
+            .map(it -> ClusterDiagnosis.ofSelf(views(it), it.config.name(), Notices.NONE))
+            .flatMap(own -> ProblemQuery.decode(ProblemQuery.encode(own)).stream())
+            .toList();
+    SentinelViews views = views(asked);
+    List<Problem> problems =
+        ClusterDiagnosis.of(views, BackupStatus.OFF, SiteStatus.NONE, reported);
+
+    ReplyBuffer reply = new ReplyBuffer();
+    ProblemsReply.write(problems, reply);
+    List<String> status =
+        find(
+            "(?s)code\\s+\\S+\\s+(\\S+).*?subject\\s+\\S+\\s+(\\S+)",
+            new String(reply.toByteArray(), StandardCharsets.UTF_8));
+    String dashboard = Json.write(ClusterStatsJson.of(views, problems));
+    assertThat(find("\"code\":\"(.*?)\".*?\"subject\":\"(.*?)\"", dashboard)).isEqualTo(status);
+    String metrics =
+        new String(
+            SentinelMetrics.of(views, problems, new EventCount()).answer().body(),
+            StandardCharsets.UTF_8);
+    assertThat(Set.copyOf(find("vedette_problem\\{code=\"(.*?)\".*subject=\"(.*)\"} 1", metrics)))
+        .isEqualTo(Set.copyOf(status));
+    return status;
+  }
+
+  private static List<String> find(String regex, String text) {
+    return Pattern.compile(regex)
+        .matcher(text)
+        .results()
+        .map(it -> it.group(1) + " " + it.group(2))
+        .toList();
+  }
+}
