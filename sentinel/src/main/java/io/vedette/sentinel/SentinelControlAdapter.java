@@ -22,6 +22,8 @@ import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.history.ChangeHistory;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +54,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final String copiesPassword;
   private final BackupSupervisor backups;
   private final ProblemCollector problems;
+  private final ChangeHistory history;
 
   /**
    * @param loop the event loop for connections to shard copies; must belong to the transport
@@ -65,7 +68,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
       Transport transport,
       String copiesPassword,
       BackupSupervisor backups,
-      SentinelConfig config) {
+      SentinelConfig config,
+      ChangeHistory history) {
     this.sentinel = sentinel;
     this.system = system;
     this.wire = wire;
@@ -73,12 +77,18 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     this.transport = transport;
     this.copiesPassword = copiesPassword;
     this.backups = backups;
+    this.history = history;
     this.problems = new ProblemCollector(this, config, wire.queries());
   }
 
   @Override
   public CompletableFuture<List<Problem>> problems(SentinelViews views) {
     return problems.collect(views);
+  }
+
+  @Override
+  public List<HistoryEntry> history() {
+    return history.entries();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthReport;
@@ -36,9 +37,11 @@ import io.vedette.sentinel.failover.LeaderPlan;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
+import io.vedette.sentinel.failover.ReshardRequests;
 import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
 import io.vedette.sentinel.failover.TopologyRecovery;
+import io.vedette.sentinel.history.PendingChanges;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.monitor.LeaseGrants;
@@ -82,6 +85,7 @@ public final class SentinelCore {
   private final SlotRebalancer slotRebalancer;
   private final ReplicaResyncTracker resyncTracker;
   private final TopologyPublisher publisher;
+  private final PendingChanges changes;
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
@@ -108,6 +112,7 @@ public final class SentinelCore {
     slotRebalancer = new SlotRebalancer(config, ledger, monitor, nowMs);
     resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
     publisher = new TopologyPublisher(config, monitor);
+    changes = new PendingChanges(ledger);
     monitor.follow(ledger.committed(), nowMs, out);
     monitor.members().follow(ledger.committed(), nowMs);
   }
@@ -129,6 +134,9 @@ public final class SentinelCore {
           election.onRequestVote(m, unfit().or(() -> recovery.rejection(m)), nowMs, out);
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
+        if (monitor.sentinels().isKnown(m.from())) {
+          changes.onPropose(m, nowMs);
+        }
         if (acceptor.onPropose(m, unfit().or(() -> recovery.rejection(m)), nowMs, out)) {
           election.onLeaderActive(m.topology().version().epoch(), nowMs);
         }
@@ -287,6 +295,10 @@ public final class SentinelCore {
    * @param name a shard, or the database for all shards; if one is rejected, none is handed over
    */
   public FailoverResult requestFailover(String name, long nowMs) {
+    return requestHandover(name, "an operator requested a handover", nowMs);
+  }
+
+  private FailoverResult requestHandover(String name, String cause, long nowMs) {
     List<Shard> shards =
         name.equals(config.database())
             ? ledger.committed().shards()
@@ -300,7 +312,8 @@ public final class SentinelCore {
     if (!shards.stream().allMatch(monitor.replicas()::hasHandoverCandidate)) {
       return FailoverResult.NO_GOOD_REPLICA;
     }
-    shards.forEach(shard -> reconciler.requestHandover(shard.name(), Optional.empty(), nowMs));
+    shards.forEach(
+        shard -> reconciler.requestHandover(shard.name(), Optional.empty(), cause, nowMs));
     tickScheduler.alert(nowMs);
     return FailoverResult.STARTED;
   }
@@ -317,7 +330,9 @@ public final class SentinelCore {
    * @return empty if the request is accepted
    */
   public Optional<Refusal> requestReshard(int shards, long nowMs) {
-    return reconciler.reshardRequests().request(ledger.committed(), shards, false, nowMs);
+    return reconciler
+        .reshardRequests()
+        .request(ledger.committed(), shards, ReshardRequests.Origin.OPERATOR, nowMs);
   }
 
   /**
@@ -356,7 +371,7 @@ public final class SentinelCore {
   private void handOverMastersOf(String node, long nowMs) {
     ledger.committed().shards().stream()
         .filter(shard -> shard.master().equals(node))
-        .forEach(shard -> requestFailover(shard.name(), nowMs));
+        .forEach(shard -> requestHandover(shard.name(), node + " was shutting down", nowMs));
   }
 
   /** Returns the current ledger state, for snapshots. */
@@ -457,10 +472,15 @@ public final class SentinelCore {
         .ifPresent(
             move -> {
               out.emit("+spread", MemberNames.replica(move.shard(), move.to()));
-              reconciler.requestHandover(move.shard().name(), Optional.of(move.to()), nowMs);
+              reconciler.requestHandover(
+                  move.shard().name(), Optional.of(move.to()), "rebalancing of masters", nowMs);
             });
     if (slotRebalancer.isDue(isBusy, nowMs)) {
-      Optional<Refusal> refusal = requestReshard(Resharding.SAME, nowMs);
+      Optional<Refusal> refusal =
+          reconciler
+              .reshardRequests()
+              .request(
+                  ledger.committed(), Resharding.SAME, ReshardRequests.Origin.REBALANCER, nowMs);
       out.emit(
           refusal.isEmpty() ? "+balance" : "-balance",
           "#" + refusal.map(Refusal::reply).orElse("rebalancing started"));
@@ -478,6 +498,7 @@ public final class SentinelCore {
                   monitor,
                   acceptor,
                   reconciler,
+                  changes,
                   elected.epoch(),
                   elected.shards(),
                   nowMs));
@@ -526,6 +547,10 @@ public final class SentinelCore {
     monitor.follow(topology, nowMs, out);
     monitor.members().follow(topology, nowMs);
     out.persist(event);
+    List<ClusterChange> completed = changes.commit(topology, nowMs);
+    if (!completed.isEmpty()) {
+      out.add(new Effect.RecordChanges(completed, from.isEmpty()));
+    }
     SentinelGroup group = topology.sentinels();
     if (before.sentinels().contains(config.control())
         && !group.isNone()

@@ -3,6 +3,7 @@ package io.vedette.sentinel;
 import io.netty.channel.EventLoop;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.lease.LivenessClientName;
+import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
@@ -13,9 +14,11 @@ import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.sentinel.history.HistoryAdapter;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +45,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final Runnable shutdown;
   private final SentinelPort port;
   private final Consumer<SentinelEvent> events;
+  private final HistoryAdapter history;
   private final CompletableFuture<LedgerState> recovery;
   private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
   private Future<?> timer = CompletableFuture.completedFuture(null);
@@ -62,6 +66,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       Runnable shutdown,
       SentinelPort port,
       Consumer<SentinelEvent> events,
+      HistoryAdapter history,
       CompletableFuture<LedgerState> recovery) {
     this.wire = wire;
     this.membership = membership;
@@ -73,6 +78,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     this.shutdown = shutdown;
     this.port = port;
     this.events = events;
+    this.history = history;
     this.recovery = recovery;
   }
 
@@ -108,6 +114,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
         port.publish(event.name(), event.payload());
         events.accept(event);
       }
+      case Effect.RecordChanges(List<ClusterChange> changes, boolean isLeader) ->
+          history.record(changes, isLeader);
       case Effect.Explain(String text) -> LOG.info("{}", text);
       case Effect.DownMember(Endpoint control) -> membership.down(control);
       case Effect.InviteMember(Endpoint control) -> membership.invite(control);

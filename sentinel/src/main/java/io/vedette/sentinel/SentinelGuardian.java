@@ -31,6 +31,7 @@ import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
+import io.vedette.sentinel.history.HistoryAdapter;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.view.StopCheck;
 import io.vedette.transport.Transport;
@@ -147,9 +148,10 @@ final class SentinelGuardian {
     String authPass = settings.get(SentinelSettings.AUTH_PASS);
     BackupSupervisor backups =
         new BackupSupervisor(config, wire, settings.backupDefaults(), authPass);
+    HistoryAdapter history = startHistory(system);
     SentinelControlAdapter control =
         new SentinelControlAdapter(
-            sentinel, system, wire, loop, transport, authPass, backups, config);
+            sentinel, system, wire, loop, transport, authPass, backups, config, history.history());
     SentinelPort port =
         new SentinelPort(
             loop,
@@ -162,7 +164,7 @@ final class SentinelGuardian {
     defaultUser.connect(port);
     port.admitMembers(wire::isMember);
     EventCount events = new EventCount();
-    FailoverHistory trail = new FailoverHistory(config.database());
+    FailoverHistory trail = new FailoverHistory(history.history());
     CoordinatedShutdown end = CoordinatedShutdown.get(system);
     SentinelRoutes.register(
         routes,
@@ -201,11 +203,18 @@ final class SentinelGuardian {
           control.shutdown();
         },
         port,
-        event -> {
-          events.add(event.name());
-          trail.add(event, System.currentTimeMillis());
-        },
+        event -> events.add(event.name()),
+        history,
         recovery);
+  }
+
+  private HistoryAdapter startHistory(ActorSystem<?> system) {
+    HistoryAdapter history = new HistoryAdapter(settings.dir());
+    history.start(
+        wire.queries(),
+        () -> sentinels.voters().stream().filter(it -> !it.equals(config.control())).toList());
+    system.getWhenTerminated().thenRun(history::close);
+    return history;
   }
 
   /**

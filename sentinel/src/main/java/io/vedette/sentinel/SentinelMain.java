@@ -30,6 +30,7 @@ import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.runtime.service.StartupLog;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.journal.DurableDirectory;
@@ -119,6 +120,7 @@ public final class SentinelMain {
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
     PeerAuthentication peerAuth = settings.peerAuthentication();
     settings.configureTls();
+    StartupLog.write("sentinel", settings.get(SentinelSettings.NAME));
     settings.constrainMaxClients();
     DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
     new RemovalMarker(directory.path()).requireAbsent();

@@ -53,6 +53,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.runtime.service.StartupLog;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
@@ -103,6 +104,7 @@ public final class NodeProcess {
     FileDescriptorBudget.ofProcess().constrain(config, LoginDirectives.MAXCLIENTS);
     SentinelDiscovery.check(config, NodeDirectives.SENTINELS);
     NodeIdentity identity = identity(config);
+    StartupLog.write("node", identity.name());
     if (config.get(DrillSubsystem.ENABLE_DRILLS)) {
       DrillSubsystem.prepare();
     }

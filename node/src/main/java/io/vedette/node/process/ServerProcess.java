@@ -9,6 +9,7 @@ import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.snapshot.SavePoints;
 import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
 import io.vedette.runtime.RedisVersion;
+import io.vedette.runtime.Release;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
@@ -63,7 +64,8 @@ public final class ServerProcess {
     environment.openLog();
     Logger log = LoggerFactory.getLogger("Server");
     log.info(
-        "Vedette is starting: Redis version={}, bits=64, pid={}, just started",
+        "Vedette {} is starting: Redis version={}, bits=64, pid={}, just started",
+        Release.VERSION,
         RedisVersion.CURRENT.text(),
         ProcessHandle.current().pid());
     CopyDirectives.idle(config).forEach(log::info);

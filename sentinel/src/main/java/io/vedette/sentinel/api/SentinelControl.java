@@ -9,6 +9,7 @@ import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,9 @@ public interface SentinelControl {
 
   /** Returns the problems of the cluster in this state. The result may complete on any thread. */
   CompletableFuture<List<Problem>> problems(SentinelViews views);
+
+  /** Returns the recorded changes, oldest first. */
+  List<HistoryEntry> history();
 
   BackupConfig backupConfig();
 

@@ -16,6 +16,8 @@ final class SentinelHelp {
             + " authorize a failover.",
         "CONFIG GET <param> [<param> ...]",
         "    Get this sentinel's configuration parameters.",
+        "EVENTS",
+        "    Show the changes of masters, voters, members and slots, with their causes.",
         "FAILOVER <master-name>",
         "    Hand a shard, or every shard of the database, over to its best replica without losing writes.",
         "FLUSHCONFIG",

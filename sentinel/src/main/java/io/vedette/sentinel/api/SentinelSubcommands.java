@@ -10,6 +10,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
@@ -51,6 +52,7 @@ final class SentinelSubcommands {
                 sub("slaves", ofMaster(SentinelViews::replicas, ViewReply::states)),
                 sub("sentinels", ofMaster(SentinelViews::sentinels, ViewReply::states)),
                 sub("ckquorum", ofMaster(SentinelViews::checkQuorum, QuorumCheck::writeTo)),
+                sub("events", this::events),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
                 sub("recover", this::recover),
@@ -127,6 +129,24 @@ final class SentinelSubcommands {
                     .ifPresentOrElse(
                         found -> write.accept(found, out),
                         () -> out.error(ViewReply.UNKNOWN_MASTER)));
+  }
+
+  private void events(SentinelSession session, String[] args, ReplyBuffer out) {
+    List<HistoryEntry> entries = control.history();
+    out.array(entries.size());
+    for (HistoryEntry entry : entries) {
+      Map<String, Object> fields = entry.fields();
+      out.map(fields.size());
+      fields.forEach(
+          (name, value) -> {
+            out.bulk(name);
+            if (value instanceof Long number) {
+              out.integer(number);
+            } else {
+              out.bulk(value.toString());
+            }
+          });
+    }
   }
 
   private void failover(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.effect;
 
+import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
@@ -35,6 +36,9 @@ public sealed interface Effect {
 
   /** Announces a newly committed topology. Other processes are notified by separate sends. */
   record Publish(Topology topology) implements Effect {}
+
+  /** Adds committed changes to the history. Nothing waits for that. */
+  record RecordChanges(List<ClusterChange> changes, boolean isLeader) implements Effect {}
 
   /** Publishes an event to subscribers and logs it. */
   record Emit(SentinelEvent event) implements Effect {}

@@ -83,6 +83,7 @@ public final class FailoverStateMachine {
   private Optional<OperatorRequest.Promote> promotion = Optional.empty();
   private Optional<MasterSelection.CatchUp> catchUp = Optional.empty();
   private FailoverState state;
+  private boolean hasLosslessQuorum;
 
   /**
    * @param shard the shard as committed before the change
@@ -119,6 +120,11 @@ public final class FailoverStateMachine {
 
   public boolean isPlanned() {
     return reason == Reason.HANDOVER;
+  }
+
+  /** Returns whether the election proves that the selected copy has every write of a majority. */
+  boolean hasLosslessQuorum() {
+    return hasLosslessQuorum;
   }
 
   boolean isFencing() {
@@ -256,6 +262,7 @@ public final class FailoverStateMachine {
     Optional<Selected> next =
         selection.select(verdict).or(() -> promotion.flatMap(selection::force));
     if (next.isPresent()) {
+      hasLosslessQuorum = verdict.isLossless() && promotion.isEmpty();
       select(next.get(), out);
     } else if (verdict != FenceQuorum.Verdict.WAIT) {
       catchUp = selection.catchUp();
@@ -275,6 +282,7 @@ public final class FailoverStateMachine {
       return;
     }
     MasterSelection selection = selection(replicaAnswers(fencing), nowMs);
+    hasLosslessQuorum = selection.verdict().isLossless() && promotion.isEmpty();
     catchUp = selection.catchUp();
     selection
         .selectSuccessor()

@@ -165,6 +165,19 @@ public final class GroupChanges {
         .findFirst();
   }
 
+  /** Returns why the next group adds or removes this sentinel. */
+  String cause(Endpoint sentinel) {
+    if (monitor.electorate().forced().isPresent()) {
+      return "an operator made the running sentinels the only voters";
+    }
+    if (!ledger.committed().sentinels().contains(sentinel)) {
+      return "it asked to join";
+    }
+    return leaving.filter(it -> it.control().equals(sentinel)).isPresent()
+        ? "an operator asked it to leave"
+        : "another sentinel with its name replaced it";
+  }
+
   private Optional<Refusal> conflict(long nowMs) {
     return ledger.committed().sentinels().isNone()
         ? monitor.sentinels().configurationConflict(nowMs)

@@ -21,6 +21,7 @@ import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Selected;
 import io.vedette.sentinel.failover.FailoverStateMachine.Reason;
+import io.vedette.sentinel.history.PendingChanges;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
@@ -57,6 +58,8 @@ public final class Leader {
   private final HealthMonitor monitor;
   private final TopologyAcceptor acceptor;
   private final Reconciler reconciler;
+  private final PendingChanges changes;
+  private final LeaderCauses causes;
   private final long epoch;
   private final List<String> votedShards;
   private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
@@ -77,6 +80,7 @@ public final class Leader {
       HealthMonitor monitor,
       TopologyAcceptor acceptor,
       Reconciler reconciler,
+      PendingChanges changes,
       long epoch,
       List<String> votedShards,
       long nowMs) {
@@ -87,6 +91,8 @@ public final class Leader {
     this.monitor = monitor;
     this.acceptor = acceptor;
     this.reconciler = reconciler;
+    this.changes = changes;
+    this.causes = new LeaderCauses(monitor, reconciler);
     this.epoch = epoch;
     this.votedShards = votedShards;
   }
@@ -304,9 +310,10 @@ public final class Leader {
   private void start(
       Shard shard, Reason reason, Optional<CopyLocation> successor, long nowMs, Outbox out) {
     if (isStartable(shard)) {
-      machines.put(
-          shard.name(),
-          new FailoverStateMachine(config, monitor, shard, epoch, reason, successor, nowMs, out));
+      FailoverStateMachine machine =
+          new FailoverStateMachine(config, monitor, shard, epoch, reason, successor, nowMs, out);
+      machines.put(shard.name(), machine);
+      causes.onStart(machine, reason, nowMs);
     }
   }
 
@@ -533,10 +540,12 @@ public final class Leader {
     }
     revision++;
     SentinelGroup group = monitor.electorate().forced().orElse(topology.sentinels());
+    Topology proposed = topology.withSentinels(group).at(new TopologyVersion(epoch, revision));
     TopologyProposal next =
         new TopologyProposal(
             config,
-            topology.withSentinels(group).at(new TopologyVersion(epoch, revision)),
+            proposed,
+            changes.propose(proposed, causes.of(ledger.committed(), proposed, nowMs), nowMs),
             monitor.electorate().votersOf(group),
             released,
             nowMs);

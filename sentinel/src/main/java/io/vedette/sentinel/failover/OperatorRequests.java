@@ -58,7 +58,7 @@ public final class OperatorRequests {
       case OperatorRequest.ForceSentinels _ -> groupChanges.force(nowMs);
       case OperatorRequest.Upgrade(UpgradeStep step) -> upgradeChanges.request(step, nowMs);
       case OperatorRequest.DrillReshard(int shards) ->
-          reshardRequests.request(ledger.committed(), shards, true, nowMs);
+          reshardRequests.request(ledger.committed(), shards, ReshardRequests.Origin.DRILL, nowMs);
       case OperatorRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();

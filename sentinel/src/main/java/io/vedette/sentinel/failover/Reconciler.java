@@ -1,5 +1,6 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
@@ -48,7 +49,7 @@ public final class Reconciler {
    *
    * @param successor the node that is to take over; empty for any
    */
-  private record Request(long untilMs, Optional<CopyLocation> successor) {
+  private record Request(long untilMs, Optional<CopyLocation> successor, String cause) {
     /** Operators and stopping nodes name no successor. */
     boolean isRebalancing() {
       return successor.isPresent();
@@ -77,6 +78,7 @@ public final class Reconciler {
   private long unsettledSinceMs = -1;
   private List<LeaderPlan.Update> updates = List.of();
   private Optional<SentinelGroup> nextGroup = Optional.empty();
+  private Map<String, Map<String, String>> copyCauses = Map.of();
   private Topology placedIn;
   private long placedAtMs;
 
@@ -140,12 +142,14 @@ public final class Reconciler {
    *
    * @param successor the node that is to take over; empty for any
    */
-  public void requestHandover(String shard, Optional<CopyLocation> successor, long nowMs) {
+  public void requestHandover(
+      String shard, Optional<CopyLocation> successor, String cause, long nowMs) {
     handovers.put(
         shard,
         new Request(
             monitor.journalLatency().requestClockMs(nowMs) + config.failoverTimeoutMs(),
-            successor));
+            successor,
+            cause));
   }
 
   /** Returns the node that is to take over in a handover; empty if any may. */
@@ -154,6 +158,26 @@ public final class Reconciler {
       return handovers.get(shard.name()).successor();
     }
     return grayFailures.successor(shard).or(() -> placementSuccessor(shard));
+  }
+
+  /** Returns why the current plan hands this shard over. */
+  String handoverCause(Shard shard) {
+    if (handovers.containsKey(shard.name())) {
+      return handovers.get(shard.name()).cause();
+    }
+    if (placementSuccessor(shard).isPresent()) {
+      return "an operator asked " + shard.master() + " to leave";
+    }
+    return shard.master()
+        + (monitor.hasSlowDisk(shard, shard.master())
+            ? "'s disk stalled for 2 s"
+            : "'s disk was full, failed, or hung for 10 s");
+  }
+
+  /** Returns why the current plan changes this copy. */
+  ClusterChange.Explanation copyCause(String shard, String node) {
+    String cause = copyCauses.getOrDefault(shard, Map.of()).get(node);
+    return cause == null ? ClusterChange.Explanation.UNKNOWN : ClusterChange.Explanation.of(cause);
   }
 
   private Optional<CopyLocation> placementSuccessor(Shard shard) {
@@ -245,6 +269,7 @@ public final class Reconciler {
     CopyPlacement.Plan plan =
         copyPlacement.next(committed, operatorRequests.forgottenNodes(), nowMs);
     placementHandover = plan.handover();
+    copyCauses = plan.causes();
     updates = new ArrayList<>();
     for (int k = 0; k < committed.shards().size(); k++) {
       Shard before = committed.shards().get(k);

@@ -30,6 +30,13 @@ public final class ReshardRequests {
   /** Marks a cancellation. Higher values are a shard count or {@link Resharding#SAME}. */
   private static final int CANCEL = -1;
 
+  /** The source of a request. A drill does not turn on automatic rebalancing. */
+  public enum Origin {
+    OPERATOR,
+    DRILL,
+    REBALANCER
+  }
+
   private record Pause(int failures, long lengthMs, long untilMs) {
     static final Pause NONE = new Pause(0, 0, 0);
   }
@@ -42,7 +49,7 @@ public final class ReshardRequests {
   private final Map<TopologyVersion, Pause> pauses = new HashMap<>();
   private int wanted = NOTHING;
   private long wantedUntilMs;
-  private boolean isDrill;
+  private Origin origin = Origin.OPERATOR;
   private Begun begun;
 
   ReshardRequests(Resharding resharding, JournalLatency journalLatency) {
@@ -53,13 +60,12 @@ public final class ReshardRequests {
   /**
    * Requests a new shard count, or rebalancing with {@link Resharding#SAME}.
    *
-   * @param isDrill whether automatic rebalancing stays as it is, instead of being turned on
    * @return empty if the request is accepted
    */
-  public Optional<Refusal> request(Topology committed, int shards, boolean isDrill, long nowMs) {
+  public Optional<Refusal> request(Topology committed, int shards, Origin origin, long nowMs) {
     Optional<Refusal> refusal = resharding.refusal(committed, shards, nowMs);
     if (refusal.isEmpty()) {
-      this.isDrill = isDrill;
+      this.origin = origin;
       request(shards, nowMs);
     }
     return refusal;
@@ -79,6 +85,15 @@ public final class ReshardRequests {
   /** Whether this sentinel holds a request that is not yet in the topology. */
   public boolean isRequested() {
     return wanted != NOTHING;
+  }
+
+  /** Returns why the last request changes the shards or their slots. */
+  String cause() {
+    return switch (origin) {
+      case OPERATOR -> "an operator requested a reshard";
+      case DRILL -> "a drill requested a reshard";
+      case REBALANCER -> "rebalancing of slots";
+    };
   }
 
   boolean isDue(Topology committed, long nowMs) {
@@ -134,7 +149,7 @@ public final class ReshardRequests {
     if (begun == null || begun.base != base || begun.epoch != epoch) {
       Topology next = resharding.begin(base, wanted, epoch, nowMs);
       if (!next.moves().isEmpty()) {
-        boolean isHeld = isDrill && !base.allowsRebalancing();
+        boolean isHeld = origin == Origin.DRILL && !base.allowsRebalancing();
         next = next.withSentinels(next.sentinels().withRebalancingHeld(isHeld));
       }
       begun = new Begun(base, epoch, next);

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.control.message.Propose;
+import io.vedette.control.message.ProposedChanges;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -8,6 +9,7 @@ import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.election.VoteTally;
 import io.vedette.sentinel.monitor.SentinelPeers;
 import java.util.List;
+import java.util.Optional;
 
 /** A proposed topology, which is resent until a majority of its own voters accepts it. */
 final class TopologyProposal {
@@ -15,6 +17,7 @@ final class TopologyProposal {
 
   private final SentinelConfig config;
   private final Topology topology;
+  private final ProposedChanges changes;
   private final List<String> released;
   private final long sinceMs;
   private final VoteTally accepted;
@@ -24,11 +27,13 @@ final class TopologyProposal {
   TopologyProposal(
       SentinelConfig config,
       Topology topology,
+      ProposedChanges changes,
       List<Endpoint> voters,
       List<String> released,
       long nowMs) {
     this.config = config;
     this.topology = topology;
+    this.changes = changes;
     this.released = List.copyOf(released);
     this.sinceMs = nowMs;
     this.sentToAllMs = nowMs;
@@ -47,7 +52,7 @@ final class TopologyProposal {
       recipients = accepted.others(config.control());
     }
     for (Endpoint peer : recipients) {
-      out.toSentinel(peer, new Propose(config.control(), topology, released));
+      out.toSentinel(peer, new Propose(config.control(), topology, released, Optional.of(changes)));
     }
   }
 

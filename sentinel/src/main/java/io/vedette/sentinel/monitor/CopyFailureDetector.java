@@ -1,5 +1,6 @@
 package io.vedette.sentinel.monitor;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
@@ -12,6 +13,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * This sentinel's view of one shard copy. The copy is subjectively down (SDOWN) if it has been
@@ -48,6 +50,9 @@ public final class CopyFailureDetector {
   private boolean isReplicating;
   private Optional<CopyCondition> conditionAsMaster = Optional.empty();
   private Optional<FsyncedPosition> fsynced = Optional.empty();
+  private long reportedAsMasterMs;
+  private long incarnationAsMaster;
+  private boolean wasSilentFirst;
   private long readySinceMs;
   private long diskStalledMs = Long.MIN_VALUE / 2;
   private long promptFsyncMs = Long.MIN_VALUE / 2;
@@ -208,6 +213,8 @@ public final class CopyFailureDetector {
     seenAlive = true;
     if (newReport.role() == CopyRole.MASTER) {
       conditionAsMaster = Optional.of(newReport.condition());
+      reportedAsMasterMs = nowMs;
+      incarnationAsMaster = newReport.incarnation();
     }
     recordDiskProgress(newReport, nowMs);
     report = Optional.of(newReport);
@@ -401,7 +408,29 @@ public final class CopyFailureDetector {
       return false;
     }
     downSinceMs = down ? nowMs : -1;
+    wasSilentFirst = isSilent && !refused;
     return true;
+  }
+
+  /** Describes why the copy is down. A hang, a power failure and a partition all look alike. */
+  public String describeFailure(Shard appointed) {
+    String node = copy.node();
+    if (isDeadMaster(appointed)) {
+      String end = refused || stoppedServingMs(appointed).isPresent() ? "exited" : "restarted";
+      return node + (wasSilentFirst ? " did not respond, and then " : "'s process ") + end;
+    }
+    boolean wasBusy =
+        reportedCondition().filter(it -> it.activity() == CopyActivity.BUSY).isPresent();
+    return node + " did not respond" + (wasBusy ? " after reporting a busy thread" : "");
+  }
+
+  /** Returns when a master that is down stopped serving; empty if it was never seen serving. */
+  public OptionalLong stoppedServingMs(Shard appointed) {
+    if (conditionAsMaster.isEmpty() || incarnationAsMaster != appointed.masterIncarnation()) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        isDown() && refused && !wasSilentFirst ? downSinceMs : reportedAsMasterMs);
   }
 
   /** Whether the copy was subjectively down at the last evaluation. */

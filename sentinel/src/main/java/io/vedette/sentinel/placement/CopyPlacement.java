@@ -30,8 +30,12 @@ public final class CopyPlacement {
 
   /**
    * @param shards the shards that change, by name
+   * @param causes why their copies change, by shard and node
    */
-  public record Plan(Map<String, Shard> shards, Optional<HandOver> handover) {}
+  public record Plan(
+      Map<String, Shard> shards,
+      Map<String, Map<String, String>> causes,
+      Optional<HandOver> handover) {}
 
   /** A master that must move before its copy can be removed. */
   public record HandOver(String shard, CopyLocation successor) {}
@@ -125,7 +129,16 @@ public final class CopyPlacement {
           .filter(shard -> copies.isDown(shard, shard.master()))
           .flatMap(shard -> withReturningCopy(shard).stream())
           .forEach(shard -> changed.putIfAbsent(shard.name(), shard));
-      return new Plan(changed, handover(changed.keySet()));
+      return new Plan(changed, explain(changed, forgotten), handover(changed.keySet()));
+    }
+
+    private Map<String, Map<String, String>> explain(
+        Map<String, Shard> changed, Set<String> forgotten) {
+      PlacementCauses causes = new PlacementCauses(copies, forgotten);
+      Map<String, Map<String, String>> byShard = new HashMap<>();
+      changed.forEach(
+          (name, next) -> byShard.put(name, causes.of(topology.shard(name).orElseThrow(), next)));
+      return byShard;
     }
 
     /**

@@ -17,12 +17,12 @@ record CopyStates(HealthMonitor monitor, long nowMs) {
   /**
    * Whether an operator is removing the node. A node that is only shutting down keeps its copies.
    */
-  private boolean isBeingRemoved(String node) {
+  boolean isBeingRemoved(String node) {
     return monitor.desiredState().leaving().incarnations().containsKey(node)
         && monitor.isLeaving(node);
   }
 
-  private boolean isLost(Shard shard, String node) {
+  boolean isLost(Shard shard, String node) {
     return replaceAfterMs() > 0
         && monitor
             .copy(shard.name(), node)

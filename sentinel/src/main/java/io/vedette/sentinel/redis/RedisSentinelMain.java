@@ -18,6 +18,7 @@ import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.Service;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.runtime.service.StartupLog;
 import io.vedette.runtime.service.Supervision;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
@@ -111,6 +112,7 @@ public final class RedisSentinelMain {
     outside.attach(system);
     service.onStarted();
     Runtime.getRuntime().addShutdownHook(new Thread(service::onExit));
+    StartupLog.write("sentinel", id);
     log().info("sentinel {} is ready: port {}, state in {}", id, port(), file.path());
     List<Executor> threads = List.of(loop, system.executionContext());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));

@@ -22,6 +22,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.ClusterDiagnosis;
@@ -96,6 +97,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public RecoveryReport recovery() {
     return RecoveryReport.NONE;
+  }
+
+  @Override
+  public List<HistoryEntry> history() {
+    return List.of();
   }
 
   @Override

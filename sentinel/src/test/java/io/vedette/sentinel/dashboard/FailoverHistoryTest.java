@@ -3,52 +3,58 @@ package io.vedette.sentinel.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.vedette.sentinel.dashboard.FailoverHistory.Step;
-import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.control.message.ClusterChange;
+import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.control.message.ClusterChange.Kind;
+import io.vedette.control.message.ClusterChange.Step;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.history.ChangeHistory;
+import io.vedette.sentinel.history.HistoryEntry;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FailoverHistoryTest {
-  private static final long APART_MS = 60_000;
+  private final ChangeHistory history = new ChangeHistory();
+  private final FailoverHistory view = new FailoverHistory(history);
 
-  private final FailoverHistory trail = new FailoverHistory("shop");
-
-  private void add(long atMs, String name, String payload) {
-    trail.add(new SentinelEvent(name, payload), atMs);
+  private void add(long atMs, Kind kind, String description) {
+    Explanation explanation =
+        new Explanation("a crash", "", List.of(new Step(0, "down"), new Step(250, "switched")));
+    history.add(
+        new HistoryEntry(
+            atMs,
+            true,
+            new ClusterChange(
+                new TopologyVersion(atMs, 1), "shard-0", kind, description, explanation)));
   }
 
   @Test
-  void recordsTheStepsOfEachFailoverFromItsFirstEvent() {
-    add(1_000, "+sdown", "master shard-0 10.0.0.1 7000");
-    add(1_010, "+sdown", "master shard-1 10.0.0.1 7001");
-    add(1_100, "+odown", "master shard-0 10.0.0.1 7000 #quorum 2/2");
-    add(1_250, "+switch-master", "shard-0 10.0.0.1 7000 10.0.0.2 7000");
-    add(1_400, "+slave-reconf-done", "slave 10.0.0.3:7000 10.0.0.3 7000 @ shard-0 10.0.0.2 7000");
-    add(1_250 + APART_MS, "+switch-master", "shard-0 10.0.0.2 7000 10.0.0.1 7000");
-
-    assertThat(trail.latest())
-        .extracting(FailoverHistory.Failover::title)
-        .containsExactly(
-            "shard-0: from 10.0.0.2:7000 to 10.0.0.1:7000",
-            "shard-0: from 10.0.0.1:7000 to 10.0.0.2:7000");
-    assertThat(trail.latest().getLast().steps())
-        .extracting(Step::afterMs, Step::turn)
-        .containsExactly(
-            tuple(0L, false), tuple(100L, false), tuple(250L, true), tuple(400L, false));
+  void listsFailoversInQuickSuccessionWithTheirOwnSteps() {
+    add(1_250, Kind.FAILOVER, "a -> b");
+    add(2_000, Kind.HANDOVER, "b -> a");
+    assertThat(view.latest())
+        .extracting(FailoverHistory.Failover::title, FailoverHistory.Failover::atMs)
+        .containsExactly(tuple("shard-0: b -> a", 1_750L), tuple("shard-0: a -> b", 1_000L));
+    assertThat(view.latest().getLast().steps())
+        .extracting(FailoverHistory.Step::afterMs, FailoverHistory.Step::turn)
+        .containsExactly(tuple(0L, false), tuple(250L, true));
   }
 
   @Test
-  void leavesOutReplicasThatAreDownAndTheProxy() {
-    add(1_000, "+sdown", "slave 10.0.0.3:7000 10.0.0.3 7000 @ shard-0 10.0.0.2 7000");
-    add(1_000, "+switch-master", "shop 10.0.0.1 6379 10.0.0.2 6379");
-    assertThat(trail.latest()).isEmpty();
+  void listsOtherChangesOnlyAsEvents() {
+    add(1_000, Kind.VOTER, "c excluded");
+    assertThat(view.latest()).isEmpty();
+    assertThat(view.events().getFirst())
+        .containsEntry("kind", "voter")
+        .containsEntry("cause", "a crash");
   }
 
   @Test
   void limitsTheNumberOfEntries() {
     for (int i = 0; i < 3 * FailoverHistory.MAX_ENTRIES; i++) {
-      add(i * APART_MS, "+switch-master", "shard-" + i + " a 1 b 2");
+      add(i, Kind.FAILOVER, "a -> node-" + i);
     }
-    assertThat(trail.latest()).hasSize(FailoverHistory.MAX_ENTRIES);
-    assertThat(trail.latest().getFirst().title()).startsWith("shard-59");
+    assertThat(view.latest()).hasSize(FailoverHistory.MAX_ENTRIES).hasSameSizeAs(view.events());
+    assertThat(view.latest().getFirst().title()).endsWith("node-59");
   }
 }

@@ -218,6 +218,7 @@ final class LargeCluster {
               livenessConnections.getOrDefault(copy.host(), new HashSet<>()).remove(copy);
           case Effect.Emit(var event) -> events.add(event.toString());
           case Effect.Publish _,
+              Effect.RecordChanges _,
               Effect.Explain _,
               Effect.Stop _,
               Effect.DownMember _,

@@ -51,7 +51,7 @@ final class SafetyInvariants {
 
   void onSend(SimSentinel from, Endpoint to, ControlMessage message) {
     switch (message) {
-      case Propose(var leader, Topology topology, var _) -> {
+      case Propose(var leader, Topology topology, _, _) -> {
         long epoch = topology.version().epoch();
         assertThat(leaders.putIfAbsent(epoch, leader))
             .as("leader of epoch %d", epoch)

@@ -12,6 +12,8 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.sentinel.history.ChangeHistory;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.monitor.TickScheduler;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ final class SimSentinel extends Process {
   private final Set<Endpoint> deaf = new HashSet<>();
 
   final List<SentinelEvent> events = new ArrayList<>();
+  final ChangeHistory history = new ChangeHistory();
   private int syncMs = SYNC_MS;
   private int syncJitterMs;
   private List<LedgerEvent> writing = List.of();
@@ -173,6 +176,8 @@ final class SimSentinel extends Process {
         world.note(event);
         events.add(event);
       }
+      case Effect.RecordChanges(var changes, boolean isLeader) ->
+          changes.forEach(it -> history.add(new HistoryEntry(world.nowMs(), isLeader, it)));
       case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);
       case Effect.InviteMember(var member) -> cluster.membership.invited.add(member);
       case Effect.Stop _ -> later(1 + world.random.nextInt(300), this::crash);

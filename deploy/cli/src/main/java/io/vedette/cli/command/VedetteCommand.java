@@ -21,6 +21,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       LocalClusterCommands.Down.class,
       CliCommand.class,
       LogsCommand.class,
+      EventsCommand.class,
       RestartCommand.class,
       UpgradeCommand.class,
       HandoverCommand.class,

@@ -28,6 +28,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.runtime.service.StartupLog;
 import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
@@ -77,6 +78,7 @@ public final class ProxyGuardian {
     ServiceDirectives.applyLogLevel(values);
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
     ProxyConfig config = ProxyDirectives.config(values, peerAuthentication, databaseDirectives);
+    StartupLog.write("proxy", config.name());
     Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);

@@ -65,6 +65,7 @@ public final class MessageCodec {
         TopologyCodec.write(start(out, PROPOSE, m), m.topology());
         out.writeList(m.released(), WireWriter::writeString);
         TopologyCodec.writeAdditions(out, m.topology());
+        ProposedChanges.write(out, m.changes());
       }
       case Accepted m -> {
         TopologyCodec.write(start(out, ACCEPTED, m), m.version());
@@ -146,7 +147,8 @@ public final class MessageCodec {
       case PROPOSE -> {
         Topology topology = TopologyCodec.readTopology(in);
         List<String> released = in.readList(WireReader::readString);
-        yield new Propose(from, TopologyCodec.readAdditions(in, topology), released);
+        yield new Propose(
+            from, TopologyCodec.readAdditions(in, topology), released, ProposedChanges.read(in));
       }
       case ACCEPTED ->
           new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());

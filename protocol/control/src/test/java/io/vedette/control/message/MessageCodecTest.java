@@ -117,6 +117,7 @@ class MessageCodecTest {
     switch (message) {
       case Announce m when m.role() == Role.PROXY -> out.writeLong(m.replicaPort());
       case DownVotes m -> MessageCodec.writeOptional(out, m.standing().proxyVote());
+      case Propose m -> ProposedChanges.write(out, m.changes());
       default -> {}
     }
     return out.toByteArray().length;

@@ -112,7 +112,7 @@ final class Samples {
             random.nextBoolean(),
             number(),
             List.of(new FsyncedPosition(text(), text(), number(), number()))),
-        new Propose(from, withVoters(topology()), List.of(text())),
+        new Propose(from, withVoters(topology()), List.of(text()), Optional.of(changes())),
         new Accepted(from, version(), random.nextBoolean(), number()),
         new TopologyUpdate(from, withVoters(topology())),
         new CatchUp(from, text(), version(), number(), "0".repeat(40), number()),
@@ -242,5 +242,17 @@ final class Samples {
 
   private ProcessRelease release() {
     return new ProcessRelease(text(), new FeatureLevel(random.nextInt(1, 9)));
+  }
+
+  private ProposedChanges changes() {
+    ClusterChange change =
+        new ClusterChange(
+            new TopologyVersion(7, 1),
+            text(),
+            ClusterChange.Kind.HANDOVER,
+            text(),
+            new ClusterChange.Explanation(
+                text(), text(), List.of(new ClusterChange.Step(12, text()))));
+    return new ProposedChanges(List.of(change), List.of(change, change));
   }
 }

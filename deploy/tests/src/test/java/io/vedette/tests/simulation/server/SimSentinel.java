@@ -13,6 +13,8 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.failover.OperatorRequest;
+import io.vedette.sentinel.history.ChangeHistory;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -33,6 +35,7 @@ public final class SimSentinel extends SimStatefulProcess {
 
   private final SimClusterLayout layout;
   private final Map<Endpoint, LivenessConnection> connections = new HashMap<>();
+  private final ChangeHistory history = new ChangeHistory();
   private String id;
   private LedgerState ledger = LedgerState.EMPTY;
   private Map<String, String> settings = Map.of();
@@ -50,6 +53,11 @@ public final class SimSentinel extends SimStatefulProcess {
   /** The newest topology that this sentinel has stored as committed. */
   public Topology topology() {
     return ledger.committed();
+  }
+
+  /** The changes that this sentinel has recorded itself. */
+  List<HistoryEntry> history() {
+    return history.entries();
   }
 
   /** Like {@link #topology}, but a wipe or a rollback does not reset it. */
@@ -200,6 +208,8 @@ public final class SimSentinel extends SimStatefulProcess {
       case Effect.CloseLivenessConnection close ->
           Optional.ofNullable(connections.remove(close.endpoint()))
               .ifPresent(connection -> connection.socket.close());
+      case Effect.RecordChanges(var changes, boolean isLeader) ->
+          changes.forEach(it -> history.add(new HistoryEntry(scheduler.nowMs(), isLeader, it)));
       case Effect.Emit _,
           Effect.Explain _,
           Effect.Publish _,

@@ -1,0 +1,103 @@
+package io.vedette.sentinel.history;
+
+import io.vedette.control.message.ClusterChange.Explanation;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The newest changes, with one entry for each. Histories that exchange their entries become equal.
+ * Thread-safe.
+ */
+public final class ChangeHistory {
+  static final int MAX_ENTRIES = 2_000;
+
+  /** Keeps a reply small, because it shares a connection with the votes. */
+  private static final int MAX_BATCH_ENTRIES = 100;
+
+  private record Stored(HistoryEntry entry, String line) {
+    String checksum() {
+      return HistoryEntry.checksumOf(line);
+    }
+  }
+
+  private static final Comparator<Stored> OLDEST_FIRST =
+      Comparator.comparingLong((Stored it) -> it.entry.atMs())
+          .thenComparing(it -> it.entry.change().version())
+          .thenComparing(it -> it.entry.id());
+
+  /** Ranks the entries that several sentinels have recorded for one change. */
+  private static final Comparator<Stored> BEST_FIRST =
+      Comparator.comparing(
+              (Stored it) -> it.entry.change().explanation().equals(Explanation.UNKNOWN))
+          .thenComparing(it -> !it.entry.isFromLeader())
+          .thenComparing(OLDEST_FIRST)
+          .thenComparing(Stored::line);
+
+  private final Map<String, Stored> byId = new HashMap<>();
+  private final TreeSet<Stored> entries = new TreeSet<>(OLDEST_FIRST);
+
+  /** Adds an entry, and returns whether the history has changed. */
+  public synchronized boolean add(HistoryEntry entry) {
+    Stored added = new Stored(entry, entry.encode());
+    Stored known = byId.get(entry.id());
+    if (known != null) {
+      if (BEST_FIRST.compare(known, added) <= 0) {
+        return false;
+      }
+      entries.remove(known);
+    }
+    byId.put(entry.id(), added);
+    entries.add(added);
+    if (entries.size() > MAX_ENTRIES) {
+      byId.remove(entries.removeFirst().entry.id());
+    }
+    return byId.containsKey(entry.id());
+  }
+
+  /** Returns the entries, oldest first. */
+  public synchronized List<HistoryEntry> entries() {
+    return entries.stream().map(Stored::entry).toList();
+  }
+
+  synchronized List<String> lines() {
+    return entries.stream().map(Stored::line).toList();
+  }
+
+  /** Returns a short text that is equal for equal histories. */
+  synchronized String digest() {
+    return Long.toHexString(
+        entries.stream().mapToLong(it -> HexFormat.fromHexDigitsToLong(it.checksum())).sum());
+  }
+
+  /** Returns the request that another history answers with {@link #missingFrom}. */
+  synchronized String checksums() {
+    return entries.stream().map(Stored::checksum).collect(Collectors.joining("\n"));
+  }
+
+  /** Returns a batch of the entries that another history lacks, for its {@link #merge}. */
+  synchronized String missingFrom(String checksums) {
+    Set<String> known = checksums.lines().collect(Collectors.toSet());
+    // A follower's entries come last, because the other history may have better ones.
+    return entries.reversed().stream()
+        .filter(it -> !known.contains(it.checksum()))
+        .sorted(Comparator.comparing(it -> !it.entry.isFromLeader()))
+        .limit(MAX_BATCH_ENTRIES)
+        .map(Stored::line)
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Adds the entries in the intact lines, and returns whether the history has changed. */
+  boolean merge(String lines) {
+    boolean hasChanged = false;
+    for (String line : lines.split("\n")) {
+      hasChanged |= HistoryEntry.decode(line).map(this::add).orElse(false);
+    }
+    return hasChanged;
+  }
+}

@@ -1,0 +1,141 @@
+package io.vedette.sentinel.history;
+
+import io.vedette.control.message.ClusterChange;
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.protocol.topology.Endpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs and stores the history, and fetches missed entries from the other sentinels. All work runs
+ * on its own threads, and only the file waits for the disk. Thread-safe.
+ */
+public final class HistoryAdapter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
+  private static final String DIGEST_SUBJECT = "history-digest";
+  private static final String ENTRIES_SUBJECT = "history-entries";
+  private static final int FIRST_SYNC_MS = 1_000;
+  private static final int SYNC_INTERVAL_MS = 5_000;
+
+  private final ChangeHistory history = new ChangeHistory();
+  private final ScheduledThreadPoolExecutor worker = thread("history");
+  private final ScheduledThreadPoolExecutor disk = thread("history-disk");
+  private final AtomicBoolean isSaveQueued = new AtomicBoolean();
+  private final AtomicBoolean hasRecentChange = new AtomicBoolean();
+  private final Path path;
+  private final HistoryFile file;
+
+  /** Confined to the disk thread. */
+  private boolean isFailing;
+
+  public HistoryAdapter(Path directory) {
+    path = directory.toAbsolutePath().resolve("history");
+    file = new HistoryFile(path, history);
+  }
+
+  private static ScheduledThreadPoolExecutor thread(String name) {
+    return new ScheduledThreadPoolExecutor(
+        1,
+        Thread.ofPlatform().name(name).daemon().factory(),
+        new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  /** Starts to load the file, and to exchange entries with these sentinels. */
+  public void start(PeerQueries queries, Supplier<List<Endpoint>> peers) {
+    queries.answer(DIGEST_SUBJECT, _ -> CompletableFuture.supplyAsync(history::digest, worker));
+    queries.answer(
+        ENTRIES_SUBJECT,
+        known -> CompletableFuture.supplyAsync(() -> history.missingFrom(known), worker));
+    disk.scheduleWithFixedDelay(
+        () -> save(!hasRecentChange.getAndSet(false)), 0, SYNC_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    worker.scheduleWithFixedDelay(
+        () -> peers.get().forEach(peer -> fetch(queries, peer)),
+        FIRST_SYNC_MS,
+        SYNC_INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  public ChangeHistory history() {
+    return history;
+  }
+
+  /** Records the changes of a commit, and returns at once. */
+  public void record(List<ClusterChange> changes, boolean isLeader) {
+    long atMs = System.currentTimeMillis();
+    worker.execute(
+        () -> {
+          for (ClusterChange change : changes) {
+            HistoryEntry entry = new HistoryEntry(atMs, isLeader, change);
+            history.add(entry);
+            LOG.info(
+                "{} {} {}: {}",
+                change.subject(),
+                change.kind().label(),
+                change.description(),
+                entry.summary());
+          }
+          saveSoon();
+        });
+  }
+
+  /** A query fails if the peer is down or runs release 0.7. The next round tries again. */
+  private void fetch(PeerQueries queries, Endpoint peer) {
+    queries
+        .ask(peer, DIGEST_SUBJECT, "")
+        .thenComposeAsync(
+            digest ->
+                digest.equals(history.digest())
+                    ? CompletableFuture.completedFuture("")
+                    : queries.ask(peer, ENTRIES_SUBJECT, history.checksums()),
+            worker)
+        .thenAcceptAsync(
+            lines -> {
+              if (history.merge(lines)) {
+                saveSoon();
+                fetch(queries, peer);
+              }
+            },
+            worker);
+  }
+
+  private void saveSoon() {
+    hasRecentChange.set(true);
+    if (!isSaveQueued.getAndSet(true)) {
+      disk.execute(() -> save(false));
+    }
+  }
+
+  private void save(boolean mayCompact) {
+    isSaveQueued.set(false);
+    try {
+      file.update();
+      if (mayCompact) {
+        file.compact();
+      }
+      isFailing = false;
+    } catch (IOException e) {
+      if (!isFailing) {
+        LOG.warn(
+            "Cannot store the history in {}: {}; keeping it in memory and retrying",
+            path,
+            e.getMessage());
+      }
+      isFailing = true;
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.shutdown();
+    disk.shutdown();
+  }
+}

@@ -1,0 +1,123 @@
+package io.vedette.sentinel.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.control.message.ClusterChange;
+import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangeHistoryTest {
+  private final ChangeHistory history = new ChangeHistory();
+
+  @TempDir Path dir;
+
+  private static HistoryEntry entry(int number, boolean isFromLeader) {
+    return new HistoryEntry(
+        number,
+        isFromLeader,
+        new ClusterChange(
+            new TopologyVersion(number, 1),
+            "shard-0",
+            ClusterChange.Kind.VOTER,
+            "nöde excluded",
+            Explanation.of("a long cause\n".repeat(10))));
+  }
+
+  private List<HistoryEntry> reload() throws IOException {
+    ChangeHistory loaded = new ChangeHistory();
+    new HistoryFile(dir.resolve("history"), loaded).update();
+    return loaded.entries();
+  }
+
+  @Test
+  void prefersAKnownCauseAndThenTheLeadersEntry() {
+    ClusterChange change = entry(5, true).change();
+    assertThat(history.add(new HistoryEntry(1, true, change.withExplanation(Explanation.UNKNOWN))))
+        .isTrue();
+    assertThat(history.add(new HistoryEntry(2, false, change))).isTrue();
+    assertThat(history.add(entry(5, true))).isTrue();
+    assertThat(history.add(new HistoryEntry(3, false, change))).isFalse();
+    assertThat(history.entries()).containsExactly(entry(5, true));
+  }
+
+  @Test
+  void historiesConvergeInBatches() {
+    ChangeHistory other = new ChangeHistory();
+    for (int i = 0; i < 600; i++) {
+      history.add(entry(i, i % 2 == 0));
+      other.add(entry(i + 150, i % 2 == 1));
+    }
+    assertThat(history.digest()).isNotEqualTo(other.digest());
+    for (int round = 0; round < 8; round++) {
+      history.merge(other.missingFrom(history.checksums()));
+      other.merge(history.missingFrom(other.checksums()));
+    }
+    assertThat(history.entries()).hasSize(750).isEqualTo(other.entries());
+    assertThat(history.digest()).isEqualTo(other.digest());
+  }
+
+  @Test
+  void memoryAndFileKeepOnlyTheNewestEntries() throws IOException {
+    HistoryFile file = new HistoryFile(dir.resolve("history"), history);
+    for (int i = 1; i <= 12_000; i++) {
+      history.add(entry(i, true));
+      if (i % 1_000 == 0) {
+        file.update();
+        file.compact();
+      }
+    }
+    assertThat(Files.size(dir.resolve("history"))).isLessThan(2 << 20);
+    assertThat(reload())
+        .hasSize(ChangeHistory.MAX_ENTRIES)
+        .endsWith(entry(12_000, true))
+        .isEqualTo(history.entries());
+    assertThat(history.add(entry(1, true))).isFalse();
+  }
+
+  @Test
+  void damageCostsOnlyTheDamagedLines() throws IOException {
+    String changed = entry(2, true).encode().replaceFirst("(?<=^.{80})....", "AAAA");
+    String text =
+        String.join(
+            "\n",
+            "\0ÿ".repeat(20),
+            changed,
+            entry(1, true).encode(),
+            entry(3, true).encode().substring(0, 40));
+    Files.writeString(dir.resolve("history"), text, StandardCharsets.ISO_8859_1);
+    history.add(entry(4, true));
+    new HistoryFile(dir.resolve("history"), history).update();
+    assertThat(reload()).containsExactly(entry(1, true), entry(4, true));
+  }
+
+  @Test
+  void aFailedWriteIsRepeated() throws IOException {
+    HistoryFile file = new HistoryFile(dir.resolve("history"), history);
+    file.update();
+    Path obstacle = Files.createDirectory(dir.resolve("history"));
+    history.add(entry(1, true));
+    assertThatThrownBy(file::update).isInstanceOf(IOException.class);
+    Files.delete(obstacle);
+    file.update();
+    assertThat(reload()).containsExactly(entry(1, true));
+  }
+
+  @Test
+  void recordingContinuesWithAnUnusableFile() {
+    try (HistoryAdapter adapter = new HistoryAdapter(dir.resolve("missing"))) {
+      adapter.record(List.of(entry(1, true).change()), true);
+      adapter.record(List.of(entry(2, true).change()), true);
+      await().atMost(Duration.ofMinutes(1)).until(() -> adapter.history().entries().size() == 2);
+    }
+  }
+}
