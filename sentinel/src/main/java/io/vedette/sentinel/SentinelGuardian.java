@@ -210,9 +210,14 @@ final class SentinelGuardian {
 
   private HistoryAdapter startHistory(ActorSystem<?> system) {
     HistoryAdapter history = new HistoryAdapter(settings.dir());
+    history.handlers().forEach(wire.queries()::answer);
     history.start(
-        wire.queries(),
-        () -> sentinels.voters().stream().filter(it -> !it.equals(config.control())).toList());
+        () ->
+            sentinels.voters().stream()
+                .filter(it -> !it.equals(config.control()))
+                .<HistoryAdapter.Peer>map(
+                    peer -> (subject, text) -> wire.queries().ask(peer, subject, text))
+                .toList());
     system.getWhenTerminated().thenRun(history::close);
     return history;
   }

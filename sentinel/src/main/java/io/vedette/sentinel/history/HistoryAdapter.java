@@ -1,16 +1,17 @@
 package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange;
-import io.vedette.control.wire.PeerQueries;
-import io.vedette.protocol.topology.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,11 @@ public final class HistoryAdapter implements AutoCloseable {
   private static final String ENTRIES_SUBJECT = "history-entries";
   private static final int FIRST_SYNC_MS = 1_000;
   private static final int SYNC_INTERVAL_MS = 5_000;
+
+  /** Another sentinel, which answers with its {@link #handlers}. */
+  public interface Peer {
+    CompletionStage<String> ask(String subject, String text);
+  }
 
   private final ChangeHistory history = new ChangeHistory();
   private final ScheduledThreadPoolExecutor worker = thread("history");
@@ -49,16 +55,21 @@ public final class HistoryAdapter implements AutoCloseable {
         new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /** Starts to load the file, and to exchange entries with these sentinels. */
-  public void start(PeerQueries queries, Supplier<List<Endpoint>> peers) {
-    queries.answer(DIGEST_SUBJECT, _ -> CompletableFuture.supplyAsync(history::digest, worker));
-    queries.answer(
+  /** Returns the handlers of the other sentinels' queries, by subject. */
+  public Map<String, Function<String, CompletionStage<String>>> handlers() {
+    return Map.of(
+        DIGEST_SUBJECT,
+        _ -> CompletableFuture.supplyAsync(history::digest, worker),
         ENTRIES_SUBJECT,
         known -> CompletableFuture.supplyAsync(() -> history.missingFrom(known), worker));
+  }
+
+  /** Starts to load the file, and to fetch entries from these sentinels. */
+  public void start(Supplier<List<Peer>> peers) {
     disk.scheduleWithFixedDelay(
         () -> save(!hasRecentChange.getAndSet(false)), 0, SYNC_INTERVAL_MS, TimeUnit.MILLISECONDS);
     worker.scheduleWithFixedDelay(
-        () -> peers.get().forEach(peer -> fetch(queries, peer)),
+        () -> peers.get().forEach(this::fetch),
         FIRST_SYNC_MS,
         SYNC_INTERVAL_MS,
         TimeUnit.MILLISECONDS);
@@ -88,20 +99,19 @@ public final class HistoryAdapter implements AutoCloseable {
   }
 
   /** A query fails if the peer is down or runs release 0.7. The next round tries again. */
-  private void fetch(PeerQueries queries, Endpoint peer) {
-    queries
-        .ask(peer, DIGEST_SUBJECT, "")
+  private void fetch(Peer peer) {
+    peer.ask(DIGEST_SUBJECT, "")
         .thenComposeAsync(
             digest ->
                 digest.equals(history.digest())
                     ? CompletableFuture.completedFuture("")
-                    : queries.ask(peer, ENTRIES_SUBJECT, history.checksums()),
+                    : peer.ask(ENTRIES_SUBJECT, history.checksums()),
             worker)
         .thenAcceptAsync(
             lines -> {
               if (history.merge(lines)) {
                 saveSoon();
-                fetch(queries, peer);
+                fetch(peer);
               }
             },
             worker);

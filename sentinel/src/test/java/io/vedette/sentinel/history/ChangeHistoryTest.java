@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +112,21 @@ class ChangeHistoryTest {
     Files.delete(obstacle);
     file.update();
     assertThat(reload()).containsExactly(entry(1, true));
+  }
+
+  @Test
+  void fetchesMissedEntriesAlthoughOnePeerFails() {
+    try (HistoryAdapter source = new HistoryAdapter(dir.resolve("missing"));
+        HistoryAdapter returned = new HistoryAdapter(dir.resolve("missing"))) {
+      IntStream.range(0, 250).forEach(i -> source.history().add(entry(i, true)));
+      HistoryAdapter.Peer old =
+          (subject, _) -> CompletableFuture.failedFuture(new IllegalStateException(subject));
+      HistoryAdapter.Peer current = (subject, text) -> source.handlers().get(subject).apply(text);
+      returned.start(() -> List.of(old, current));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> returned.history().entries().equals(source.history().entries()));
+    }
   }
 
   @Test
