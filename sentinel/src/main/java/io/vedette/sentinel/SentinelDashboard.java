@@ -127,6 +127,7 @@ final class SentinelDashboard implements DashboardSource {
     SiteStatus site = control.siteStatus();
     json.put("site", site.isInUse() ? site.summary() : "");
     json.put("use", known);
+    json.put("events", history.events());
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;
   }

@@ -46,7 +46,7 @@ public final class Dashboard {
    */
   public static void register(WebRoutes routes, String at, DashboardSource source) {
     add(routes, "/", "index.html", "text/html; charset=utf-8");
-    for (String script : new String[] {"page.js", "draw.js"}) {
+    for (String script : new String[] {"page.js", "draw.js", "history.js"}) {
       add(routes, "/" + script, script, "text/javascript; charset=utf-8");
     }
     add(routes, "/page.css", "page.css", "text/css; charset=utf-8");

@@ -1,4 +1,5 @@
 import {bar, bytes, chart, make, number, show, span} from './draw.js';
+import {changes} from './history.js';
 
 const EVERY_MS = 1000;
 const SLOW_EVERY_MS = 3000;
@@ -131,16 +132,6 @@ function standing(process) {
   return process.release ? ', ' + process.release : '';
 }
 
-function failovers(news) {
-  show(at('failovers'), news.failovers.length ? news.failovers.map((failover, i) => {
-    const when = new Date(failover.atMs);
-    return make('details', {open: i === 0 && 'open'},
-      make('summary', {}, make('b', {}, failover.title), make('time', {datetime: when.toISOString()}, when.toLocaleString())),
-      make('ol', {}, failover.steps.map(step => make('li', {class: step.turn ? 'turn' : ''},
-        make('span', {}, '+' + span(step.afterMs)), make('span', {}, step.text)))));
-  }) : [make('p', {class: 'quiet'}, 'None since ' + news.from + ' started')]);
-}
-
 function slowCommand(entry, longest) {
   const when = new Date(entry.atMs);
   const text = entry.command;
@@ -226,7 +217,7 @@ async function look() {
     size(news);
     shards(news);
     moves(news);
-    failovers(news);
+    show(at('failovers'), changes(news));
     processes(news);
     at('main').className = '';
     if (!news.maySeeCommands) {

@@ -97,7 +97,7 @@ class DashboardTest {
   @Test
   void thePageIsSmallAndLoadsNoExternalResources() {
     int bytes = 0;
-    for (String path : List.of("/", "/page.css", "/page.js", "/draw.js")) {
+    for (String path : List.of("/", "/page.css", "/page.js", "/draw.js", "/history.js")) {
       WebResponse answer = ask(path, Optional.empty());
       bytes += answer.body().length;
       assertThat(text(answer).replace("http://www.w3.org/2000/svg", "")).doesNotContain("//www");
