@@ -2,7 +2,8 @@ package io.vedette.node.subsystem.aof;
 
 /**
  * Decides from recent durations whether the event loop may write a block itself. That saves two
- * thread switches, but reads wait for the write. Does no I/O; times are monotonic nanoseconds. Thread-safe, because the copies of an event loop and their disk threads share one instance.
+ * thread switches, but reads wait for the write. Does no I/O; times are monotonic nanoseconds.
+ * Thread-safe, because the copies of an event loop and their disk threads share one instance.
  */
 final class LoopWritePolicy {
   /** Copying a larger block takes longer than passing it to the disk thread. */

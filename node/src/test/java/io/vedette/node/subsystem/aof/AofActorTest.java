@@ -44,7 +44,10 @@ class AofActorTest {
     try (InputStream reader = Files.newInputStream(old)) {
       assertThat(reader.read()).isZero();
       kit.spawn(
-              AofActor.create(new AofFiles(directory, NAME), shard.getRef()::tell, new DiskWait()))
+              AofActor.create(
+                  new TimedAofFiles(new AofFiles(directory, NAME), new LoopWritePolicy()),
+                  shard.getRef()::tell,
+                  new DiskWait()))
           .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
       assertThat(shard.receiveMessage().failure()).isNull();
       await().until(() -> !Files.exists(old));
@@ -59,7 +62,10 @@ class AofActorTest {
     TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
     ActorRef<AofActor.Message> actor =
         kit.spawn(
-            AofActor.create(new AofFiles(obstacle, NAME), shard.getRef()::tell, new DiskWait()));
+            AofActor.create(
+                new TimedAofFiles(new AofFiles(obstacle, NAME), new LoopWritePolicy()),
+                shard.getRef()::tell,
+                new DiskWait()));
     actor.tell(new AofActor.Work(1, new AofTask.Prepare(), false));
     assertThat(shard.receiveMessage().failure()).contains("appendonlydir");
     Files.delete(obstacle);
@@ -79,7 +85,10 @@ class AofActorTest {
         };
     ActorRef<AofActor.Message> actor =
         kit.spawn(
-            AofActor.create(new AofFiles(directory, NAME), failsAfterFirstResult, new DiskWait()));
+            AofActor.create(
+                new TimedAofFiles(new AofFiles(directory, NAME), new LoopWritePolicy()),
+                failsAfterFirstResult,
+                new DiskWait()));
     AofManifest manifest = AofManifest.empty().withNextIncrement(NAME);
     AofAnnotation.History head =
         new AofAnnotation.History("a".repeat(40), 0, AofAnnotation.NO_ID, -1, 1, 0);

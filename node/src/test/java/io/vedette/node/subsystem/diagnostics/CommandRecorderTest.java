@@ -135,8 +135,8 @@ class CommandRecorderTest {
         .startsWith("command - high 9 ms, low 6 ms (all time high 9 ms)\n---")
         .endsWith("\n#_\n\n21\nss\n".replace("#_", "|_"));
     assertThat(monitor.report()).contains("* command: 2 seconds", "SLOWLOG GET");
-    assertThat(monitor.forget("command")).isTrue();
-    assertThat(monitor.forget("command")).isFalse();
+    assertThat(monitor.forget("command", 0)).isTrue();
+    assertThat(monitor.forget("command", 0)).isFalse();
   }
 
   @Test
