@@ -10,9 +10,11 @@ import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterSurvey;
 import io.vedette.cluster.view.NodeHandover;
 import io.vedette.cluster.view.NodeLeave;
 import io.vedette.cluster.view.ReshardClient;
+import io.vedette.cluster.view.SentinelGroupClient;
 import io.vedette.cluster.view.ShardHandover;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,6 +109,11 @@ class StalledProcessesTest {
           .hasMessageStartingWith("cannot reach a sentinel");
       assertThatThrownBy(() -> new NodeHandover(wrong, LONG, progress::add).run("node-1"))
           .hasMessageStartingWith("cannot reach a sentinel");
+      assertThatThrownBy(
+              () ->
+                  ClusterSurvey.awaitThrough(
+                      wrong.sentinels(), wrong.access(), LONG, progress::add))
+          .hasMessageStartingWith("cannot query the sentinel");
       assertThat(progress).isEmpty();
     }
   }
@@ -119,12 +126,31 @@ class StalledProcessesTest {
   }
 
   @Test
-  void aLostReshardRequestIsRepeated() {
-    report(() -> topology(requests.get() < 2 ? 1 : 2, "node-1", 1));
-    ReshardClient reshard = new ReshardClient(inventory, progress::add);
+  void aReshardThatIsCanceledBeforeItBeginsIsNotRequestedAgain() {
+    report(() -> topology(1, "node-1", 1));
+    ReshardClient reshard = new ReshardClient(inventory, Timeout.ofSeconds(6), progress::add);
     reshard.begin(2);
-    reshard.await(2);
-    assertThat(requests).hasValue(2);
+    assertThatThrownBy(() -> reshard.await(2)).hasMessageContaining("is 1, not 2");
+    assertThat(requests).hasValue(1);
+  }
+
+  @Test
+  void discoveryWaitsForASilentSentinel() {
+    ClusterSurvey survey =
+        ClusterSurvey.awaitThrough(
+            inventory.sentinels(), inventory.access(), LONG, _ -> report(List::of));
+    assertThat(survey.inventory().shards()).isOne();
+  }
+
+  @Test
+  void theRemovalOfASentinelWaitsForTheListOfVoters() {
+    List<?> voters = List.of(List.of("name", "sentinel-1", "control", "sentinel-1:1"));
+    List<?> group =
+        List.of("voters", voters, "has-majority", 1, "problems", List.of(), "warnings", List.of());
+    var client =
+        new SentinelGroupClient(inventory, LONG, _ -> report(() -> List.of("sentinels", group)));
+    assertThatThrownBy(() -> client.remove("sentinel-2"))
+        .hasMessageContaining("is not a voting sentinel");
   }
 
   @Test

@@ -23,8 +23,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -197,18 +199,22 @@ public final class LocalCluster {
   }
 
   /** Waits until the processes that are exiting have released their ports and file locks. */
-  private static void awaitExiting(ClusterStateFile state) {
-    state.processes().stream()
-        .map(Running::id)
-        .filter(ProcessId::isExiting)
-        .forEach(ProcessId::awaitExit);
+  private static void awaitExiting(Stream<Running> processes) {
+    processes.map(Running::id).filter(ProcessId::isExiting).forEach(ProcessId::awaitExit);
+  }
+
+  private static boolean isExitingOrExited(Running process) {
+    return process.id().isExiting() || !process.id().isAlive();
   }
 
   private ClusterStateFile reviveAndAwait(Timeout timeout, Consumer<String> progress) {
     ClusterStateFile state = require();
-    awaitExiting(state);
-    for (Running one : state.processes()) {
-      if (!one.id().isAlive()) {
+    // An exiting process may hang on its disk, so the others are restarted first.
+    Map<Boolean, List<Running>> byLiveness =
+        state.processes().stream().collect(Collectors.partitioningBy(it -> it.id().isAlive()));
+    for (Running one :
+        Stream.concat(byLiveness.get(false).stream(), byLiveness.get(true).stream()).toList()) {
+      if (isExitingOrExited(one)) {
         state = restart(state, one.member());
         progress.accept(one.member().name() + " was not running and has been restarted");
       }
@@ -343,7 +349,7 @@ public final class LocalCluster {
 
   /** Restarts a stopped process with its previous configuration. */
   public ClusterStateFile restart(ClusterStateFile state, ClusterMember member) {
-    awaitExiting(state);
+    awaitExiting(state.processes().stream().filter(it -> it.member().equals(member)));
     return start(state, member, List.of());
   }
 
@@ -375,11 +381,19 @@ public final class LocalCluster {
         () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
   }
 
-  /** Waits for a concurrent {@link #down} to finish, and completes one that was interrupted. */
+  /**
+   * Waits for a concurrent {@link #down} to finish, and completes one that was interrupted. Also
+   * waits for a killed cluster to exit, so that it does not count as {@link #running}.
+   */
   public void awaitDown(Consumer<String> progress) {
     Runnable reportWaiting = () -> progress.accept("waiting for an earlier 'down' to finish");
     if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, reportWaiting))) {
       down(progress);
+    }
+    List<Running> processes = running().map(ClusterStateFile::processes).orElse(List.of());
+    if (!processes.isEmpty() && processes.stream().allMatch(LocalCluster::isExitingOrExited)) {
+      progress.accept("waiting for the processes of the previous start to exit");
+      awaitExiting(processes.stream());
     }
   }
 
@@ -398,10 +412,21 @@ public final class LocalCluster {
       preparation.run();
       List<Found> found = ClusterProcesses.of(dir);
       shutdown.stop(found);
+      // An exiting process has no command line, so only the state file identifies it.
+      awaitExiting(recordedProcesses().stream());
       ClusterStateFile.delete(dir);
       return found.size();
     } catch (IOException e) {
       throw new ClusterException("cannot clean " + dir + ": " + e.getMessage(), e);
+    }
+  }
+
+  private List<Running> recordedProcesses() {
+    try {
+      return ClusterStateFile.load(dir).map(ClusterStateFile::processes).orElse(List.of());
+    } catch (ClusterException _) {
+      // 'down --force' must be able to delete a damaged state file.
+      return List.of();
     }
   }
 

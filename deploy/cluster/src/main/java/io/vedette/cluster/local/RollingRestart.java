@@ -51,9 +51,9 @@ final class RollingRestart {
   ClusterStateFile run(List<ClusterMember> members) {
     List<ClusterMember> left = new ArrayList<>(members);
     while (!left.isEmpty()) {
-      ClusterMember next = next(left);
-      left.remove(next);
       try {
+        ClusterMember next = next(left);
+        left.remove(next);
         restart(next);
       } catch (ClusterException e) {
         throw left.isEmpty() ? e : new ClusterException(e.getMessage() + "\n" + untouched(left), e);

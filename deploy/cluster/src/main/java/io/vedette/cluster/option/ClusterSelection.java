@@ -3,6 +3,7 @@ package io.vedette.cluster.option;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.view.ClusterInventory;
@@ -10,6 +11,7 @@ import io.vedette.cluster.view.ClusterSurvey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -37,19 +39,27 @@ public final class ClusterSelection {
 
   @Mixin private ConnectionOptions connectionOptions;
 
-  /** Returns the selected cluster's current inventory. */
+  /** Returns the selected cluster's current inventory. Waits for stalled sentinels. */
   public ClusterInventory inventory() {
-    return survey().inventory();
+    return survey(
+            (addresses, access) ->
+                ClusterSurvey.awaitThrough(
+                    addresses, access, Timeout.whileProgressing(), System.err::println))
+        .inventory();
   }
 
   /** Finds the selected cluster's processes, and prepares to query them. */
   public ClusterSurvey survey() {
+    return survey(ClusterSurvey::through);
+  }
+
+  private ClusterSurvey survey(BiFunction<List<Address>, ClientAccess, ClusterSurvey> discovery) {
     if (configuration != null) {
       MemberConfiguration member = readConfiguration();
-      return ClusterSurvey.through(addresses(member), connectionOptions.orElse(member.access()));
+      return discovery.apply(addresses(member), connectionOptions.orElse(member.access()));
     }
     if (sentinels != null) {
-      return ClusterSurvey.through(addresses(), connectionOptions.access());
+      return discovery.apply(addresses(), connectionOptions.access());
     }
     ClusterInventory inventory = directory.cluster().require().inventory();
     return ClusterSurvey.of(

@@ -4,8 +4,10 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,6 +38,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterSurvey {
   private static final int TIMEOUT_MS = 2000;
+  private static final int PROBE_TIMEOUT_MS = 500;
 
   private final ClusterInventory inventory;
 
@@ -60,6 +64,36 @@ public final class ClusterSurvey {
     return new ClusterSurvey(
         SentinelReport.inventory(reports, access),
         reports.stream().filter(report -> !report.isReachable()).toList());
+  }
+
+  /** Like {@link #through}, but waits for sentinels that accept the connection and stay silent. */
+  public static ClusterSurvey awaitThrough(
+      List<Address> sentinels, ClientAccess access, Timeout timeout, Consumer<String> progress) {
+    long startMs = Timeout.nowMs();
+    for (int round = 0; ; round++) {
+      long askedMs = Timeout.nowMs();
+      try {
+        return through(sentinels, access);
+      } catch (NoSentinelReachableException e) {
+        boolean isStalled =
+            Timeout.nowMs() - askedMs >= SentinelReport.TIMEOUT_MS
+                && Parallel.each(sentinels, ClusterSurvey::isListening).contains(true);
+        if (!isStalled || timeout.hasExpiredSince(startMs)) {
+          throw e;
+        }
+      }
+      if (round == 0) {
+        progress.accept("waiting for a sentinel to respond");
+      }
+    }
+  }
+
+  private static boolean isListening(Address address) {
+    try (RespClient _ = RespClient.connect(address, PROBE_TIMEOUT_MS)) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   public ClusterInventory inventory() {

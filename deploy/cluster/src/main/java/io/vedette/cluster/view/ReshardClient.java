@@ -21,12 +21,10 @@ import java.util.function.Consumer;
 public final class ReshardClient {
   private static final int POLL_MS = 200;
   private static final int REPORT_INTERVAL_MS = 1_000;
+  private static final int OVERDUE_MS = 3_000;
 
   /** A sentinel forgets a request when it restarts or cannot commit it in time. */
   private static final int REPEAT_MS = 5_000;
-
-  /** How long the sentinels may take to respond and to begin. Migrations have no limit. */
-  private static final Timeout TIMEOUT = Timeout.whileProgressing();
 
   /** How long a sentinel may report the old number of shards after the last migration. */
   private static final Timeout SETTLING = Timeout.ofSeconds(5);
@@ -58,13 +56,20 @@ public final class ReshardClient {
   }
 
   private final SentinelCaller sentinels;
+  private final Timeout timeout;
   private final Consumer<String> progress;
 
-  /** The accepted request for a number of shards, until its migrations have appeared. */
-  private Optional<String[]> pendingRequest = Optional.empty();
-
   public ReshardClient(ClusterInventory inventory, Consumer<String> progress) {
-    this.sentinels = new SentinelCaller(inventory, TIMEOUT, progress);
+    this(inventory, Timeout.whileProgressing(), progress);
+  }
+
+  /**
+   * @param timeout how long the sentinels may take to respond and to begin; they keep a request for
+   *     at least 10 s. Migrations have no limit.
+   */
+  public ReshardClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.sentinels = new SentinelCaller(inventory, timeout, progress);
+    this.timeout = timeout;
     this.progress = progress;
   }
 
@@ -102,7 +107,6 @@ public final class ReshardClient {
 
   private void submit(String... command) {
     check(sentinels.request(command));
-    pendingRequest = Optional.of(command);
   }
 
   /**
@@ -113,6 +117,7 @@ public final class ReshardClient {
   public Optional<Refusal> balance() {
     List<Reply> before = slots(sentinels.topology());
     long startMs = nowMs();
+    String lastRefusal = "";
     for (boolean isRepeat = false; ; isRepeat = true) {
       Reply reply = order("BALANCE");
       if (reply instanceof Reply.Failure failure && failure.is(ErrorCode.BALANCED)) {
@@ -120,14 +125,19 @@ public final class ReshardClient {
       }
       if (!isRepeat) {
         check(reply);
+      } else if (reply instanceof Reply.Failure failure) {
+        // A refusal can mean that the earlier request has just taken effect.
+        lastRefusal = ": " + failure.refusal().reason();
       }
       if (Await.until(Duration.ofMillis(REPEAT_MS), () -> hasBegun(before))) {
         return Optional.empty();
       }
-      if (TIMEOUT.hasExpiredSince(startMs)) {
-        throw new ClusterException(
-            "the sentinels have not begun to move slots; run 'vedette status' for details");
+      if (timeout.hasExpiredSince(startMs)) {
+        throw ClusterException.format(
+            "the sentinels have not begun to move slots%s; run 'vedette status' for details",
+            lastRefusal);
       }
+      progress.accept("rebalancing has not begun; requesting it again");
     }
   }
 
@@ -141,7 +151,6 @@ public final class ReshardClient {
   }
 
   public void cancel() {
-    pendingRequest = Optional.empty();
     check(order("CANCEL"));
   }
 
@@ -157,38 +166,33 @@ public final class ReshardClient {
 
   /**
    * Waits until no slots are migrating. Throws if the database does not reach the number of shards.
+   * It never repeats the request, because another operator may have canceled it.
    *
    * @param shards the expected number of shards; 0 for any
    */
   public void await(int shards) {
     long idleSinceMs = nowMs();
-    long requestedMs = idleSinceMs;
     long lastReportMs = idleSinceMs - REPORT_INTERVAL_MS;
-    Timeout idleTimeout = TIMEOUT;
+    boolean hasBegun = false;
     String told = "";
     while (true) {
-      boolean hasExpired = idleTimeout.hasExpiredSince(idleSinceMs);
+      boolean hasExpired = (hasBegun ? SETTLING : timeout).hasExpiredSince(idleSinceMs);
       Map<String, Reply> topology = sentinels.topology();
       List<Move> moves = moves(topology);
       int count = topology.get("shards").items().size();
       long nowMs = nowMs();
       if (!moves.isEmpty()) {
-        pendingRequest = Optional.empty();
         idleSinceMs = nowMs;
-        idleTimeout = SETTLING;
+        hasBegun = true;
       } else if (shards == 0 || count == shards) {
         return;
       } else if (hasExpired) {
         throw ClusterException.format(
-            "the number of shards is %d, not %d: resharding was canceled or has not begun; run 'vedette status' for details",
+            "the number of shards is %d, not %d: resharding was canceled, or the sentinels have not begun it; check 'vedette status', then retry",
             count, shards);
-      } else if (pendingRequest.isPresent() && nowMs - requestedMs >= REPEAT_MS) {
-        progress.accept("resharding has not begun; requesting it again");
-        // A refusal can mean that the earlier request has just taken effect.
-        sentinels.request(pendingRequest.get());
-        requestedMs = nowMs();
       }
-      String text = text(moves);
+      boolean isOverdue = !hasBegun && nowMs - idleSinceMs >= OVERDUE_MS;
+      String text = isOverdue ? "waiting for resharding to begin" : text(moves);
       if (!text.isEmpty() && !text.equals(told) && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
         progress.accept(text);
         told = text;

@@ -4,6 +4,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.protocol.topology.GroupView;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Changes the voting sentinels, and waits for the result. Blocking and not thread-safe. */
@@ -28,14 +29,21 @@ public final class SentinelGroupClient {
         inventory.members(ProcessRole.NODE).stream().anyMatch(it -> it.name().equals(name));
     return !isNode
         && (inventory.members(ProcessRole.SENTINEL).stream().anyMatch(it -> it.name().equals(name))
-            || sentinels.reports().stream().anyMatch(report -> report.group().contains(name)));
+            || awaitReports().stream().anyMatch(report -> report.group().contains(name)));
   }
 
   /** Returns the voters according to the sentinel with the newest topology. */
   public GroupView group() {
-    return SentinelReport.newest(sentinels.reports())
-        .map(SentinelReport::group)
-        .orElse(GroupView.NONE);
+    return SentinelReport.newest(awaitReports()).map(SentinelReport::group).orElse(GroupView.NONE);
+  }
+
+  private List<SentinelReport> awaitReports() {
+    List<SentinelReport> reports = sentinels.reports();
+    if (!reports.isEmpty()) {
+      return reports;
+    }
+    new SentinelCaller(inventory, timeout, progress).awaitResponse();
+    return sentinels.reports();
   }
 
   /** Takes a sentinel's vote away. It then stops by itself. */

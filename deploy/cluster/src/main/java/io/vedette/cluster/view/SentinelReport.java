@@ -51,7 +51,7 @@ record SentinelReport(
   static final Comparator<SentinelReport> AGE =
       Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
 
-  private static final int TIMEOUT_MS = 2000;
+  static final int TIMEOUT_MS = 2000;
 
   /** Tells release 0.6 from 0.5, whose version number it reports. */
   private static final String DIRECTIVE_OF_0_6 = "majority-election-after-milliseconds";

@@ -290,7 +290,7 @@ class HostProceduresIT {
         .contains("CONFIG SET replicas 1");
     assertThat(call("CONFIG", "SET", "replicas", "1").is("OK")).isTrue();
     succeed(vedette("leave", node));
-    assertThat(hosts.process(host, "node").isAlive()).isFalse();
+    await().atMost(WAIT_TIMEOUT).until(() -> !hosts.process(host, "node").isAlive());
     assertThat(copies(awaitReady())).hasSize(2 * SHARDS).doesNotContain(node);
 
     hosts.start(host, "node");
