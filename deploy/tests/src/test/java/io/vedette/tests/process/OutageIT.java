@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,14 +61,16 @@ class OutageIT {
   void everyOutageFiresACriticalAlertForItsDatabase() throws Exception {
     AlertRules rules = new AlertRules();
     rules.assertUnitTestsPass();
+    AtomicReference<Map<String, String>> healthyScrape = new AtomicReference<>();
     await()
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               Map<String, String> samples = rules.scrape(cluster.state().processes());
               assertThat(rules.firing(samples, samples, HEALTHY_MINUTES)).isEmpty();
+              healthyScrape.set(samples);
             });
-    Map<String, String> healthy = rules.scrape(cluster.state().processes());
+    Map<String, String> healthy = healthyScrape.get();
 
     pauseAndRefuseWrites();
 
