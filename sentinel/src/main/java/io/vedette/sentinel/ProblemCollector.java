@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * plane, where no command can be held, and goes on without those that answer late. Thread-safe.
  */
 final class ProblemCollector {
+  /** Allows for a busy node, within the 2 s that {@code status} and a peer wait for the result. */
+  private static final int REPLY_TIMEOUT_MS = 1_000;
+
   private final SentinelControl control;
   private final SentinelConfig config;
   private final NodeStatsCache replies;
@@ -33,13 +36,9 @@ final class ProblemCollector {
     this.config = config;
     this.replies =
         new NodeStatsCache(
-            peer -> queries.ask(peer, ProblemQuery.SUBJECT, ""), SentinelGuardian::monotonicMs);
-    queries.answer(
-        ProblemQuery.SUBJECT,
-        _ ->
-            SentinelRoutes.look(control, views -> views)
-                .thenApply(this::ownProblems)
-                .thenApply(ProblemQuery::encode));
+            peer -> queries.ask(peer, ProblemQuery.SUBJECT, ""),
+            SentinelGuardian::monotonicMs,
+            REPLY_TIMEOUT_MS);
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {

@@ -7,7 +7,9 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.control.MembershipEvent;
+import io.vedette.control.message.Notices;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -20,6 +22,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.journal.JournalDiskEvent;
+import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
 import java.util.ArrayList;
@@ -65,6 +68,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   /** Requests a snapshot of the views, limited to one master if a name is given. */
   record GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) implements Input {}
+
+  /** Asks for the problems of this sentinel alone, which need no snapshot of the shards. */
+  record GetOwnProblems(String name, Notices notices, ActorRef<List<Problem>> replyTo)
+      implements Input {}
 
   record GetMasterAddress(String master, ActorRef<Optional<Endpoint>> replyTo) implements Input {}
 
@@ -240,6 +247,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
                   core.views(nowMs), master.map(List::of).orElseGet(this::masterNames)));
       case GetMasterAddress(String master, ActorRef<Optional<Endpoint>> replyTo) ->
           replyTo.tell(core.views(nowMs).masterAddress(master));
+      case GetOwnProblems(String name, Notices notices, ActorRef<List<Problem>> replyTo) ->
+          replyTo.tell(ClusterDiagnosis.ofSelf(core.views(nowMs), name, notices));
       case PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) ->
           replyTo.tell(
               new RemovalPlan(

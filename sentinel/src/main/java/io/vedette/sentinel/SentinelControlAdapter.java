@@ -8,8 +8,10 @@ import akka.japi.function.Function;
 import io.netty.channel.EventLoop;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.BackupQueries;
+import io.vedette.control.message.Notices;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
@@ -79,6 +81,15 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     this.backups = backups;
     this.history = history;
     this.problems = new ProblemCollector(this, config, wire.queries());
+    wire.queries().answer(ProblemQuery.SUBJECT, _ -> encodeOwnProblems(config.name()));
+  }
+
+  private CompletableFuture<String> encodeOwnProblems(String name) {
+    Notices notices = Notices.ofProcess(backupConfig().warnings());
+    CompletableFuture<List<Problem>> found = new CompletableFuture<>();
+    this.<List<Problem>>ask(
+        replyTo -> new SentinelActor.GetOwnProblems(name, notices, replyTo), found::complete);
+    return found.thenApplyAsync(ProblemQuery::encode);
   }
 
   @Override

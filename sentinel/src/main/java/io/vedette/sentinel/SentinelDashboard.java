@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
  * serves the dashboard.
  */
 final class SentinelDashboard implements DashboardSource {
+  private static final int STATS_TIMEOUT_MS = 250;
+
   private final SentinelControl control;
   private final SentinelConfig config;
   private final FailoverHistory history;
@@ -53,7 +55,7 @@ final class SentinelDashboard implements DashboardSource {
 
   private static NodeStatsCache asking(String subject, PeerQueries queries) {
     return new NodeStatsCache(
-        node -> queries.ask(node, subject, ""), SentinelGuardian::monotonicMs);
+        node -> queries.ask(node, subject, ""), SentinelGuardian::monotonicMs, STATS_TIMEOUT_MS);
   }
 
   /** Serves the dashboard, and answers the queries of other processes that serve it. */

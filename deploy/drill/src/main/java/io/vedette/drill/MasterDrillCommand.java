@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
       "  lose-zone         Stop the master's whole zone; needs 'up --zones'.",
       "  lose-disk         Restart the master's node empty; needs a cluster from 'up'.",
       "  slow-disk         Delay the master's disk; no failover is expected. [2]",
+      "                    Its 300 ms are below the 500 ms that raise 'disk-slow'.",
       "  power-loss        Cut the power to the master's host. [3]",
       "  total-power-loss  Cut the power to all hosts at once. [3]",
       "  handover          Perform a planned master switch.",

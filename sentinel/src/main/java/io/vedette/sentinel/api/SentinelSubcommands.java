@@ -1,7 +1,6 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.control.message.Role;
-import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
@@ -388,8 +387,7 @@ final class SentinelSubcommands {
   }
 
   private void problems(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    Consumer<List<Problem>> reply = ViewReply.defer(session, ProblemsReply::write);
-    control.snapshot(Optional.empty(), views -> control.problems(views).thenAccept(reply));
+    ProblemsReply.send(control, session);
   }
 
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {

@@ -2,8 +2,8 @@ package io.vedette.sentinel.api;
 
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Notices;
-import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
@@ -17,7 +17,6 @@ import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
-import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ZoneReport;
 import java.util.List;
@@ -49,7 +48,7 @@ import java.util.Optional;
  *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk shards-without-majority};
  *       see {@link ZoneReport}.
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
- *       see {@link RecoveryReport}. A blocked shard has {@code name has-master cut-off-master
+ *       see {@link RecoveryView}. A blocked shard has {@code name has-master cut-off-master
  *       copies}, and each of its copies {@code node state voter data-epoch offset lost-bytes}. The
  *       epoch and offset are -1 if unknown.
  *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link GroupView}.
@@ -142,13 +141,13 @@ final class TopologyReply {
     list("warnings", report.warnings());
   }
 
-  private void recovery(RecoveryReport report) {
+  private void recovery(RecoveryView report) {
     out.map(6);
     problems(report.findings());
     list("data-losses", report.dataLosses());
     out.bulk("blocked");
     out.array(report.blocked().size());
-    for (RecoveryReport.BlockedShard shard : report.blocked()) {
+    for (RecoveryView.BlockedShard shard : report.blocked()) {
       out.map(4);
       field("name", shard.name());
       field("has-master", shard.hasMaster() ? 1 : 0);
@@ -167,13 +166,13 @@ final class TopologyReply {
     ProblemsReply.write(findings, out);
   }
 
-  private void holding(RecoveryReport.CopyHolding copy) {
+  private void holding(RecoveryView.Holding copy) {
     out.map(6);
     field("node", copy.node());
     field("state", copy.state());
     field("voter", copy.isVoter() ? 1 : 0);
-    field("data-epoch", copy.progress().map(ReplicationProgress::dataEpoch).orElse(-1L));
-    field("offset", copy.progress().map(ReplicationProgress::appliedOffset).orElse(-1L));
+    field("data-epoch", copy.dataEpoch());
+    field("offset", copy.offsetBytes());
     field("lost-bytes", copy.lostBytes());
   }
 

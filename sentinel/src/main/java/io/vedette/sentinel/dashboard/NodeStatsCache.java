@@ -18,9 +18,6 @@ public final class NodeStatsCache {
   /** Requests within this interval share the cached result. */
   static final int FRESH_MS = 900;
 
-  /** How long to wait for the nodes. Later replies are used for the next request. */
-  static final int WAIT_TIMEOUT_MS = 250;
-
   /** Statistics older than this are no longer shown. */
   static final int OUTDATED_MS = 3_000;
 
@@ -33,16 +30,21 @@ public final class NodeStatsCache {
 
   private final Function<Endpoint, CompletableFuture<String>> statsQuery;
   private final LongSupplier clockMs;
+  private final int waitTimeoutMs;
   private final Map<String, Node> nodes = new HashMap<>();
 
   /**
    * @param statsQuery requests statistics from a control address
    * @param clockMs a monotonic clock
+   * @param waitTimeoutMs how long to wait for the nodes; later replies serve the next request
    */
   public NodeStatsCache(
-      Function<Endpoint, CompletableFuture<String>> statsQuery, LongSupplier clockMs) {
+      Function<Endpoint, CompletableFuture<String>> statsQuery,
+      LongSupplier clockMs,
+      int waitTimeoutMs) {
     this.statsQuery = statsQuery;
     this.clockMs = clockMs;
+    this.waitTimeoutMs = waitTimeoutMs;
   }
 
   /** Like {@link #fetch}, for replies that are JSON. */
@@ -71,7 +73,7 @@ public final class NodeStatsCache {
               .toArray(CompletableFuture[]::new);
     }
     return CompletableFuture.allOf(asking)
-        .completeOnTimeout(null, WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(null, waitTimeoutMs, TimeUnit.MILLISECONDS)
         .thenApply(_ -> known());
   }
 

@@ -142,6 +142,15 @@ public final class ClusterDiagnosis {
     Optional<HealthReport> master =
         running.stream().filter(copy -> copy.node().equals(shard.master())).findAny();
     String title = name + ": the master on " + shard.master();
+    // After this sentinel starts, a copy is unknown until it reports or times out.
+    List<String> unknown =
+        views.copies(name).stream()
+            .filter(copy -> !copy.down() && copy.report().isEmpty())
+            .map(CopyView::node)
+            .toList();
+    if (unknown.contains(shard.master())) {
+      return;
+    }
     if (master.isEmpty()) {
       add(ProblemCode.NO_MASTER, name, title + " is down");
       return;
@@ -153,7 +162,7 @@ public final class ClusterDiagnosis {
         running.stream()
             .filter(copy -> !copy.node().equals(shard.master()) && copy.linkUp())
             .count();
-    if (linked < views.replicas()) {
+    if (linked + unknown.size() < views.replicas()) {
       add(
           ProblemCode.REPLICA_MISSING,
           name,

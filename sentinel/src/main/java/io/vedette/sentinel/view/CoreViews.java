@@ -5,6 +5,7 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.GroupView;
@@ -369,7 +370,7 @@ public final class CoreViews implements SentinelViews {
   }
 
   @Override
-  public RecoveryReport recovery() {
+  public RecoveryView recovery() {
     return new RecoveryDiagnosis(config, monitor, nowMs)
         .report(topology(), reconciler.topologyRecovery());
   }

@@ -7,6 +7,9 @@ import io.vedette.control.message.ProcessProblem;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.health.RecoveryView.BlockedShard;
+import io.vedette.protocol.health.RecoveryView.Holding;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -18,14 +21,12 @@ import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.ReplicaFailureDetector;
 import io.vedette.sentinel.monitor.ReplicaFailureDetector.Failure;
-import io.vedette.sentinel.view.RecoveryReport.BlockedShard;
-import io.vedette.sentinel.view.RecoveryReport.CopyHolding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Builds a {@link RecoveryReport}. One instance serves one report. */
+/** Builds a {@link RecoveryView}. One instance serves one report. */
 final class RecoveryDiagnosis {
   private static final String RECOVER = "run 'vedette recover'";
 
@@ -41,7 +42,7 @@ final class RecoveryDiagnosis {
     this.nowMs = nowMs;
   }
 
-  RecoveryReport report(Topology topology, TopologyRecovery recovery) {
+  RecoveryView report(Topology topology, TopologyRecovery recovery) {
     List<String> losses = new ArrayList<>();
     for (Shard shard : topology.shards()) {
       if (monitor.downQuorum().isDown(shard)) {
@@ -77,7 +78,7 @@ final class RecoveryDiagnosis {
               "start all nodes"));
     }
     String offered = recovery.offered().map(it -> it.version().toString()).orElse("");
-    return new RecoveryReport(Problem.ordered(problems), losses, blocked, offered, silent);
+    return new RecoveryView(Problem.ordered(problems), losses, blocked, offered, silent);
   }
 
   /**
@@ -314,16 +315,17 @@ final class RecoveryDiagnosis {
     blocked.add(new BlockedShard(shard.name(), hasMaster, "", holdings(shard)));
   }
 
-  private List<CopyHolding> holdings(Shard shard) {
+  private List<Holding> holdings(Shard shard) {
     return monitor
         .copies(shard)
         .map(
             copy ->
-                new CopyHolding(
+                new Holding(
                     copy.copy().node(),
                     state(copy),
                     shard.voters().contains(copy.copy().node()),
-                    copy.report().map(HealthReport::progress),
+                    copy.report().map(it -> it.progress().dataEpoch()).orElse(-1L),
+                    copy.report().map(it -> it.progress().appliedOffset()).orElse(-1L),
                     copy.lostBytes()))
         .toList();
   }

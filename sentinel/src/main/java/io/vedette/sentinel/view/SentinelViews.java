@@ -1,6 +1,7 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.control.message.CopyWeight;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
@@ -72,7 +73,7 @@ public interface SentinelViews {
   ZoneReport zones();
 
   /** Returns the problems that prevent automatic recovery, and the recorded data losses. */
-  RecoveryReport recovery();
+  RecoveryView recovery();
 
   /** The voting sentinels, and what is wrong with them. */
   GroupView group();

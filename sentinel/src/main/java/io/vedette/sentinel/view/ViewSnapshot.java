@@ -1,5 +1,6 @@
 package io.vedette.sentinel.view;
 
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
@@ -25,7 +26,7 @@ public record ViewSnapshot(
     List<MoveView> moves,
     List<ProcessView> processes,
     ZoneReport zones,
-    RecoveryReport recovery,
+    RecoveryView recovery,
     GroupView group,
     List<KnownMember> members)
     implements SentinelViews {

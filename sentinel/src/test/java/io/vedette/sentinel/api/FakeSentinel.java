@@ -6,6 +6,7 @@ import io.vedette.control.MemberState;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
@@ -29,7 +30,6 @@ import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
-import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
 import io.vedette.sentinel.view.ZoneReport;
@@ -60,6 +60,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   volatile String told = "";
   volatile List<String> reconnected = List.of();
   volatile boolean shutDown;
+  volatile boolean isDiagnosisBroken;
 
   @Override
   public void snapshot(Optional<String> name, Consumer<SentinelViews> answer) {
@@ -95,8 +96,8 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public RecoveryReport recovery() {
-    return RecoveryReport.NONE;
+  public RecoveryView recovery() {
+    return RecoveryView.NONE;
   }
 
   @Override
@@ -317,6 +318,9 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public CompletableFuture<List<Problem>> problems(SentinelViews views) {
+    if (isDiagnosisBroken) {
+      throw new IllegalStateException("injected failure");
+    }
     return CompletableFuture.completedFuture(
         ClusterDiagnosis.of(views, backupStatus(), siteStatus(), List.of()));
   }

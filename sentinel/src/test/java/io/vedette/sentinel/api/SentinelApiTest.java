@@ -45,6 +45,14 @@ class SentinelApiTest {
   }
 
   @Test
+  void aFailedDiagnosisIsAnErrorReply() throws IOException {
+    fixture.sentinel.isDiagnosisBroken = true;
+    assertThat(client.call("SENTINEL PROBLEMS")).startsWith("-ERR cannot diagnose");
+    fixture.sentinel.isDiagnosisBroken = false;
+    assertThat(client.call("SENTINEL PROBLEMS")).startsWith("[");
+  }
+
+  @Test
   void reshardPassesOnTheDrillOption() throws IOException {
     assertThat(client.call("SENTINEL RESHARD 4 DRILL")).contains("DrillReshard[shards=4]");
     assertThat(client.call("SENTINEL RESHARD 4 5")).startsWith("-ERR wrong number");

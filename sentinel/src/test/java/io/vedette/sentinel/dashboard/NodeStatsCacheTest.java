@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class NodeStatsCacheTest {
@@ -21,7 +22,8 @@ class NodeStatsCacheTest {
             asked.add(new CompletableFuture<>());
             return asked.getLast();
           },
-          () -> nowMs);
+          () -> nowMs,
+          250);
 
   @Test
   void concurrentLookupsShareOneRequestPerNode() {
@@ -47,5 +49,16 @@ class NodeStatsCacheTest {
     assertThat(look.join()).hasSize(2);
     nowMs++;
     assertThat(answers.look(NODES).join()).isEmpty();
+  }
+
+  @Test
+  void aLongerTimeoutIncludesABusyNode() {
+    NodeStatsCache cache =
+        new NodeStatsCache(
+            _ ->
+                new CompletableFuture<String>().completeOnTimeout("{}", 400, TimeUnit.MILLISECONDS),
+            () -> nowMs,
+            60_000);
+    assertThat(cache.fetch(NODES).join()).hasSize(2);
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.failover.OperatorRequest;
-import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.testkit.Seeds;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +43,7 @@ class MultipleFailuresSimTest {
     return cluster.sentinels.values().iterator().next();
   }
 
-  private static RecoveryReport report(Cluster cluster) {
+  private static RecoveryView report(Cluster cluster) {
     return sentinel(cluster).core.views(sentinel(cluster).clockMs()).recovery();
   }
 

@@ -77,6 +77,16 @@ class ProblemsSimTest {
   }
 
   @Test
+  void aRestartedSentinelReportsNoMasterOnlyAfterATimeout() {
+    cluster.nodes.values().forEach(SimNode::pause);
+    asked.crash();
+    asked.startIfDown();
+    assertThat(problemsAfter(10)).doesNotContain("no-master " + SHARD);
+    assertThat(views(asked).copies(SHARD)).hasSize(3).allMatch(it -> it.report().isEmpty());
+    assertThat(problemsAfter(SETTLE_MS)).contains("no-master " + SHARD);
+  }
+
+  @Test
   void aLostZoneNamesItsProcesses() {
     master.pause();
     other.pause();

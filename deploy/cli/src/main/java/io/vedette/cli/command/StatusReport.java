@@ -206,9 +206,11 @@ final class StatusReport {
   }
 
   /** Lists the warnings that do not affect readiness above the verdict, and its reasons below. */
-  private static String verdict(List<Problem> problems, List<String> missing) {
+  static String verdict(List<Problem> problems, List<String> missing) {
     if (missing.isEmpty()) {
-      return list(problems, "") + "\nready\n";
+      boolean isCritical = problems.stream().anyMatch(it -> it.severity() == Severity.CRITICAL);
+      return list(problems, "")
+          + (isCritical ? "\nready, but with critical problems (see above)\n" : "\nready\n");
     }
     Map<Boolean, List<Problem>> byUrgency =
         problems.stream()

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.view.RecoveryClient.Survey;
-import io.vedette.cluster.view.RecoveryView;
-import io.vedette.cluster.view.RecoveryView.BlockedShard;
-import io.vedette.cluster.view.RecoveryView.Holding;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.health.RecoveryView.BlockedShard;
+import io.vedette.protocol.health.RecoveryView.Holding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,6 +28,15 @@ class StatusTest {
           .isEqualTo(1);
       assertThat(asked).succeedsWithin(1, TimeUnit.SECONDS);
     }
+  }
+
+  @Test
+  void theVerdictOfAReadyClusterMentionsCriticalProblems() {
+    Problem warning = ProblemCode.DISK_SLOW.of("node-1", "slow");
+    Problem critical = ProblemCode.WRITES_REFUSED.of("shard-0", "no lease");
+    assertThat(StatusReport.verdict(List.of(warning), List.of())).endsWith("\nready\n");
+    assertThat(StatusReport.verdict(List.of(warning, critical), List.of()))
+        .endsWith("\nready, but with critical problems (see above)\n");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;

@@ -7,6 +7,7 @@ import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.GroupView;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package io.vedette.cluster.view;
 import io.vedette.client.Reply;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.health.RecoveryView.BlockedShard;
+import io.vedette.protocol.health.RecoveryView.Holding;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.GroupView;
@@ -62,6 +65,42 @@ final class HealthReplies {
         findings(fields),
         texts(fields, "warnings"),
         texts(topology.getOrDefault("upgrade", new Reply.Nil()).fields(), "waiting-for"));
+  }
+
+  /** Reads the field {@code recovery} of {@code SENTINEL TOPOLOGY}, which earlier releases lack. */
+  static RecoveryView recovery(Reply reply) {
+    if (reply == null) {
+      return RecoveryView.NONE;
+    }
+    Map<String, Reply> fields = reply.fields();
+    return new RecoveryView(
+        findings(fields),
+        texts(fields, "data-losses"),
+        fields.get("blocked").items().stream().map(it -> blockedShard(it.fields())).toList(),
+        fields.get("offered-topology").text(),
+        texts(fields, "silent-nodes"));
+  }
+
+  private static BlockedShard blockedShard(Map<String, Reply> fields) {
+    return new BlockedShard(
+        fields.get("name").text(),
+        number(fields, "has-master") == 1,
+        fields.containsKey("cut-off-master") ? fields.get("cut-off-master").text() : "",
+        fields.get("copies").items().stream().map(it -> holding(it.fields())).toList());
+  }
+
+  private static Holding holding(Map<String, Reply> fields) {
+    return new Holding(
+        fields.get("node").text(),
+        fields.get("state").text(),
+        number(fields, "voter") == 1,
+        number(fields, "data-epoch"),
+        number(fields, "offset"),
+        fields.containsKey("lost-bytes") ? number(fields, "lost-bytes") : 0);
+  }
+
+  private static long number(Map<String, Reply> fields, String name) {
+    return Long.parseLong(fields.get(name).text());
   }
 
   private static List<String> texts(Map<String, Reply> fields, String name) {

@@ -7,6 +7,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.health.RecoveryView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

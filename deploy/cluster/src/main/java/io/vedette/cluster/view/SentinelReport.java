@@ -11,6 +11,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.control.message.ProcessRelease;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.GroupView;
 import java.io.IOException;
@@ -84,7 +85,7 @@ record SentinelReport(
           replyFields.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
               .map(Reply::text)
               .toList(),
-          RecoveryView.of(replyFields.get("recovery")),
+          HealthReplies.recovery(replyFields.get("recovery")),
           HealthReplies.group(replyFields),
           UpgradeView.of(replyFields.get("upgrade")),
           ReshardClient.moves(replyFields),

@@ -8,6 +8,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.topology.GroupView;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.vedette.tests.simulation.recovery;
 
-import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.health.RecoveryView.Holding;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.sentinel.failover.OperatorRequest;
-import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.recovery.RecoveryScenario.Persistence;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
@@ -14,7 +14,6 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,23 +63,19 @@ final class SimOperator {
   /** Does what {@code vedette recover --yes} does, which may be nothing. */
   void recover() {
     SimSentinel sentinel = scheduler.pick(cluster.sentinels());
-    RecoveryReport report = sentinel.recoveryReport();
+    RecoveryView report = sentinel.recoveryReport();
     if (!report.silentNodes().isEmpty()) {
       request(sentinel, new OperatorRequest.AdoptTopology());
     }
-    for (RecoveryReport.BlockedShard shard : report.blocked()) {
+    for (RecoveryView.BlockedShard shard : report.blocked()) {
       Set<String> down = new TreeSet<>();
-      shard.copies().stream().filter(SimOperator::isDown).forEach(copy -> down.add(copy.node()));
+      shard.copies().stream().filter(Holding::isDown).forEach(copy -> down.add(copy.node()));
       if (shard.hasMaster()) {
         request(sentinel, new OperatorRequest.Forget(down));
-      } else if (shard.copies().stream().noneMatch(copy -> copy.state().equals("loading"))) {
+      } else if (shard.copies().stream().noneMatch(Holding::isLoading)) {
         shard.copies().stream()
-            .filter(copy -> !isDown(copy))
-            .max(
-                Comparator.comparing(
-                    copy -> copy.progress().orElseThrow(),
-                    Comparator.comparingLong(ReplicationProgress::dataEpoch)
-                        .thenComparingLong(ReplicationProgress::appliedOffset)))
+            .filter(Holding::isRunning)
+            .max(Holding.AGE)
             .ifPresent(
                 best ->
                     request(
@@ -93,10 +88,6 @@ final class SimOperator {
   boolean seesExcludedCopyAhead() {
     return cluster.sentinels().getFirst().recoveryReport().problems().stream()
         .anyMatch(problem -> problem.contains("the copy with the newest data is out of sync"));
-  }
-
-  private static boolean isDown(RecoveryReport.CopyHolding copy) {
-    return copy.state().equals("stopped") || copy.state().equals("unreachable");
   }
 
   private void request(SimSentinel sentinel, OperatorRequest request) {

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -16,7 +17,6 @@ import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.view.CoreViews;
-import io.vedette.sentinel.view.RecoveryReport;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.HashMap;
@@ -91,7 +91,7 @@ public final class SimSentinel extends SimStatefulProcess {
     slowFsyncUs = delayMs * 1000;
   }
 
-  public RecoveryReport recoveryReport() {
+  public RecoveryView recoveryReport() {
     return core.views(monotonicMs()).recovery();
   }
 

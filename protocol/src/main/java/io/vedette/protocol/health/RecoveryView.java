@@ -1,14 +1,13 @@
-package io.vedette.cluster.view;
+package io.vedette.protocol.health;
 
-import io.vedette.client.Reply;
-import io.vedette.protocol.health.Problem;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A sentinel's report of the problems that block automatic recovery.
  *
+ * @param findings causes before their effects
+ * @param dataLosses the recorded losses that no operator has acknowledged
  * @param offeredTopology the version that the nodes have, if the sentinel has none; otherwise empty
  * @param silentNodes the nodes that keep the sentinel from adopting that topology
  */
@@ -18,7 +17,8 @@ public record RecoveryView(
     List<BlockedShard> blocked,
     String offeredTopology,
     List<String> silentNodes) {
-  static final RecoveryView NONE = new RecoveryView(List.of(), List.of(), List.of(), "", List.of());
+  public static final RecoveryView NONE =
+      new RecoveryView(List.of(), List.of(), List.of(), "", List.of());
 
   /**
    * A shard without a master, or with a master that lacks a majority of its voters or is cut off.
@@ -36,6 +36,7 @@ public record RecoveryView(
   /**
    * The data of one copy, as it last reported.
    *
+   * @param state {@code running}, {@code loading}, {@code stopped} or {@code unreachable}
    * @param dataEpoch the epoch of the master that wrote its newest data; -1 if unknown
    * @param offsetBytes its replication offset; -1 if unknown
    * @param lostBytes the data that it had in an earlier directory, and lacks now
@@ -67,45 +68,5 @@ public record RecoveryView(
   /** Returns one sentence per finding. */
   public List<String> problems() {
     return Problem.sentences(findings);
-  }
-
-  /** Reads the field {@code recovery} of {@code SENTINEL TOPOLOGY}, which earlier releases lack. */
-  static RecoveryView of(Reply reply) {
-    if (reply == null) {
-      return NONE;
-    }
-    Map<String, Reply> fields = reply.fields();
-    return new RecoveryView(
-        HealthReplies.findings(fields),
-        texts(fields.get("data-losses")),
-        fields.get("blocked").items().stream().map(it -> shard(it.fields())).toList(),
-        fields.get("offered-topology").text(),
-        texts(fields.get("silent-nodes")));
-  }
-
-  private static BlockedShard shard(Map<String, Reply> fields) {
-    return new BlockedShard(
-        fields.get("name").text(),
-        number(fields, "has-master") == 1,
-        fields.containsKey("cut-off-master") ? fields.get("cut-off-master").text() : "",
-        fields.get("copies").items().stream().map(it -> holding(it.fields())).toList());
-  }
-
-  private static Holding holding(Map<String, Reply> fields) {
-    return new Holding(
-        fields.get("node").text(),
-        fields.get("state").text(),
-        number(fields, "voter") == 1,
-        number(fields, "data-epoch"),
-        number(fields, "offset"),
-        fields.containsKey("lost-bytes") ? number(fields, "lost-bytes") : 0);
-  }
-
-  private static long number(Map<String, Reply> fields, String name) {
-    return Long.parseLong(fields.get(name).text());
-  }
-
-  private static List<String> texts(Reply list) {
-    return list.items().stream().map(Reply::text).toList();
   }
 }
