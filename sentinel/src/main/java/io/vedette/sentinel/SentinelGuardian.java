@@ -218,7 +218,12 @@ final class SentinelGuardian {
                 .<HistoryAdapter.Peer>map(
                     peer -> (subject, text) -> wire.queries().ask(peer, subject, text))
                 .toList());
-    system.getWhenTerminated().thenRun(history::close);
+    // The process exits as soon as the actor system has terminated.
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+            "close-history",
+            () -> CompletableFuture.runAsync(history::close).thenApply(_ -> Done.done()));
     return history;
   }
 

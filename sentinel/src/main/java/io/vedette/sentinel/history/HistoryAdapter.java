@@ -26,6 +26,7 @@ public final class HistoryAdapter implements AutoCloseable {
   private static final String ENTRIES_SUBJECT = "history-entries";
   private static final int FIRST_SYNC_MS = 1_000;
   private static final int SYNC_INTERVAL_MS = 5_000;
+  private static final int CLOSE_TIMEOUT_MS = 1_000;
 
   /** Another sentinel, which answers with its {@link #handlers}. */
   public interface Peer {
@@ -143,9 +144,17 @@ public final class HistoryAdapter implements AutoCloseable {
     }
   }
 
+  /** Stores the last records, but does not wait long for a stalled disk. */
   @Override
   public void close() {
+    worker.execute(disk::shutdown);
     worker.shutdown();
-    disk.shutdown();
+    try {
+      if (!disk.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        LOG.warn("Stopping before the last records are stored in {}", path);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -4,6 +4,7 @@ import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -50,7 +51,11 @@ public final class CopyFailureDetector {
   private boolean isReplicating;
   private Optional<CopyCondition> conditionAsMaster = Optional.empty();
   private Optional<FsyncedPosition> fsynced = Optional.empty();
-  private long reportedAsMasterMs;
+
+  /** Whether the node sent the last master's report in place of the copy's blocked thread. */
+  private boolean isBlockedAsMaster;
+
+  private long servedAsMasterMs;
   private long incarnationAsMaster;
   private boolean wasSilentFirst;
   private long readySinceMs;
@@ -212,9 +217,7 @@ public final class CopyFailureDetector {
             && report.get().progress().appliedOffset() != newReport.progress().appliedOffset();
     seenAlive = true;
     if (newReport.role() == CopyRole.MASTER) {
-      conditionAsMaster = Optional.of(newReport.condition());
-      reportedAsMasterMs = nowMs;
-      incarnationAsMaster = newReport.incarnation();
+      recordMasterReport(newReport, nowMs);
     }
     recordDiskProgress(newReport, nowMs);
     report = Optional.of(newReport);
@@ -228,6 +231,23 @@ public final class CopyFailureDetector {
     reportedMs = nowMs;
     lastSeenAwakeMs = awakeMs;
     return true;
+  }
+
+  private void recordMasterReport(HealthReport newReport, long nowMs) {
+    CopyCondition condition = newReport.condition();
+    boolean wasMaster =
+        report.isPresent()
+            && report.get().role() == CopyRole.MASTER
+            && incarnationAsMaster == newReport.incarnation();
+    // The node stops calling a blocked copy busy once its disk counts as failed.
+    isBlockedAsMaster =
+        condition.activity() == CopyActivity.BUSY
+            || wasMaster && isBlockedAsMaster && condition.disk() == DiskHealth.FAILED;
+    if (!isBlockedAsMaster || !wasMaster) {
+      servedAsMasterMs = nowMs;
+    }
+    conditionAsMaster = Optional.of(condition);
+    incarnationAsMaster = newReport.incarnation();
   }
 
   private void recordDiskProgress(HealthReport newReport, long nowMs) {
@@ -419,9 +439,19 @@ public final class CopyFailureDetector {
       String end = refused || stoppedServingMs(appointed).isPresent() ? "exited" : "restarted";
       return node + (wasSilentFirst ? " did not respond, and then " : "'s process ") + end;
     }
-    boolean wasBusy =
-        reportedCondition().filter(it -> it.activity() == CopyActivity.BUSY).isPresent();
-    return node + " did not respond" + (wasBusy ? " after reporting a busy thread" : "");
+    return node
+        + " did not respond"
+        + reportedCondition().map(CopyFailureDetector::describeSymptom).orElse("");
+  }
+
+  private static String describeSymptom(CopyCondition last) {
+    boolean wasBusy = last.activity() == CopyActivity.BUSY;
+    return switch (last.disk()) {
+      case FAILED -> " after reporting a full, failed or hung disk";
+      case STALLED -> " after reporting a stalled disk";
+      case SLOW -> wasBusy ? " after reporting a busy thread and a slow disk" : "";
+      case OK -> wasBusy ? " after reporting a busy thread" : "";
+    };
   }
 
   /** Returns when a master that is down stopped serving; empty if it was never seen serving. */
@@ -430,7 +460,9 @@ public final class CopyFailureDetector {
       return OptionalLong.empty();
     }
     return OptionalLong.of(
-        isDown() && refused && !wasSilentFirst ? downSinceMs : reportedAsMasterMs);
+        isDown() && refused && !wasSilentFirst && !isBlockedAsMaster
+            ? downSinceMs
+            : servedAsMasterMs);
   }
 
   /** Whether the copy was subjectively down at the last evaluation. */

@@ -42,6 +42,14 @@ class ChangeHistoryTest {
   }
 
   @Test
+  void closingStoresTheLastRecords() {
+    try (HistoryAdapter adapter = new HistoryAdapter(dir)) {
+      adapter.record(List.of(entry(1, true).change()), true);
+    }
+    await().atMost(Duration.ofMinutes(1)).until(() -> reload().size() == 1);
+  }
+
+  @Test
   void prefersAKnownCauseAndThenTheLeadersEntry() {
     ClusterChange change = entry(5, true).change();
     assertThat(history.add(new HistoryEntry(1, true, change.withExplanation(Explanation.UNKNOWN))))

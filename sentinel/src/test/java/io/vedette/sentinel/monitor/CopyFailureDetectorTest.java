@@ -2,8 +2,10 @@ package io.vedette.sentinel.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
@@ -23,6 +25,20 @@ class CopyFailureDetectorTest {
       new Shard("shard-0", SlotSet.even(0, 1), 1, "node-1", 5, List.of(COPY));
 
   private final CopyFailureDetector copy = new CopyFailureDetector("shard-0", COPY, 0, 0);
+
+  @Test
+  void aMasterThatIsBlockedInAWriteStoppedServingBecauseOfItsDisk() {
+    report(100);
+    reportBlocked(DiskHealth.SLOW, CopyActivity.BUSY, 700);
+    assertThat(copy.describeFailure(SHARD)).endsWith("a slow disk");
+    reportBlocked(DiskHealth.STALLED, CopyActivity.BUSY, 2_200);
+    assertThat(copy.describeFailure(SHARD)).endsWith("a stalled disk");
+    reportBlocked(DiskHealth.FAILED, CopyActivity.IDLE, 10_200);
+    assertThat(copy.describeFailure(SHARD)).endsWith("hung disk");
+    assertThat(copy.stoppedServingMs(SHARD)).hasValue(100);
+    report(11_000);
+    assertThat(copy.stoppedServingMs(SHARD)).hasValue(11_000);
+  }
 
   @Test
   void aCopyThatHasNeverReportedMayStillBeStarting() {
@@ -74,6 +90,11 @@ class CopyFailureDetectorTest {
 
     assertThat(copy.onReport(late, 30, 30)).isFalse();
     assertThat(copy.weight()).isEqualTo(weight);
+  }
+
+  private void reportBlocked(DiskHealth disk, CopyActivity activity, long nowMs) {
+    HealthReport last = answer(copy.nextSeq(nowMs));
+    copy.onReport(last.with(last.more().with(last.condition().with(disk, activity))), nowMs, nowMs);
   }
 
   private boolean looksDown(long nowMs) {

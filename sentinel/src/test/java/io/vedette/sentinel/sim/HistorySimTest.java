@@ -66,7 +66,7 @@ class HistorySimTest {
   }
 
   @Test
-  void aChangeByALeaderOfThePreviousReleaseIsRecordedWithoutACause() {
+  void aChangeByALeaderOfThePreviousReleaseIsNotRecorded() {
     SimSentinel follower = sentinels.getLast();
     Topology base = cluster.topology();
     Shard shard = base.shards().getFirst();
@@ -80,16 +80,8 @@ class HistorySimTest {
     assertThat(
             follower.core.onMessage(
                 new TopologyUpdate(sentinels.getFirst().control, next), follower.clockMs()))
-        .contains(
-            new Effect.RecordChanges(
-                List.of(
-                    new ClusterChange(
-                        next.version(),
-                        "shard-0",
-                        ClusterChange.Kind.FAILOVER,
-                        master.name + " -> " + next.shards().getFirst().master(),
-                        ClusterChange.Explanation.UNKNOWN)),
-                false));
+        .noneMatch(Effect.RecordChanges.class::isInstance);
+    assertThat(follower.core.ledger().committed()).isEqualTo(next);
   }
 
   @Test
