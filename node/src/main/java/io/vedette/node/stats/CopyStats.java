@@ -23,6 +23,9 @@ public final class CopyStats {
   private static final int MAX_ERROR_CODES = 128;
   private static final int MAX_QUIET_COMMANDS_PER_SECOND = 10;
 
+  /** A proxy's report of a slow command is not counted as another command. */
+  private final CommandSpec slowReport;
+
   private final long[] calls;
 
   /** Calls that came from the master. */
@@ -51,6 +54,7 @@ public final class CopyStats {
   private long sampledAtMs;
 
   public CopyStats(CommandTable table) {
+    slowReport = table.find("vedette|slow");
     calls = new long[table.size()];
     streamed = new long[table.size()];
     nanos = new long[table.size()];
@@ -66,8 +70,10 @@ public final class CopyStats {
 
   /** Counts an executed command; {@link #recordBatchDuration} adds its time later. */
   public void recordCall(CommandSpec spec) {
-    calls[spec.id()]++;
-    counted(spec);
+    if (spec != slowReport) {
+      calls[spec.id()]++;
+      counted(spec);
+    }
   }
 
   /** Counts a command from the master's replication stream. */

@@ -167,7 +167,8 @@ public final class LatencyMonitor {
       case "fast-command" ->
           "Commands that are normally fast were slow. The machine is short of CPU or"
               + " memory, or the JVM paused for garbage collection.";
-      case "wait-master" -> "Commands waited for a failover, a busy master or the network.";
+      case "wait-master" ->
+          "Commands waited for a failover, a busy master or the network, or ran long.";
       case "wait-replicas" -> "Commands waited for replicas. Check their load, disks and network.";
       case "wait-disk" -> "Replies waited for the append-only file. Check the master's disk.";
       case "wait-lock" -> "Commands waited for cross-shard locks. Give related keys one hash tag.";

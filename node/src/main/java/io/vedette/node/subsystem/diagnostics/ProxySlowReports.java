@@ -19,9 +19,6 @@ import java.util.Map;
  * to the shard's thread.
  */
 final class ProxySlowReports {
-  /** The time that a report may spend in the socket of a busy master and still find its entry. */
-  private static final long MAX_TRANSIT_MS = 60_000;
-
   private final ShardCopyContext copy;
   private final DiagnosticsSettings settings;
   private final SlowLog log;
@@ -65,8 +62,7 @@ final class ProxySlowReports {
     long executedMicros = 0;
     SlowLog.Entry last = null;
     for (byte[][] command : report.commands()) {
-      last =
-          log.findUnreported(command, startMs - MAX_TRANSIT_MS, report.tookMicros()).orElse(null);
+      last = log.findUnreported(command, startMs, endMs, report.tookMicros()).orElse(null);
       if (last != null) {
         executedMicros += last.tookMicros();
         last.complete(report, last.tookMicros(), null);

@@ -20,14 +20,23 @@ public final class SlowLog {
   /** Bounds the search for a reported command if {@code slowlog-max-len} is large. */
   private static final int MAX_SEARCHED = 1024;
 
+  /** The time that a report may spend in the socket of a busy master and still find its entry. */
+  private static final long MAX_TRANSIT_MS = 60_000;
+
   /** A position in the log, which a proxy's report can complete once. */
   static final class Entry {
+    private final long atMs;
     private SlowCommand command;
     private boolean awaitsReport;
 
-    private Entry(SlowCommand command, boolean awaitsReport) {
+    private Entry(SlowCommand command, long atMs, boolean awaitsReport) {
+      this.atMs = atMs;
       this.command = command;
       this.awaitsReport = awaitsReport;
+    }
+
+    private long distanceMs(long startMs, long endMs) {
+      return Math.max(0, Math.max(startMs - atMs, atMs - endMs));
     }
 
     long tookMicros() {
@@ -70,6 +79,7 @@ public final class SlowLog {
     latestFirst.addFirst(
         new Entry(
             new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name(), null),
+            atMs,
             isProxied));
     shrink(maxEntries);
   }
@@ -85,18 +95,25 @@ public final class SlowLog {
             report.clientAddress(),
             report.clientName(),
             waitedFor);
-    latestFirst.addFirst(new Entry(command, false));
+    latestFirst.addFirst(new Entry(command, atMs, false));
     shrink(maxEntries);
   }
 
-  /** Finds the oldest entry since a time for the execution of a command that a proxy reports. */
-  Optional<Entry> findUnreported(byte[][] arguments, long sinceMs, long maxMicros) {
+  /**
+   * Finds the entry for a reported command: the oldest one between its start and end, or else the
+   * nearest, because the report's transit shifts both times.
+   */
+  Optional<Entry> findUnreported(byte[][] arguments, long startMs, long endMs, long maxMicros) {
     return latestFirst.stream()
         .limit(MAX_SEARCHED)
         .filter(entry -> entry.awaitsReport && entry.tookMicros() <= maxMicros)
-        .filter(entry -> entry.command.atSeconds() >= sinceMs / 1000)
+        .filter(entry -> entry.atMs >= startMs - MAX_TRANSIT_MS)
         .filter(entry -> Arrays.deepEquals(entry.command.arguments(), arguments))
-        .reduce((_, older) -> older);
+        .reduce(
+            (newer, older) ->
+                newer.distanceMs(startMs, endMs) < older.distanceMs(startMs, endMs)
+                    ? newer
+                    : older);
   }
 
   /** Drops the oldest entries beyond {@code maxEntries}. */

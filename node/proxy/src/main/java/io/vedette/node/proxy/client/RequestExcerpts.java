@@ -20,6 +20,15 @@ import java.util.Set;
 final class RequestExcerpts {
   private static final int MAX_COMMANDS = 16;
 
+  /** Bounds a report, however much the settings allow. The last excerpt can exceed it by 5 KB. */
+  private static final int BUDGET_BYTES = 16 << 10;
+
+  private static final int ARGUMENT_OVERHEAD_BYTES = 16;
+
+  // Redis's default limits, for a command that exceeds the budget.
+  private static final int SHORT_ARGUMENTS = 32;
+  private static final int SHORT_ARGUMENT_BYTES = 128;
+
   /** Enough to recognize a command and its secrets, however little the slow log keeps. */
   private static final int MIN_PREFIX_BYTES = 32;
 
@@ -39,6 +48,7 @@ final class RequestExcerpts {
   private final int end;
   private final List<byte[][]> excerpts = new ArrayList<>();
   private int at;
+  private long remainingBytes = BUDGET_BYTES;
   private boolean isTransaction;
   private PagedBytes largeValue;
   private int largeValueAt;
@@ -65,7 +75,7 @@ final class RequestExcerpts {
   }
 
   private List<byte[][]> readAll() {
-    while (at < end && excerpts.size() < MAX_COMMANDS) {
+    while (at < end && excerpts.size() < MAX_COMMANDS && remainingBytes > 0) {
       readCommand();
     }
     if (isTransaction) {
@@ -80,11 +90,13 @@ final class RequestExcerpts {
       skipArguments(WRAPPER_ARGUMENTS);
       count -= WRAPPER_ARGUMENTS;
     }
+    long neededBytes = measureExcerpt(count);
+    SlowLogRules limits = neededBytes <= remainingBytes ? rules : shortRules();
     CommandBatch prefixes = new CommandBatch();
-    int[] lengths = new int[Math.min(count, rules.maxArguments())];
+    int[] lengths = new int[Math.min(count, limits.maxArguments())];
     for (int i = 0; i < lengths.length; i++) {
       lengths[i] = readHeader();
-      prefixes.add(readPrefix(lengths[i]));
+      prefixes.add(readPrefix(lengths[i], limits));
     }
     prefixes.complete();
     skipArguments(count - lengths.length);
@@ -96,8 +108,29 @@ final class RequestExcerpts {
     if (spec.name().equals("multi") || spec.name().equals("exec")) {
       isTransaction = true;
     } else {
-      excerpts.add(rules.excerpt(spec, prefixes, 0, count, i -> lengths[i]));
+      remainingBytes -= neededBytes;
+      excerpts.add(limits.excerpt(spec, prefixes, 0, count, i -> lengths[i]));
     }
+  }
+
+  /** Returns the size of the next arguments' excerpt, without consuming them. */
+  private long measureExcerpt(int count) {
+    int start = at;
+    long size = 0;
+    for (int i = 0; i < Math.min(count, rules.maxArguments()) && size <= remainingBytes; i++) {
+      int length = readHeader();
+      size += ARGUMENT_OVERHEAD_BYTES + (long) Math.min(length, rules.maxArgumentBytes());
+      skipValue(length);
+    }
+    at = start;
+    return size;
+  }
+
+  private SlowLogRules shortRules() {
+    return new SlowLogRules(
+        rules.thresholdMicros(),
+        Math.min(rules.maxArguments(), SHORT_ARGUMENTS),
+        Math.min(rules.maxArgumentBytes(), SHORT_ARGUMENT_BYTES));
   }
 
   /** Returns null for a command that is not reported. */
@@ -118,9 +151,9 @@ final class RequestExcerpts {
     return number;
   }
 
-  private byte[] readPrefix(int length) {
+  private byte[] readPrefix(int length, SlowLogRules limits) {
     byte[] prefix =
-        new byte[Math.min(length, Math.max(MIN_PREFIX_BYTES, rules.maxArgumentBytes()))];
+        new byte[Math.min(length, Math.max(MIN_PREFIX_BYTES, limits.maxArgumentBytes()))];
     if (isAtLargeValue()) {
       largeValue.copyTo(0, prefix, 0, prefix.length);
     } else {

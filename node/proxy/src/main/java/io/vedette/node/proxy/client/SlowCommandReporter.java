@@ -3,7 +3,6 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.queue.CommandTiming;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.client.SlowLogRules;
 import io.vedette.store.client.SlowReport;
 import io.vedette.store.client.WaitCause;
@@ -36,7 +35,9 @@ final class SlowCommandReporter {
 
   void onEnded(PendingCommand command, ProxyClientInfo client) {
     long tookMicros = command.timing().stopMicros(core.nowNs());
-    if (tookMicros >= rules.thresholdMicros() && isReportable(command) && tryAdmit(tookMicros)) {
+    if (tookMicros >= rules.thresholdMicros()
+        && isReportable(command)
+        && isWithinLimit(tookMicros)) {
       report(command, client, tookMicros);
     }
   }
@@ -49,18 +50,20 @@ final class SlowCommandReporter {
   }
 
   /** Applies the rate limit, which never hides a command that is much slower than the others. */
-  private boolean tryAdmit(long tookMicros) {
+  private boolean isWithinLimit(long tookMicros) {
+    return second != core.nowMs() / 1000
+        || reportCount < MAX_REPORTS_PER_SECOND
+        || tookMicros > 2 * worstMicros;
+  }
+
+  private void countReport(long tookMicros) {
     if (second != core.nowMs() / 1000) {
       second = core.nowMs() / 1000;
       reportCount = 0;
       worstMicros = 0;
     }
-    if (reportCount >= MAX_REPORTS_PER_SECOND && tookMicros <= 2 * worstMicros) {
-      return false;
-    }
     reportCount++;
     worstMicros = Math.max(worstMicros, tookMicros);
-    return true;
   }
 
   private void report(PendingCommand command, ProxyClientInfo client, long tookMicros) {
@@ -72,6 +75,7 @@ final class SlowCommandReporter {
     if (commands.isEmpty()) {
       return;
     }
+    countReport(tookMicros);
     long startMs = core.nowMs() - tookMicros / 1000;
     WaitCause cause =
         core.shards().all().anyMatch(shard -> shard.hasNewMasterSince(startMs))
@@ -93,8 +97,10 @@ final class SlowCommandReporter {
     if (command.timing().requests() == null) {
       return core.shards().named(command.route().carrier().shard().name());
     }
-    List<byte[]> keys = core.shardResolver().keysOf(CommandBatch.wrap(command.timing().requests()));
-    byte[] key = keys.isEmpty() ? new byte[0] : keys.getFirst();
+    if (command.timing().replicaShard() != null) {
+      return core.shards().named(command.timing().replicaShard());
+    }
+    byte[] key = command.timing().firstKey();
     return Optional.of(core.shard(core.routing().shardOf(key, 0, key.length)));
   }
 }

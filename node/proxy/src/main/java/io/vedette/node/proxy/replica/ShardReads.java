@@ -214,7 +214,7 @@ public final class ShardReads implements ReplyCollector {
     session.onReadsInFlightChanged(-1);
     pool.stats().served().increment();
     Read served = reads.removeFirst();
-    served.pending().timing().describeReplicaRead(served.request());
+    served.pending().timing().describeReplicaRead(served.request(), shard.name());
     return served.pending();
   }
 

@@ -108,6 +108,11 @@ final class ForwardedTransaction {
             && !session.info().isTracking();
   }
 
+  /** Directs a command's slow report to this transaction's coordinator. */
+  void describeTo(PendingCommand command) {
+    command.timing().describeKeys(keys);
+  }
+
   private static List<String> texts(List<byte[]> keys) {
     return keys.isEmpty() ? List.of() : keys.stream().map(RespArrayBuilder::text).toList();
   }

@@ -43,6 +43,8 @@ public final class TransactionForwarder implements CrossShardExecutor {
   @Override
   public void run(ProxySession session, PendingCommand part, CrossShardCommands commands) {
     part.timing().describeCrossShard(commands.requests(), commands.isTransaction());
-    new ForwardedTransaction(core, session, part, commands).start();
+    ForwardedTransaction transaction = new ForwardedTransaction(core, session, part, commands);
+    transaction.describeTo(part);
+    transaction.start();
   }
 }

@@ -117,9 +117,11 @@ final class TransactionGroup implements CrossShardState.Group {
     CrossShardCommands all =
         new CrossShardCommands(
             requests.toByteArray(), true, writes(), callsScripts, List.of(), null, 0);
-    new ForwardedTransaction(
-            core, session, part(0, (_, reply, from, to) -> onReply(reply, from, to)), all)
-        .start();
+    ForwardedTransaction transaction =
+        new ForwardedTransaction(
+            core, session, part(0, (_, reply, from, to) -> onReply(reply, from, to)), all);
+    members.forEach(member -> transaction.describeTo(member.place));
+    transaction.start();
   }
 
   private PendingCommand part(int member, ReplyCollector collector) {
@@ -156,7 +158,10 @@ final class TransactionGroup implements CrossShardState.Group {
                 runAlone(index + 1);
               });
     }
-    new ForwardedTransaction(core, session, place, member.commands).start();
+    ForwardedTransaction transaction =
+        new ForwardedTransaction(core, session, place, member.commands);
+    transaction.describeTo(member.place);
+    transaction.start();
   }
 
   private void onReply(byte[] reply, int from, int to) {

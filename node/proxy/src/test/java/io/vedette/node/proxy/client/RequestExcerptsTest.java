@@ -6,6 +6,7 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.client.SlowLogRules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +25,16 @@ class RequestExcerptsTest {
     assertThat(List.of(excerpt))
         .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
         .containsExactly(shown.split(" "));
+  }
+
+  @Test
+  void generousSettingsDoNotMakeALargeReport() {
+    SlowLogRules rules = new SlowLogRules(0, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    byte[] large = CommandText.of("SET", "a", "x".repeat(100_000));
+    assertThat(RequestExcerpts.of(large, false, rules).getFirst()[2].length).isLessThan(200);
+    byte[] many = CommandText.of(("DEL" + " a".repeat(20_000)).split(" "));
+    assertThat(RequestExcerpts.of(many, false, rules).getFirst().length).isEqualTo(32);
+    byte[] small = CommandText.of("SET", "a", "x".repeat(1_000));
+    assertThat(RequestExcerpts.of(small, false, rules).getFirst()[2]).hasSize(1_000);
   }
 }

@@ -28,6 +28,20 @@ class SlowReportsTest {
   }
 
   @Test
+  void unreportedCommandsDoNotUseUpTheRateLimit() {
+    master.reply("+1");
+    proxy.core.setSlowLogRules(new SlowLogRules(0, 32, 128));
+    for (int i = 0; i < 128; i++) {
+      client.send("GET vedette:ready{1}");
+      assertThat(master.received()).doesNotContain("SLOW");
+      master.reply("+1");
+    }
+    nextBatch();
+    master.reply("+1");
+    assertThat(nextBatch()).startsWith("VEDETTE SLOW ");
+  }
+
+  @Test
   void aReportTravelsWithTheNextBatchAndItsReplyIsDropped() {
     proxy.advance(20);
     master.reply("+1");

@@ -1,9 +1,12 @@
 package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.store.client.WaitCause;
+import java.util.List;
 
 /** Measures a client's command for the slow log, with the event loop's existing timestamps. */
 public final class CommandTiming {
+  private static final byte[] NO_KEY = {};
+
   private boolean isRunning;
   private long startedNs;
   private long lockNs;
@@ -15,6 +18,8 @@ public final class CommandTiming {
   private long heldSinceNs;
 
   private byte[] requests;
+  private byte[] firstKey = NO_KEY;
+  private String replicaShard;
   private boolean isTransaction;
   private WaitCause defaultCause;
 
@@ -26,6 +31,7 @@ public final class CommandTiming {
     memoryNs = 0;
     heldFor = null;
     requests = null;
+    firstKey = NO_KEY;
   }
 
   public void start(long nowNs) {
@@ -72,15 +78,31 @@ public final class CommandTiming {
   /** Supplies the commands of a cross-shard transaction, which has no {@link StoredRequest}. */
   public void describeCrossShard(byte[] commands, boolean isExec) {
     requests = commands;
+    replicaShard = null;
     isTransaction = isExec;
     defaultCause = WaitCause.LOCK;
   }
 
   /** Supplies a read that a replica has served, which has no {@link StoredRequest}. */
-  public void describeReplicaRead(byte[] read) {
+  public void describeReplicaRead(byte[] read, String shard) {
+    replicaShard = shard;
     requests = read;
     isTransaction = false;
     defaultCause = WaitCause.REPLICAS;
+  }
+
+  /** Notes the first of a transaction's keys, whose shard coordinates it. */
+  public void describeKeys(List<byte[]> keys) {
+    firstKey = keys.isEmpty() ? NO_KEY : keys.getFirst();
+  }
+
+  public byte[] firstKey() {
+    return firstKey;
+  }
+
+  /** Returns the shard of a supplied read; null for a cross-shard transaction. */
+  public String replicaShard() {
+    return replicaShard;
   }
 
   /** Returns the supplied commands, or null. */
