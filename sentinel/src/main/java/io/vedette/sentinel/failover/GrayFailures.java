@@ -125,6 +125,9 @@ final class GrayFailures {
     CopyFailureDetector copy = monitor.copy(shard.name(), replica.node()).orElseThrow();
     long sinceMs = suspicions.get(shard.name()).sinceMs;
     long outlastedMs = copy.reportedMs() - sinceMs;
+    if (isMasterBusy(shard) && !hasWorkingNode(replica, outlastedMs)) {
+      return false;
+    }
     boolean mayBeEquallySlow =
         monitor.hasSlowDisk(shard, shard.master())
             && !copy.hasFsyncedPromptlySince(sinceMs - FSYNC_INTERVAL_MS);
@@ -136,6 +139,25 @@ final class GrayFailures {
               && outlastedMs >= (mayBeEquallySlow ? LONG_STALL_MS : OUTLAST_MS);
       case STALLED, FAILED -> false;
     };
+  }
+
+  private boolean isMasterBusy(Shard shard) {
+    return monitor
+        .liveReport(shard, shard.master())
+        .filter(it -> it.condition().activity() == CopyActivity.BUSY)
+        .isPresent();
+  }
+
+  /**
+   * A master that is blocked in a write sends its replicas nothing, so only their nodes' other
+   * copies test the disks.
+   */
+  private boolean hasWorkingNode(HealthReport replica, long outlastedMs) {
+    return monitor
+        .disksOf(replica.node())
+        .allMatch(
+            disk ->
+                disk == DiskHealth.OK || disk == DiskHealth.SLOW && outlastedMs >= LONG_STALL_MS);
   }
 
   /**

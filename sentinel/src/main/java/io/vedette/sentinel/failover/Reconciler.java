@@ -171,7 +171,7 @@ public final class Reconciler {
     return shard.master()
         + (monitor.hasSlowDisk(shard, shard.master())
             ? "'s disk stalled for 2 s"
-            : "'s disk was full, failed, or hung for 10 s");
+            : "'s disk was full, failed, or hung");
   }
 
   /** Returns why the current plan changes this copy. */

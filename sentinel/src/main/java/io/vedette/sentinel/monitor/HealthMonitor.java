@@ -124,6 +124,13 @@ public final class HealthMonitor {
         .isPresent();
   }
 
+  /** Returns the state of a node's disk according to each of its running copies. */
+  public Stream<DiskHealth> disksOf(String node) {
+    return copies.keySet().stream()
+        .flatMap(shard -> copy(shard, node).flatMap(CopyFailureDetector::liveReport).stream())
+        .map(report -> report.condition().disk());
+  }
+
   public DesiredState desiredState() {
     return desiredState;
   }

@@ -65,7 +65,7 @@ record PlacementCauses(CopyStates copies, Set<String> forgotten) {
               .copy(shard.name(), node)
               .map(it -> it.describeFailure(shard))
               .orElse(node + " was down");
-      case DISK -> node + "'s disk was full, failed, or hung for 10 s";
+      case DISK -> node + "'s disk was full, failed, or hung";
       case OUTDATED -> node + " had not caught up after a restart or failover";
       case DISCONNECTED -> node + " was cut off from the master";
       case NONE -> node + " did not acknowledge writes";

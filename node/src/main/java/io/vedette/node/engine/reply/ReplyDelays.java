@@ -44,6 +44,14 @@ public final class ReplyDelays {
     isHandlingDiskResult = false;
   }
 
+  /**
+   * Records a write that has just blocked the shard's thread, and with it the replicas'
+   * acknowledgments.
+   */
+  public void recordBlockedWrite(long durationMs) {
+    record(clockMs.getAsLong() - durationMs, true);
+  }
+
   /** Records the end of a reply's wait. */
   void record(long heldAtMs, boolean isKnownDiskWait) {
     WaitCause cause = isKnownDiskWait || isHandlingDiskResult ? WaitCause.DISK : WaitCause.REPLICAS;

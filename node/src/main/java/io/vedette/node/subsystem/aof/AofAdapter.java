@@ -113,11 +113,13 @@ public final class AofAdapter implements AofDisk {
   }
 
   private void writeOnLoop(long chain, AofTask.Write write) {
+    long startNs = System.nanoTime();
     loopMonitor.onWriteStarted();
     AofTaskResult result = disk.run(chain, write);
-    long blockedMs = loopMonitor.onWriteEnded();
-    if (blockedMs > 0) {
-      inbox.tell(new AofMessage.LoopWasBlocked(blockedMs));
+    long sampledMs = loopMonitor.onWriteEnded();
+    long tookNs = System.nanoTime() - startNs;
+    if (tookNs >= LoopWritePolicy.BLOCKED_NS) {
+      inbox.tell(new AofMessage.LoopWasBlocked(TimeUnit.NANOSECONDS.toMillis(tookNs), sampledMs));
     }
     inbox.tell(result);
   }

@@ -184,7 +184,10 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private void on(AofMessage message) {
     switch (message) {
       case AofTaskResult result -> aof.done(result);
-      case AofMessage.LoopWasBlocked blocked -> aof.onLoopWasBlocked(blocked.durationMs());
+      case AofMessage.LoopWasBlocked blocked -> {
+        copy.held().delays().recordBlockedWrite(blocked.durationMs());
+        aof.onLoopWasBlocked(blocked.sampledMs());
+      }
       case AofMessage.WakeUp _ -> aof.onWakeUp();
     }
   }

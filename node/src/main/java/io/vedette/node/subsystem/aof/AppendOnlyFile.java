@@ -178,6 +178,9 @@ public final class AppendOnlyFile implements Durability {
 
   void onLoopWasBlocked(long durationMs) {
     monitor.onUntickedOperation(durationMs);
+    if (durationMs >= DiskHealth.SLOW_MS) {
+      listener.warn("A write to the AOF blocked all commands for at least " + durationMs + " ms.");
+    }
   }
 
   private boolean isHung() {

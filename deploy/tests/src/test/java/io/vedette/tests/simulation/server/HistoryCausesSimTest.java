@@ -86,7 +86,7 @@ class HistoryCausesSimTest {
   @Test
   void namesAFullDiskAndItsRecovery() {
     start("in-sync");
-    String cause = master.host() + "'s disk was full, failed, or hung for 10 s";
+    String cause = master.host() + "'s disk was full, failed, or hung";
     handOver(() -> master.setDiskFull(true), cause);
     expect("voter " + master.host() + " excluded", cause);
     master.setDiskFull(false);
