@@ -183,8 +183,6 @@ run() {
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
       # Code that was discarded for an unexpected branch is compiled with all its branches, so that the next load keeps it.
       jvm+=(-XX:PerMethodTrapLimit=1)
-      # In a cluster, every process compiles each new command, and smaller compilation units cost much less.
-      [ "$role" = server ] || jvm+=(-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000)
       # A round of the warm-up is expensive in a cluster, so the command path must reach the C2 compiler after fewer calls.
       if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
         jvm+=(-XX:CompileCommand=quiet

@@ -81,6 +81,7 @@ public final class SimCopy {
 
   private int confirmed;
   private boolean isSyncing;
+  private boolean isWriteStalled;
   private long syncStartedMs;
 
   /** At a master: how long the log was when its epoch began. */
@@ -259,12 +260,18 @@ public final class SimCopy {
     return report.withRevision(node.responder(shardName).publish(report));
   }
 
+  /** Reports a stalled write, which the node's idle copies do not notice. */
+  void setWriteStalled(boolean isStalled) {
+    isWriteStalled = isStalled;
+    publish(0);
+  }
+
   private CopyCondition condition() {
     Retention inMemory = node.cluster.isCache ? Retention.CACHE : Retention.MEMORY;
     Voters voters = shard.voters();
     return new CopyCondition(
         node.cluster.hasDisks ? Retention.DISK : inMemory,
-        isSyncing && node.clockMs() - syncStartedMs >= STALLED_MS
+        isWriteStalled || isSyncing && node.clockMs() - syncStartedMs >= STALLED_MS
             ? DiskHealth.STALLED
             : node.diskHealth,
         false,
