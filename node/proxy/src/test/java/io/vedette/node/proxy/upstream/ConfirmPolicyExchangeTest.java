@@ -29,10 +29,11 @@ class ConfirmPolicyExchangeTest {
     assertThat(functions.proofOf(call, 0).isRevoked()).isFalse();
   }
 
-  private ConfirmPolicyExchange connect(String lastReply) {
+  private ConfirmPolicyExchange connect(String functionsReply) {
     ConfirmPolicyExchange exchange = new ConfirmPolicyExchange(null, null, functions);
     for (int left = exchange.write(new ReplyBuffer()); left > 0; left--) {
-      byte[] reply = ReplyBytes.ascii(left == 1 ? lastReply : "+OK\r\n");
+      // Only the query for the slow log follows the one for functions.
+      byte[] reply = ReplyBytes.ascii(left == 2 ? functionsReply : "+OK\r\n");
       assertThat(exchange.onReply(reply, 0, reply.length)).isTrue();
     }
     return exchange;
