@@ -138,4 +138,9 @@ public final class AofAdapter implements AofDisk {
   public long completedFsyncs() {
     return disk.files().completedFsyncs();
   }
+
+  @Override
+  public long writtenParts() {
+    return disk.files().writtenParts();
+  }
 }

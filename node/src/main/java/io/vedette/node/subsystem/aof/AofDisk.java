@@ -36,4 +36,12 @@ public interface AofDisk {
 
   /** Returns a count that grows with each fsync, and so shows progress within a task. */
   long completedFsyncs();
+
+  /**
+   * Returns a count that grows while a large block is written, which is not a stall however long it
+   * takes.
+   */
+  default long writtenParts() {
+    return 0;
+  }
 }

@@ -29,6 +29,7 @@ final class AofFiles {
   private final SpaceReserve reserve;
   private final List<Path> unlisted = new ArrayList<>();
   private final AtomicLong fsyncs = new AtomicLong();
+  private final AtomicLong writtenParts = new AtomicLong();
   private AofManifest activeManifest = AofManifest.empty();
   private IncrAofFile open;
   private boolean seen;
@@ -78,6 +79,11 @@ final class AofFiles {
   /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
   long completedFsyncs() {
     return fsyncs.get();
+  }
+
+  /** See {@link AofDisk#writtenParts}. Thread-safe. */
+  long writtenParts() {
+    return writtenParts.get();
   }
 
   /**
@@ -142,7 +148,7 @@ final class AofFiles {
       throw e;
     }
     closeOpen();
-    open = next;
+    use(next);
     reserve.open();
   }
 
@@ -150,7 +156,7 @@ final class AofFiles {
     activeManifest = task.manifest();
     sweep();
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    open = IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet);
+    use(IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet));
     open.sync();
     reserve.open();
   }
@@ -190,6 +196,11 @@ final class AofFiles {
     } catch (AofException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  private void use(IncrAofFile file) {
+    file.setPartListener(writtenParts::incrementAndGet);
+    open = file;
   }
 
   private void closeOpen() {

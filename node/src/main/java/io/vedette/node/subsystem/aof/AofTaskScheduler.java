@@ -50,9 +50,13 @@ final class AofTaskScheduler {
     return operationOf(writeTask);
   }
 
-  /** Both terms only grow, so the sum changes with each task and with each fsync inside a task. */
+  /**
+   * All terms only grow, so the sum changes with each task and with each system call inside a task.
+   */
   private long operationOf(long task) {
-    return task == 0 ? 0 : task + disk.completedFsyncs();
+    // A write that runs beside an fsync shows no progress of that fsync.
+    long parts = task == writeTask ? disk.writtenParts() : 0;
+    return task == 0 ? 0 : task + disk.completedFsyncs() + parts;
   }
 
   void submit(AofTask task) {

@@ -29,6 +29,12 @@ public final class AppendOnlyFile implements Durability {
    */
   private static final int MAX_FSYNCS_PER_WAIT = 10;
 
+  /**
+   * A larger write outlasts the wait, which would only confine the disk thread to this thread's
+   * CPU.
+   */
+  private static final long MAX_AWAITED_BYTES = 1 << 20;
+
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
@@ -239,7 +245,10 @@ public final class AppendOnlyFile implements Durability {
     AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
     if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
-    } else if (fsync == AofTask.Fsync.NONE && isWriteWanted && writeWaits.isDue()) {
+    } else if (fsync == AofTask.Fsync.NONE
+        && isWriteWanted
+        && ((AofTask.Write) task).bytes() <= MAX_AWAITED_BYTES
+        && writeWaits.isDue()) {
       // The disk thread starts sooner on the CPU that this thread frees, and need not wake it
       // again.
       writeWaits.ended(!tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));

@@ -31,6 +31,7 @@ final class IncrAofFile {
   private final AofPreallocator reserve;
 
   private final Runnable onFsync;
+  private Runnable onPartWritten = () -> {};
   private AofBlock block;
   private volatile long wholeBytes;
   private long syncNs;
@@ -110,6 +111,11 @@ final class IncrAofFile {
       channel.close();
       throw e;
     }
+  }
+
+  /** Sets the action that runs after each system call within a large block. */
+  void setPartListener(Runnable listener) {
+    onPartWritten = listener;
   }
 
   /** Appends a block. A failure leaves the file unchanged. */
@@ -194,6 +200,7 @@ final class IncrAofFile {
       done += part;
       if (!buffer.hasRemaining()) {
         flush();
+        onPartWritten.run();
       }
     }
   }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.DiskHealth;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofAnnotation;
 import java.util.ArrayDeque;
@@ -91,6 +92,24 @@ class FullDiskTest {
       assertThat(aof.writeRefusal()).isNull();
     }
     assertThat(aof.extendTimeoutMs(5_000)).isGreaterThan(15_000);
+  }
+
+  @Test
+  void aLargeWriteStallsOnlyWhenItStopsMakingProgress() {
+    begin(FsyncPolicy.EVERYSEC);
+    log.appendRaw(new byte[1 << 20], 0, 1 << 20);
+    aof.afterBatch();
+    for (int i = 0; i < 50; i++) {
+      around.nowNs += STEP_NS;
+      around.parts++;
+      aof.tick();
+      assertThat(aof.diskHealth()).isEqualTo(DiskHealth.OK);
+    }
+    for (int i = 0; i < 25; i++) {
+      around.nowNs += STEP_NS;
+      aof.tick();
+    }
+    assertThat(aof.diskHealth()).isEqualTo(DiskHealth.STALLED);
   }
 
   /** Until the first file exists, a crash would lose all writes, however old. */
@@ -254,6 +273,7 @@ class FullDiskTest {
     private long nowNs = 1_000_000_000;
     private int losses;
     private long fsyncs;
+    long parts;
     private boolean isSnapshotSlow;
     private boolean isReplica;
 
@@ -286,6 +306,11 @@ class FullDiskTest {
     public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
       submit(chain, task);
       return false;
+    }
+
+    @Override
+    public long writtenParts() {
+      return parts;
     }
 
     @Override
