@@ -46,12 +46,16 @@ public final class Slots {
   }
 
   /** Returns {@code end} if the byte does not occur. */
-  private static int indexOf(char wanted, byte[] data, int from, int end) {
+  static int indexOf(char wanted, byte[] data, int from, int end) {
     int at = from;
     while (at < end && data[at] != wanted) {
       at++;
     }
     return at;
+  }
+
+  static int hash(byte[] data, int from, int to) {
+    return crc16(data, from, to - from) & (COUNT - 1);
   }
 
   /** CRC16 (polynomial 0x1021, start 0, not reflected) of the bytes, 0 to 65535. */

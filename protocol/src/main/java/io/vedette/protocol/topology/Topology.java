@@ -1,5 +1,6 @@
 package io.vedette.protocol.topology;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param databaseId tells this database from others of the same name; or {@link #NO_ID}
  * @param sentinels the voting sentinels; or {@link SentinelGroup#NONE}
  * @param site whether the cluster is a primary or a standby
+ * @param placement maps the keys to the slots
  */
 public record Topology(
     TopologyVersion version,
@@ -28,7 +30,8 @@ public record Topology(
     int handovers,
     long databaseId,
     SentinelGroup sentinels,
-    SiteState site) {
+    SiteState site,
+    KeyPlacement placement) {
   /** The number of shards that the proxy's SCAN cursor can address. */
   public static final int MAX_SHARDS = 1024;
 
@@ -71,7 +74,15 @@ public record Topology(
   /** Creates a topology without a database ID. */
   public Topology(
       TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
-    this(version, shards, moves, handovers, NO_ID, SentinelGroup.NONE, SiteState.INITIAL);
+    this(
+        version,
+        shards,
+        moves,
+        handovers,
+        NO_ID,
+        SentinelGroup.NONE,
+        SiteState.INITIAL,
+        KeyPlacement.DEFAULT);
   }
 
   /** Creates a topology in which no slot is migrating or has ever changed owner. */
@@ -182,24 +193,32 @@ public record Topology(
 
   /** Returns this topology with a different list of shards. */
   public Topology withShards(List<Shard> newShards) {
-    return new Topology(version, newShards, moves, handovers, databaseId, sentinels, site);
+    return new Topology(
+        version, newShards, moves, handovers, databaseId, sentinels, site, placement);
   }
 
   public Topology withDatabaseId(long id) {
-    return new Topology(version, shards, moves, handovers, id, sentinels, site);
+    return new Topology(version, shards, moves, handovers, id, sentinels, site, placement);
   }
 
   public Topology withSentinels(SentinelGroup group) {
-    return new Topology(version, shards, moves, handovers, databaseId, group, site);
+    return new Topology(version, shards, moves, handovers, databaseId, group, site, placement);
   }
 
   public Topology withSite(SiteState newSite) {
-    return new Topology(version, shards, moves, handovers, databaseId, sentinels, newSite);
+    return new Topology(
+        version, shards, moves, handovers, databaseId, sentinels, newSite, placement);
+  }
+
+  public Topology withPlacement(KeyPlacement newPlacement) {
+    return new Topology(
+        version, shards, moves, handovers, databaseId, sentinels, site, newPlacement);
   }
 
   /** Returns this topology with one more change of slot owners. */
   public Topology afterHandover() {
-    return new Topology(version, shards, moves, handovers + 1, databaseId, sentinels, site);
+    return new Topology(
+        version, shards, moves, handovers + 1, databaseId, sentinels, site, placement);
   }
 
   /** Returns the slots of each shard, in shard order. */
@@ -218,10 +237,12 @@ public record Topology(
 
   /** Returns this topology with a different list of slot migrations. */
   public Topology with(List<SlotMove> otherMoves) {
-    return new Topology(version, shards, otherMoves, handovers, databaseId, sentinels, site);
+    return new Topology(
+        version, shards, otherMoves, handovers, databaseId, sentinels, site, placement);
   }
 
   public Topology at(TopologyVersion newVersion) {
-    return new Topology(newVersion, shards, moves, handovers, databaseId, sentinels, site);
+    return new Topology(
+        newVersion, shards, moves, handovers, databaseId, sentinels, site, placement);
   }
 }

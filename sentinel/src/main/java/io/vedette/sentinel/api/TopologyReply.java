@@ -30,8 +30,8 @@ import java.util.Optional;
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
  * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code
- * recovery}, {@code sentinels} and {@code upgrade}. {@code disk} is {@code ok} or the reason why
- * this sentinel cannot vote. Maps are flat arrays in RESP2.
+ * recovery}, {@code sentinels}, {@code upgrade} and {@code placement-rules}. {@code disk} is {@code
+ * ok} or the reason why this sentinel cannot vote. Maps are flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
@@ -85,7 +85,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(12);
+    out.map(13);
     field("epoch", topology.version().epoch());
     field("revision", topology.version().revision());
     out.bulk("shards");
@@ -112,6 +112,7 @@ final class TopologyReply {
     group(views.group());
     out.bulk("upgrade");
     upgrade(topology.sentinels(), views.group());
+    list("placement-rules", topology.placement().rules());
   }
 
   private void upgrade(SentinelGroup group, GroupView report) {

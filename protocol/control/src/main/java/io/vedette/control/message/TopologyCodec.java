@@ -1,5 +1,6 @@
 package io.vedette.control.message;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
@@ -30,6 +31,9 @@ public final class TopologyCodec {
    */
   private static final long EXTENDED = -1;
 
+  /** Like {@link #EXTENDED}, but the placement rules follow it (data format 14). */
+  private static final long WITH_RULES = -2;
+
   // The flag bits of a copy. Earlier formats store only NEXT_VOTER, as a boolean in the same byte.
   private static final int NEXT_VOTER = 1;
   private static final int OUT_OF_SYNC = 2;
@@ -56,7 +60,12 @@ public final class TopologyCodec {
 
   /** Writes the shards and their slots. {@link #writeAdditions} writes the other fields. */
   public static void write(WireWriter out, Topology topology) {
-    out.writeLong(EXTENDED);
+    if (topology.placement().hasRules()) {
+      out.writeLong(WITH_RULES);
+      out.writeString(topology.placement().toString());
+    } else {
+      out.writeLong(EXTENDED);
+    }
     write(out, topology.version());
     out.writeList(topology.shards(), TopologyCodec::writeExtended);
     out.writeList(topology.moves(), TopologyCodec::writeMove);
@@ -65,15 +74,18 @@ public final class TopologyCodec {
 
   public static Topology readTopology(WireReader in) {
     long epoch = in.readLong();
-    if (epoch != EXTENDED) {
+    if (epoch != EXTENDED && epoch != WITH_RULES) {
       return new Topology(
           new TopologyVersion(epoch, in.readLong()), in.readList(TopologyCodec::readShard));
     }
+    KeyPlacement placement =
+        epoch == WITH_RULES ? KeyPlacement.parse(in.readString()) : KeyPlacement.DEFAULT;
     return new Topology(
-        readVersion(in),
-        in.readList(TopologyCodec::readExtended),
-        in.readList(TopologyCodec::readMove),
-        in.readInt());
+            readVersion(in),
+            in.readList(TopologyCodec::readExtended),
+            in.readList(TopologyCodec::readMove),
+            in.readInt())
+        .withPlacement(placement);
   }
 
   /** Appends the zone of every copy, or an empty list if none has a zone. */
