@@ -20,6 +20,7 @@ import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
@@ -311,6 +312,11 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public FeatureLevel featureLevel() {
     return control == null ? FeatureLevel.SUPPORTED : control.featureLevel();
+  }
+
+  @Override
+  public KeyPlacement placement() {
+    return control == null ? KeyPlacement.DEFAULT : control.placement();
   }
 
   @Override

@@ -431,7 +431,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
         .withClientAddress(directory.ownAddress())
         .withZone(identity.zone())
         .withStored(stored.stamp())
-        .withNotices(Notices.ofProcess(List.of()));
+        .withNotices(Notices.ofProcess(directory.warnings()));
   }
 
   private String announcedProblem() {

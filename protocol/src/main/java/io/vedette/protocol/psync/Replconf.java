@@ -1,6 +1,7 @@
 package io.vedette.protocol.psync;
 
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,7 +47,14 @@ public sealed interface Replconf {
   record NodeName(String node) implements Replconf {}
 
   /** {@code vedette-slots}: the peer is not a replica, and requests only these slots. */
-  record Slots(SlotSet slots) implements Replconf {}
+  record Slots(SlotSet slots, KeyPlacement placement) implements Replconf {
+
+    /** Returns the option's value: the slots, and any rules in hexadecimal after a semicolon. */
+    public String value() {
+      byte[] rules = placement.toString().getBytes(StandardCharsets.UTF_8);
+      return slots + (placement.hasRules() ? ";" + HexFormat.of().formatHex(rules) : "");
+    }
+  }
 
   /**
    * {@code vedette-cut}: the snapshot is for a consistent backup at this Unix time, and must start
@@ -189,7 +197,10 @@ public sealed interface Replconf {
 
   private static Replconf slots(String value) {
     try {
-      return new Slots(SlotSet.parse(value));
+      String[] parts = value.split(";", 2);
+      byte[] rules = HexFormat.of().parseHex(parts.length > 1 ? parts[1] : "");
+      return new Slots(
+          SlotSet.parse(parts[0]), KeyPlacement.parse(new String(rules, StandardCharsets.UTF_8)));
     } catch (IllegalArgumentException e) {
       return new Refused("ERR " + e.getMessage());
     }

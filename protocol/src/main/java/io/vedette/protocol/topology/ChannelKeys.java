@@ -2,6 +2,7 @@ package io.vedette.protocol.topology;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import java.nio.charset.StandardCharsets;
 
@@ -11,22 +12,23 @@ import java.nio.charset.StandardCharsets;
  * orders their messages, so that they can be pipelined.
  */
 public final class ChannelKeys {
-  private static final String SHARED_TAG = "{pubsub}";
+
   public static final int SHARED_SLOT =
-      Slots.slotOf(SHARED_TAG.getBytes(StandardCharsets.US_ASCII));
+      KeyPlacement.DEFAULT.slotOf(KeyPlacement.CHANNEL_TAG.getBytes(StandardCharsets.US_ASCII));
 
   private ChannelKeys() {}
 
-  public static int slotOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+  public static int slotOf(
+      FeatureLevel level, KeyPlacement placement, byte[] bytes, int offset, int length) {
     return sharesSlot(level, bytes, offset, length)
         ? SHARED_SLOT
-        : Slots.slotOf(bytes, offset, length);
+        : placement.slotOf(bytes, offset, length);
   }
 
   /** Returns a name in the channel's slot, with one char per byte. */
   public static String keyOf(FeatureLevel level, byte[] bytes, int offset, int length) {
     String channel = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
-    return sharesSlot(level, bytes, offset, length) ? SHARED_TAG + channel : channel;
+    return sharesSlot(level, bytes, offset, length) ? KeyPlacement.CHANNEL_TAG + channel : channel;
   }
 
   /** Whether a command is a PUBLISH on a channel of the shared slot. */

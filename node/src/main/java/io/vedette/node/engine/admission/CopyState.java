@@ -1,6 +1,7 @@
 package io.vedette.node.engine.admission;
 
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.command.Session;
 
@@ -126,6 +127,11 @@ public interface CopyState {
   /** Returns the level of the newest known topology. */
   default FeatureLevel featureLevel() {
     return FeatureLevel.RELEASE_0_6;
+  }
+
+  /** Returns the mapping of keys to slots in the newest known topology. */
+  default KeyPlacement placement() {
+    return KeyPlacement.DEFAULT;
   }
 
   /** Whether this copy's shard owns the slot. */

@@ -44,7 +44,7 @@ public final class MigrationEffects implements ChangeListener {
 
   /** Sets the slots that are migrating away; empty for none. */
   public void setMigratingSlots(SlotSet leaving) {
-    slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
+    slots = leaving.isEmpty() ? null : new SlotStreamFilter(keyspace.placement(), leaving);
     writtenKeys.clear();
   }
 

@@ -5,7 +5,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.command.KeySpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
@@ -33,10 +33,12 @@ public final class SlotStreamFilter {
 
   private static final int KEEP_BYTES = 64 * 1024;
 
+  private final KeyPlacement placement;
   private final SlotSet slots;
   private final CommandBatch cut = new CommandBatch();
 
-  public SlotStreamFilter(SlotSet slots) {
+  public SlotStreamFilter(KeyPlacement placement, SlotSet slots) {
+    this.placement = placement;
     this.slots = slots;
   }
 
@@ -85,7 +87,7 @@ public final class SlotStreamFilter {
   }
 
   boolean has(byte[] key, int offset, int length) {
-    return slots.contains(Slots.slotOf(key, offset, length));
+    return slots.contains(placement.slotOf(key, offset, length));
   }
 
   /** Whether a command affects whole databases or the function libraries. */

@@ -5,7 +5,6 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
@@ -65,7 +64,9 @@ final class ClusterCommands {
     all.put("cluster|links", this::links);
     all.put(
         "cluster|keyslot",
-        x -> x.reply().integer(Slots.slotOf(x.bytes(), x.offset(2), x.length(2))));
+        x ->
+            x.reply()
+                .integer(x.keyspace().placement().slotOf(x.bytes(), x.offset(2), x.length(2))));
     all.put("cluster|countkeysinslot", this::countKeys);
     all.put("cluster|getkeysinslot", this::getKeys);
     all.put("cluster|slot-stats", new SlotStats(slots, keys)::tell);

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
@@ -67,7 +68,7 @@ final class ClusterScan {
     if (!cursor.matches()) {
       throw new CommandError("ERR Invalid cursor");
     }
-    int first = Slots.slotOf(x.copy(CURSOR));
+    int first = KeyPlacement.DEFAULT.slotOf(x.copy(CURSOR));
     if (onlySlot != ALL_SLOTS && onlySlot != first) {
       throw new CommandError("ERR Cursor slot mismatch with SLOT argument");
     }
@@ -78,8 +79,7 @@ final class ClusterScan {
         mark.equals(cursor.group(1)) ? Long.parseLong(cursor.group(3)) : 0,
         options,
         entry -> {
-          int slot =
-              Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+          int slot = Entry.slot(entry, x.keyspace().placement());
           return slot >= first && slot < end;
         },
         next -> x.reply().bulk(next == 0 ? behind(end) : cursor(mark, cursor.group(2), next)));
@@ -102,7 +102,7 @@ final class ClusterScan {
     byte[] tag = new byte[Decimal.length(Integer.MAX_VALUE)];
     // Search for a hash tag of this slot. Every slot has one among the numbers below 110,000.
     int number = 0;
-    while (Slots.slotOf(tag, 0, Decimal.write(number, tag, 0)) != slot) {
+    while (KeyPlacement.DEFAULT.slotOf(tag, 0, Decimal.write(number, tag, 0)) != slot) {
       number++;
     }
     return cursor(ORIGIN, Integer.toString(number), 0);

@@ -380,7 +380,7 @@ public final class ControlSubsystem implements Subsystem {
         if (changed && isMaster && !replication.isRelay()) {
           confirm.onAppointed();
         }
-        if (control.epoch() != epoch) {
+        if (control.epoch() != epoch || !control.placement().equals(copy.keyspace().placement())) {
           reportWeightUntilMs = clock.monotonicMs() + WEIGHT_REPORT_WINDOW_MS;
         }
         if (changed) {

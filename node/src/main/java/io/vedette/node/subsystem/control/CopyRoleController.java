@@ -14,6 +14,7 @@ import io.vedette.node.subsystem.control.AssignedRole.Unassigned;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
@@ -71,6 +72,8 @@ public final class CopyRoleController {
   private boolean announced = true;
 
   private SlotSet slots;
+
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
   private Optional<Shard> knownShard = Optional.empty();
 
   /**
@@ -134,6 +137,10 @@ public final class CopyRoleController {
     return slots;
   }
 
+  public KeyPlacement placement() {
+    return placement;
+  }
+
   public CopyRole role() {
     return role.kind();
   }
@@ -169,6 +176,7 @@ public final class CopyRoleController {
     }
     known = topology.version();
     featureLevel = topology.featureLevel();
+    placement = topology.placement();
     lease.follow(topology.sentinels());
     site.follow(topology.site(), nowMs);
     knownShard = topology.shard(shardName);

@@ -8,6 +8,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.command.Session;
 import java.util.HashSet;
 import java.util.List;
@@ -24,15 +25,39 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class EndpointDirectory {
   private record CopyId(String shard, String node) {}
 
+  private static final String PLACEMENT_CONFLICT =
+      "'cluster-clients yes' cannot be combined with placement rules, because Redis Cluster clients"
+          + " compute slots without them. Set it to 'no', or remove the rules with 'vedette reshard'";
+
   private final String ownNode;
   private final ConfigSet config;
   private final Map<String, AnnouncedAddress> addresses = new ConcurrentHashMap<>();
   private final Map<CopyId, CopyStatus> copies = new ConcurrentHashMap<>();
   private volatile boolean hasStatus;
+  private volatile boolean hasPlacementRules;
 
   public EndpointDirectory(String ownNode, ConfigSet config) {
     this.ownNode = ownNode;
     this.config = config;
+    config.onApply(List.of(ClusterDirectives.CLUSTER_CLIENTS), this::checkPlacement);
+  }
+
+  private void checkPlacement() throws InvalidValueException {
+    if (conflictsWithPlacement()) {
+      throw new InvalidValueException(PLACEMENT_CONFLICT);
+    }
+  }
+
+  private boolean conflictsWithPlacement() {
+    return hasPlacementRules && config.get(ClusterDirectives.CLUSTER_CLIENTS);
+  }
+
+  /**
+   * Returns the warnings for the cluster's status. A configuration file bypasses the check of
+   * CONFIG SET.
+   */
+  public List<String> warnings() {
+    return conflictsWithPlacement() ? List.of(PLACEMENT_CONFLICT) : List.of();
   }
 
   /** Returns the address for this node's heartbeats; empty while {@code cluster-clients} is off. */
@@ -50,6 +75,9 @@ public final class EndpointDirectory {
 
   /** Explains why this node's configured address does not fully apply; empty if it does. */
   public String ownAddressWarning(Topology topology) {
+    if (conflictsWithPlacement()) {
+      return PLACEMENT_CONFLICT;
+    }
     AnnouncedAddress address = ClusterDirectives.address(config);
     if (!address.equals(AnnouncedAddress.NONE) && ownAddress().isEmpty()) {
       return "cluster-announce-* has no effect until cluster-clients is yes";
@@ -79,6 +107,7 @@ public final class EndpointDirectory {
 
   /** Forgets removed copies, because they are empty if they are added again. */
   public void onTopology(Topology topology) {
+    hasPlacementRules = topology.placement().hasRules();
     Set<CopyId> present = new HashSet<>();
     for (Shard shard : topology.shards()) {
       shard.copies().forEach(copy -> present.add(new CopyId(shard.name(), copy.node())));

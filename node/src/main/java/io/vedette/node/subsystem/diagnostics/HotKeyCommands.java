@@ -41,7 +41,7 @@ final class HotKeyCommands {
     if (isActive()) {
       throw new CommandError("ERR hotkey tracking session already in progress");
     }
-    session = new HotKeySession(HotKeyOptions.parse(x), clock, random);
+    session = new HotKeySession(HotKeyOptions.parse(x), x.keyspace()::placement, clock, random);
     recorder.trackKeys(session);
     x.reply().ok();
   }

@@ -6,10 +6,11 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.runtime.process.CpuTimes;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The measurements of one {@code HOTKEYS START}. Confined to the shard's thread. */
@@ -26,6 +27,7 @@ final class HotKeySession {
   }
 
   private final HotKeyOptions options;
+  private final Supplier<KeyPlacement> placement;
   private final ShardClock clock;
   private final RandomGenerator random;
   private final long startedWallMs;
@@ -41,8 +43,13 @@ final class HotKeySession {
   /** Null while the session is active. */
   private CpuTimes cpuAtStop;
 
-  HotKeySession(HotKeyOptions options, ShardClock clock, RandomGenerator random) {
+  HotKeySession(
+      HotKeyOptions options,
+      Supplier<KeyPlacement> placement,
+      ShardClock clock,
+      RandomGenerator random) {
     this.options = options;
+    this.placement = placement;
     this.clock = clock;
     this.random = random;
     this.startedWallMs = clock.wallMs();
@@ -104,8 +111,9 @@ final class HotKeySession {
         || options
             .slots()
             .get(
-                Slots.slotOf(
-                    batch.bytes(), batch.offset(command, key), batch.length(command, key)));
+                placement
+                    .get()
+                    .slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
   }
 
   /** Returns the keys that took the most time, with their microseconds. */

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <tr><td>a copy, with a {@link ShardOrigin}</td><td>the same slots, or the same shard before a
  *       slot migration</td></tr>
  *   <tr><td>a copy, with only an epoch</td><td>none; earlier releases write these files</td></tr>
- *   <tr><td>any other</td><td>no key outside the shard's slots</td></tr>
+ *   <tr><td>any other, or one with other placement rules</td><td>no key outside the shard's slots</td></tr>
  * </table>
  *
  * <p>{@link KnownSnapshots} refines this for a snapshot. One that the copy saved or admitted is
@@ -120,7 +120,12 @@ public final class DataFileGuard {
             .map(
                 shard ->
                     new ShardOrigin(
-                        database, shardName, shard.epoch(), topology.handovers(), shard.slots()));
+                        database,
+                        shardName,
+                        shard.epoch(),
+                        topology.handovers(),
+                        shard.slots(),
+                        topology.placement()));
   }
 
   private void check(Shard shard) {
@@ -168,21 +173,33 @@ public final class DataFileGuard {
     } else if (fileOrigin.isPresent()) {
       checkOrigin(fileOrigin.get(), shard);
     } else if (!hasEpoch) {
-      long foreignKeys = countKeysOutside(shard.slots());
-      if (foreignKeys > 0) {
-        refuse(foreignKeys + " of its " + keyspace.size() + " keys are in other slots", shard);
-      }
+      checkKeys(shard);
+    }
+  }
+
+  private void checkKeys(Shard shard) {
+    long foreignKeys = countKeysOutside(shard.slots());
+    if (foreignKeys > 0) {
+      refuse(foreignKeys + " of its " + keyspace.size() + " keys are in other slots", shard);
     }
   }
 
   private void checkOrigin(ShardOrigin origin, Shard shard) {
     boolean isSameShard = isSameShard(origin);
-    if (origin.slots().equals(shard.slots())
+    boolean hasSameSlots = origin.slots().equals(shard.slots());
+    if (hasSameSlots && origin.placement().equals(topology.placement())
         || isSameShard && knownIdentities.isEmpty() && origin.handovers() < topology.handovers()) {
       return;
     }
     if (isAheadOfTopology(origin, shard)) {
       transitionTo(State.PENDING);
+      return;
+    }
+    if (hasSameSlots) {
+      // A shard without slots deletes whatever it has loaded.
+      if (!shard.slots().isEmpty()) {
+        checkKeys(shard);
+      }
       return;
     }
     refuse(
@@ -198,7 +215,9 @@ public final class DataFileGuard {
     if (others.isEmpty()) {
       return 0;
     }
-    keyspace.migration().set(new MigratingKeys(others, MigratingKeys.Fate.MISPLACED));
+    keyspace
+        .migration()
+        .set(new MigratingKeys(topology.placement(), others, MigratingKeys.Fate.MISPLACED));
     keyspace.migration().continueCount(() -> 0, Long.MAX_VALUE);
     long keys = keyspace.migration().keyCount();
     keyspace.migration().set(null);

@@ -22,6 +22,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -127,8 +128,9 @@ final class ScriptCalls {
       boolean isKeys = spec.name().equals("keys");
       speculation.beforeAllKeysCommand(
           isKeys
-              ? KeyPatterns.onlySlot(RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
-              : KeyPatterns.ANY_SLOT);
+              ? KeyPatterns.onlySlot(
+                  copy.placement(), RespArrayBuilder.text(words.copy(0, 1, Integer.MAX_VALUE)))
+              : KeyPlacement.ANY_SLOT);
     }
     if (spec.has(CommandFlag.PUBLISHES) && run.host == null) {
       speculation.beforePublish(session.client(), spec, words);

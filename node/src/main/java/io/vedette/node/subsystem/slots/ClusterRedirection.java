@@ -13,7 +13,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
@@ -130,7 +129,7 @@ final class ClusterRedirection {
   }
 
   /** Returns the common slot of all keys so far, {@link #NO_KEY} or {@link #SEVERAL}. */
-  private static int slotOf(CommandSpec spec, CommandBatch batch, int command, int before) {
+  private int slotOf(CommandSpec spec, CommandBatch batch, int command, int before) {
     if (spec.keySpecs().isEmpty() || beginsScan(spec, batch, command)) {
       return before;
     }
@@ -144,9 +143,11 @@ final class ClusterRedirection {
     return slot;
   }
 
-  private static int slotOf(CommandBatch batch, int command, int argument) {
-    return Slots.slotOf(
-        batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
+  private int slotOf(CommandBatch batch, int command, int argument) {
+    return moving
+        .topology()
+        .placement()
+        .slotOf(batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Checkpoint;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
@@ -170,16 +171,19 @@ final class HiddenKeys {
   }
 
   private MigratingKeys present() {
+    KeyPlacement placement = moving.topology().placement();
     SlotSet hidden = hiddenSlots();
     if (!hidden.isEmpty()) {
       boolean arrives = moving.arriving().isPresent();
       Fate leftOver = moving.hidden().isEmpty() ? Fate.STALE : Fate.LEFT;
-      return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : leftOver);
+      return new MigratingKeys(placement, hidden, arrives ? Fate.ARRIVING : leftOver);
     }
     if (mayHaveMisplacedKeys) {
-      return new MigratingKeys(otherSlots(), Fate.MISPLACED);
+      return new MigratingKeys(placement, otherSlots(), Fate.MISPLACED);
     }
-    return moving.leaving().isEmpty() ? null : new MigratingKeys(moving.leaving(), Fate.LEAVING);
+    return moving.leaving().isEmpty()
+        ? null
+        : new MigratingKeys(placement, moving.leaving(), Fate.LEAVING);
   }
 
   /** Does periodic work, and recounts the keys if the data has been replaced. */

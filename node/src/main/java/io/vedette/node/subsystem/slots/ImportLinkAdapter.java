@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.replication.ReplicationPortAdapter;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;
 import io.vedette.node.subsystem.replication.replica.MasterLink;
+import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -55,11 +56,12 @@ final class ImportLinkAdapter implements SlotImportContext {
   public void connect(int number, SlotMove move, Endpoint master, String historyId, long nextByte) {
     disconnect();
     long epoch = moving.topology().shard(move.from()).map(Shard::epoch).orElse(0L);
+    Replconf.Slots slots = new Replconf.Slots(move.slots(), moving.topology().placement());
     MasterTarget target =
         new MasterTarget(
             number,
             master,
-            replication.settings().handshake(replication.runId(), epoch, move.slots(), ""),
+            replication.settings().handshake(replication.runId(), epoch, Optional.of(slots), ""),
             historyId,
             nextByte,
             false,

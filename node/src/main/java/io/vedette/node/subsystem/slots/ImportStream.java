@@ -33,7 +33,7 @@ final class ImportStream {
     this.importContext = importContext;
     this.keys = keys;
     this.commands = commands;
-    this.stream = new SlotStreamFilter(target.move().slots());
+    this.stream = new SlotStreamFilter(keys.placement(), target.move().slots());
   }
 
   /** Sets the database that is selected where the stream starts. */

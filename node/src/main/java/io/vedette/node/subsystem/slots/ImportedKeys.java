@@ -8,7 +8,7 @@ import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.ExpiryPolicy;
@@ -159,7 +159,7 @@ final class ImportedKeys {
     for (Database database : affected) {
       List<byte[]> keys = new ArrayList<>();
       database.forEach(entry -> keys.add(Entry.copyKey(entry)));
-      keys.removeIf(key -> !slots.contains(Slots.slotOf(key)));
+      keys.removeIf(key -> !slots.contains(placement().slotOf(key)));
       for (byte[] key : keys) {
         Object entry = database.remove(key, 0, key.length);
         to.database(database.index()).putMoved(entry, key, 0, key.length, Entry.expiresAtMs(entry));
@@ -168,5 +168,9 @@ final class ImportedKeys {
     }
     keyspace.expiryPolicy(policy);
     return true;
+  }
+
+  KeyPlacement placement() {
+    return keyspace.placement();
   }
 }

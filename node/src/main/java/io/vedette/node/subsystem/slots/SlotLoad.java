@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.slots;
 import io.vedette.node.engine.execution.CommandSampler;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 
 /** Estimates the command rate of each slot by sampling. Samples older than a minute decay. */
@@ -13,12 +13,14 @@ final class SlotLoad implements CommandSampler {
 
   private static final long HALF_LIFE_MS = 60_000;
 
+  private final KeyPlacement placement;
   private final float[] commands = new float[SlotRange.SLOTS];
   private double countedMs;
   private long lastCheckMs;
   private long nextDecayMs;
 
-  SlotLoad(long nowMs) {
+  SlotLoad(KeyPlacement placement, long nowMs) {
+    this.placement = placement;
     lastCheckMs = nowMs;
     nextDecayMs = nowMs + HALF_LIFE_MS;
   }
@@ -34,7 +36,8 @@ final class SlotLoad implements CommandSampler {
     int[] keys = spec.keysIn(batch, command, 0);
     if (keys.length > 0) {
       int offset = batch.offset(command, keys[0]);
-      commands[Slots.slotOf(batch.bytes(), offset, batch.length(command, keys[0]))] += sampleWeight;
+      commands[placement.slotOf(batch.bytes(), offset, batch.length(command, keys[0]))] +=
+          sampleWeight;
     }
   }
 

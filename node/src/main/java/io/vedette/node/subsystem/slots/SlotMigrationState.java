@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.slots;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
@@ -49,6 +50,14 @@ public final class SlotMigrationState {
   /** Returns the slots that another shard is importing from this copy's stream. */
   public SlotSet leaving() {
     return leaving;
+  }
+
+  /**
+   * Returns the slots that a shard with these rules may import. If the rules differ, one of the two
+   * shards still knows an earlier migration.
+   */
+  SlotSet exportedSlots(KeyPlacement importer) {
+    return importer.equals(topology.placement()) ? leaving : SlotSet.NONE;
   }
 
   /** Whether commands on other shards' keys are refused. */

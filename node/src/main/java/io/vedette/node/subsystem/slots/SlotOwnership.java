@@ -7,7 +7,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
@@ -24,6 +24,7 @@ final class SlotOwnership implements SlotGuard {
   private final Consumer<SlotGuard> slotsLeft;
   private final SlotMigrationState moving;
   private SlotSet own = SlotSet.NONE;
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
 
   /** Cached, because every command checks it. */
   private boolean isOn;
@@ -49,7 +50,10 @@ final class SlotOwnership implements SlotGuard {
   }
 
   void onTopology() {
-    SlotSet before = own;
+    // Under other rules, the keys that were here can lie in any slot.
+    boolean isRehashed = !own.isEmpty() && !placement.equals(moving.topology().placement());
+    SlotSet before = isRehashed ? SlotSet.even(0, 1) : own;
+    placement = moving.topology().placement();
     own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
     isOn = moving.isGuarded() || redirection != null;
     SlotSet left = before.without(own);
@@ -57,7 +61,7 @@ final class SlotOwnership implements SlotGuard {
       slotsLeft.accept(this);
     }
     if (!left.isEmpty() && redirection != null) {
-      pubSub.unsubscribeShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
+      pubSub.unsubscribeShardChannels(channel -> !own.contains(placement.slotOf(channel)));
     }
     if (!left.isEmpty()) {
       copy.keyspace().leave(left);
@@ -99,7 +103,7 @@ final class SlotOwnership implements SlotGuard {
     }
     for (int key : spec.keysIn(batch, command, 0)) {
       int slot =
-          Slots.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key));
+          placement.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key));
       if (!own.contains(slot)) {
         return moving
             .topology()

@@ -7,6 +7,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.slot.SlotMemoryEstimator;
 import java.util.List;
@@ -21,15 +22,20 @@ final class SlotWeightSampler {
   private static final long PAUSE_MS = 10_000;
   private static final long REGROUP_INTERVAL_MS = 3_000;
 
+  /** The time for new samples after a change of the placement rules. */
+  private static final long RESAMPLE_MS = 1_000;
+
   /** After this many scans of unchanged data, earlier results have decayed to less than 1%. */
   private static final int SCANS_AFTER_CHANGE = 4;
 
   private final ShardCopyContext copy;
   private final CommandRecorder recorder;
   private final MaxMemoryEnforcer memory;
-  private final SlotMemoryEstimator bytes;
-  private final SlotLoad load;
+
   private final BackgroundScheduler.Job groupingJob;
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
+  private SlotMemoryEstimator bytes;
+  private SlotLoad load;
   private long walksAtMs;
   private boolean isScanning;
   private int scansLeft;
@@ -53,7 +59,7 @@ final class SlotWeightSampler {
     this.recorder = recorder;
     this.memory = memory;
     this.bytes = new SlotMemoryEstimator(copy.keyspace());
-    this.load = new SlotLoad(copy.clock().monotonicMs());
+    this.load = new SlotLoad(placement, copy.clock().monotonicMs());
     this.groupingJob =
         copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::continueGrouping);
   }
@@ -64,6 +70,21 @@ final class SlotWeightSampler {
       slots = current;
       bands = Optional.empty();
       startGrouping();
+    }
+  }
+
+  /** Discards the estimates if the rules differ, because keys then have other slots. */
+  void setPlacement(KeyPlacement current) {
+    if (!current.equals(placement)) {
+      long nowMs = copy.clock().monotonicMs();
+      placement = current;
+      bytes = new SlotMemoryEstimator(copy.keyspace());
+      load = new SlotLoad(current, nowMs);
+      isScanning = true;
+      scansLeft = SCANS_AFTER_CHANGE;
+      bands = Optional.empty();
+      grouping = null;
+      regroupAtMs = nowMs + RESAMPLE_MS;
     }
   }
 
@@ -100,7 +121,8 @@ final class SlotWeightSampler {
 
   /** Only the first scan after a change is urgent; the later ones refine its result. */
   boolean isIdle() {
-    return !isScanning || scansLeft < SCANS_AFTER_CHANGE;
+    boolean isResampling = bands.isEmpty() && grouping == null;
+    return !isResampling && (!isScanning || scansLeft < SCANS_AFTER_CHANGE);
   }
 
   private void startGrouping() {
@@ -112,6 +134,9 @@ final class SlotWeightSampler {
   }
 
   private void continueGrouping() {
+    if (grouping == null) {
+      return;
+    }
     long deadlineNs = copy.clock().monotonicNs() + BackgroundScheduler.SLICE_NS;
     do {
       grouping.step();

@@ -109,7 +109,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
     this.durability = new ImportDurability(copy, migrationState, replication);
-    replication.requests().setExportedSlots(migrationState::leaving);
+    replication.requests().setExportedSlots(migrationState::exportedSlots);
     control.slots(this);
     copy.keyspace().setReplacementListener(this::beforeReplacing);
     copy.messages().register(ImportLinkEvent.class, this::on);
@@ -233,6 +233,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public void onTopology(Topology topology) {
     migrationState.onTopology(topology);
+    copy.keyspace().setPlacement(topology.placement());
     if (migrationState.shard().isEmpty()) {
       endImport();
       rest();
@@ -241,6 +242,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     hidden.onTopology();
     durability.onTopology();
     weightSampler.setSlots(migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE));
+    weightSampler.setPlacement(topology.placement());
     commandPath.setLeaving(migrationState.leaving());
     boolean isLocal =
         migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();

@@ -44,7 +44,7 @@ import io.vedette.node.subsystem.transaction.peer.PeerConnectorAdapter;
 import io.vedette.node.subsystem.transaction.peer.PeerLinks;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -194,7 +194,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   private static byte[] login(Replication replication) {
-    return replication.settings().handshake(replication.runId(), 0, SlotSet.NONE, "").login();
+    return replication.settings().handshake(replication.runId(), 0, Optional.empty(), "").login();
   }
 
   @Override
@@ -413,10 +413,11 @@ public final class TransactionSubsystem implements Subsystem {
         && context.locks.all().stream().noneMatch(lock -> covers(lock, leaving));
   }
 
-  private static boolean covers(Lock lock, SlotSet slots) {
+  private boolean covers(Lock lock, SlotSet slots) {
+    KeyPlacement placement = copy.state().placement();
     return lock.scope().isWholeShard()
         || lock.scope().keys().stream()
-            .anyMatch(key -> slots.contains(Slots.slotOf(RespArrayBuilder.bytes(key))));
+            .anyMatch(key -> slots.contains(placement.slotOf(RespArrayBuilder.bytes(key))));
   }
 
   // ---- work

@@ -11,7 +11,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.ExpiryPolicy;
@@ -230,7 +230,9 @@ class MigrationEffectsTest {
   private static String in(boolean leaving) {
     return IntStream.range(0, 100)
         .mapToObj(i -> "x" + i)
-        .filter(key -> LEAVING.contains(Slots.slotOf(key.getBytes(ISO_8859_1))) == leaving)
+        .filter(
+            key ->
+                LEAVING.contains(KeyPlacement.DEFAULT.slotOf(key.getBytes(ISO_8859_1))) == leaving)
         .findFirst()
         .orElseThrow();
   }
@@ -282,7 +284,7 @@ class MigrationEffectsTest {
         new ReplicationStreamExecutor(keyspace, rig.commands, rig.server, rig.copy.clock());
 
     Reader(boolean filters) {
-      filter = filters ? new SlotStreamFilter(LEAVING) : null;
+      filter = filters ? new SlotStreamFilter(KeyPlacement.DEFAULT, LEAVING) : null;
       keyspace.expiryPolicy(ExpiryPolicy.KEEP);
       keyspace.dropped().reportTo(dropped::add);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Commands;
@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SlotStreamFilterTest {
-  private static final int SLOT = Slots.slotOf("in".getBytes(ISO_8859_1));
+  private static final int SLOT = KeyPlacement.DEFAULT.slotOf("in".getBytes(ISO_8859_1));
 
   private final Commands commands = new Commands(CommandTable.standard());
   private final SlotStreamFilter stream =
-      new SlotStreamFilter(SlotSet.of(List.of(new SlotRange(SLOT, SLOT))));
+      new SlotStreamFilter(KeyPlacement.DEFAULT, SlotSet.of(List.of(new SlotRange(SLOT, SLOT))));
 
   @ParameterizedTest
   @CsvSource({

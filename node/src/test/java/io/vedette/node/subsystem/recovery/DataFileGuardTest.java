@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.snapshot.KnownSnapshots;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -54,7 +55,13 @@ class DataFileGuardTest {
   private static Map<String, String> origin(
       String database, int index, int shards, long epoch, int handovers) {
     ShardOrigin origin =
-        new ShardOrigin(database, "shard-" + index, epoch, handovers, SlotSet.even(index, shards));
+        new ShardOrigin(
+            database,
+            "shard-" + index,
+            epoch,
+            handovers,
+            SlotSet.even(index, shards),
+            KeyPlacement.DEFAULT);
     return Map.of(ShardOrigin.FIELD, origin.format(), "vedette-epoch", Long.toString(epoch));
   }
 
@@ -133,7 +140,8 @@ class DataFileGuardTest {
   @Test
   void acceptsAFileThatThisShardWroteBeforeAMigration() throws Exception {
     assertThat(start(topology(2, 5, 1), origin("db", 0, 1, 1, 0), "a", "b")).isTrue();
-    assertThat(guard.origin()).contains(new ShardOrigin("db", "shard-0", 5, 1, SlotSet.even(0, 2)));
+    assertThat(guard.origin())
+        .contains(new ShardOrigin("db", "shard-0", 5, 1, SlotSet.even(0, 2), KeyPlacement.DEFAULT));
   }
 
   @Test
@@ -203,5 +211,14 @@ class DataFileGuardTest {
     assertThat(start(topology(1, 1, 0), Map.of(CutFields.SLOTS, "0-16383"), "a", "b")).isTrue();
     DataFileGuard restarted = new DataFileGuard("db", "shard-0", keyspace, failures::add);
     assertThat(load(restarted, topology(2, 5, 1))).isTrue();
+  }
+
+  @Test
+  void refusesAFileOfTheSameSlotsUnderOtherRules() throws Exception {
+    ShardOrigin origin =
+        new ShardOrigin("db", "shard-0", 1, 0, SlotSet.even(0, 2), KeyPlacement.parse("rq:"));
+    assertThat(start(topology(2, 1, 0), Map.of(ShardOrigin.FIELD, origin.format()), "a", "b"))
+        .isFalse();
+    assertRefused("1 of its 2 keys are in other slots");
   }
 }

@@ -7,7 +7,7 @@ import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import java.nio.ByteBuffer;
@@ -251,7 +251,7 @@ class ScriptEngineTest {
   /** Earlier commands of the transaction keep their effects and are replicated. */
   @Test
   void aScriptThatAccessesAnotherShardsKeyIsRolledBack() {
-    rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
+    rig.state.foreignSlot = KeyPlacement.DEFAULT.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     String script = "redis.call('rpush', 'near', 'x') redis.call('get', 'far')";
     assertThat(eval(script)).startsWith("-ERR Script attempted to access a non local key");
     assertThat(client.send("EXISTS near")).isEqualTo(":0");
@@ -267,7 +267,7 @@ class ScriptEngineTest {
   /** The proxy retries the script with all keys, so this attempt must have no visible effect. */
   @Test
   void theFirstMissingKeyIsReportedToTheProxy() {
-    rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
+    rig.state.foreignSlot = KeyPlacement.DEFAULT.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
     ShardRig.Connection subscriber = rig.connect();
@@ -291,7 +291,7 @@ class ScriptEngineTest {
   /** The other commands of the transaction are retried with the script. */
   @Test
   void aProxysTransactionIsUndoneWithItsScript() {
-    rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
+    rig.state.foreignSlot = KeyPlacement.DEFAULT.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
     proxy.send("MULTI");
@@ -307,7 +307,7 @@ class ScriptEngineTest {
   /** COPY is rolled back like any write, and a script that waits for a missing key is stopped. */
   @Test
   void aProxiedScriptThatAccessesAForeignKeyIsRolledBackAndRedirected() {
-    rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
+    rig.state.foreignSlot = KeyPlacement.DEFAULT.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
     client.send("SET a 1");

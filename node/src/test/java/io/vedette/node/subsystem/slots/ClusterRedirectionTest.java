@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.AnnouncedAddress;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.node.engine.ShardRig.Connection;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ class ClusterRedirectionTest {
   private final Connection client = rig.shard.connect();
 
   private static String moved(String key, int port) {
-    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+    int slot = KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII));
     return "-MOVED " + slot + " 127.0.0.1:" + port;
   }
 

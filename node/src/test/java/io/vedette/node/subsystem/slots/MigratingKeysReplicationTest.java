@@ -8,7 +8,7 @@ import io.vedette.control.message.SlotMoveProgress.Stage;
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ class MigratingKeysReplicationTest {
   private final Connection client = rig.shard.connect();
 
   private static String moved(String key) {
-    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+    int slot = KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII));
     return "-MOVED " + slot + " 127.0.0.1:7001";
   }
 

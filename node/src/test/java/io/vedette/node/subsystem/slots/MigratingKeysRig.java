@@ -8,7 +8,7 @@ import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ClusteredReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.EndpointDirectory;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -71,7 +71,7 @@ final class MigratingKeysRig {
         .mapToObj(i -> "k" + i)
         .filter(
             key -> {
-              int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+              int slot = KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII));
               return moves ? MOVING.contains(slot) : SlotSet.even(0, 4).contains(slot);
             })
         .skip(number)

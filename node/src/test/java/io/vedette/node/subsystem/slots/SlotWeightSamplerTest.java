@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.SlotBand;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +65,23 @@ class SlotWeightSamplerTest {
     assertThat(sampler.weight(true)).isEmpty();
     runBackgroundJobs();
     assertThat(sampler.weight(true).orElseThrow().bands()).map(SlotBand::last).containsExactly(99);
+  }
+
+  @Test
+  void newRulesDiscardTheEstimates() {
+    // The key is in slot 5061, and its group "b" in 3300.
+    rig.connect().send("SET {bar} value");
+    tickFor(100);
+    assertThat(bytesIn("5061-5061")).isPositive();
+
+    KeyPlacement placement = KeyPlacement.parse("b");
+    rig.keyspace.setPlacement(placement);
+    sampler.setPlacement(placement);
+    assertThat(sampler.weight(true)).isEmpty();
+    assertThat(sampler.isIdle()).isFalse();
+
+    tickFor(1);
+    assertThat(bytesIn("5061-5061")).isZero();
+    assertThat(bytesIn("3300-3300")).isPositive();
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
@@ -184,7 +185,11 @@ class AllKeysScriptsTest {
     fill(2, "{a}", 5);
     fill(importer, "{a}", 3);
     Keyspace keyspace = rig.shards.get(importer).keyspace;
-    keyspace.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+    keyspace
+        .migration()
+        .set(
+            new MigratingKeys(
+                KeyPlacement.DEFAULT, SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
     String script =
         "local n=redis.call('dbsize') redis.call('set','{a}new',1)"
             + " return {n,#redis.call('keys','*'),redis.call('dbsize')}";
@@ -204,7 +209,11 @@ class AllKeysScriptsTest {
     fill(2, "{a}", 5);
     fill(1, "{a}", 30_000);
     Keyspace importer = rig.shards.get(1).keyspace;
-    importer.migration().set(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+    importer
+        .migration()
+        .set(
+            new MigratingKeys(
+                KeyPlacement.DEFAULT, SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
     assertThat(importer.migration().countIncrementally()).as("one attempt is short").isFalse();
 
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":5");

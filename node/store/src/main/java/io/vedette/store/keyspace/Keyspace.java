@@ -1,6 +1,7 @@
 package io.vedette.store.keyspace;
 
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.listener.ExpiryListener;
 import io.vedette.store.keyspace.scripts.FunctionLibraries;
@@ -50,6 +51,7 @@ public final class Keyspace {
   private ExpiryPolicy expiryPolicy = ExpiryPolicy.DELETE;
   private long expirySuspendedUntilMs;
   private long nowMs;
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
 
   /** One more than the highest database number that was ever used. */
   int usedDatabases;
@@ -175,6 +177,15 @@ public final class Keyspace {
             Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
   }
 
+  /** Returns the mapping of keys to slots in the copy's current topology. */
+  public KeyPlacement placement() {
+    return placement;
+  }
+
+  public void setPlacement(KeyPlacement placement) {
+    this.placement = placement;
+  }
+
   /**
    * Records that these slots now belong to another shard. Their watched keys count as modified.
    * Client-side caches are invalidated, because this shard no longer reports changes to them.
@@ -182,7 +193,7 @@ public final class Keyspace {
   public void leave(SlotSet slots) {
     for (Database database : databases) {
       if (database != null) {
-        database.watchedKeys().touch(slots);
+        database.watchedKeys().touch(placement, slots);
       }
     }
     if (listeners.changeListener != null) {

@@ -35,9 +35,7 @@ public final class KeyspaceMigration {
   /** Sets the keys that are migrating between shards; null for none, which has no overhead. */
   public void set(MigratingKeys newMoving) {
     boolean areCounted =
-        newMoving == null
-            ? moving == null
-            : moving != null && moving.slots().equals(newMoving.slots());
+        newMoving == null ? moving == null : moving != null && moving.hasSameKeys(newMoving);
     moving = newMoving;
     hidden = newMoving != null && newMoving.areHidden() ? newMoving : null;
     if (!areCounted) {

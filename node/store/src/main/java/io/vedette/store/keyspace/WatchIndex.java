@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.layout.HashedBytes;
 import io.vedette.store.keyspace.listener.ChangeListener;
@@ -117,11 +117,11 @@ public final class WatchIndex {
   }
 
   /** Marks all watched keys in these slots as changed. */
-  void touch(SlotSet slots) {
+  void touch(KeyPlacement placement, SlotSet slots) {
     for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :
         watchers.entrySet()) {
       HashedBytes key = watched.getKey();
-      if (slots.contains(Slots.slotOf(key.bytes, key.offset, key.length))) {
+      if (slots.contains(placement.slotOf(key.bytes, key.offset, key.length))) {
         watched.getValue().keySet().forEach(WatchListener::watchedKeyChanged);
       }
     }

@@ -4,7 +4,7 @@ import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.protocol.rdb.RdbSink;
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
@@ -193,6 +193,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     /** The slots to include; empty for all. */
     private final SlotSet slots;
 
+    private final KeyPlacement placement = keyspace.placement();
+
     private SnapshotCursor cursor;
 
     /** The error that made the snapshot incomplete; null if there is none. */
@@ -238,7 +240,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
      */
     @Override
     public void entry(int database, Object entry) {
-      if (failure == null && (slots.isEmpty() || slots.contains(slotOf(entry)))) {
+      if (failure == null && (slots.isEmpty() || slots.contains(Entry.slot(entry, placement)))) {
         try {
           entries.entry(database, entry);
         } catch (RuntimeException | Error e) {
@@ -260,10 +262,6 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     @Override
     public boolean hasWaiting() {
       return entries.hasWaiting();
-    }
-
-    private static int slotOf(Object entry) {
-      return Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.Optional;
 
@@ -10,13 +11,28 @@ import java.util.Optional;
  * @param epoch the shard's epoch; a shard's slots change only together with it
  * @param handovers how often slots had changed owner in the database
  */
-public record ShardOrigin(String database, String shard, long epoch, int handovers, SlotSet slots) {
+public record ShardOrigin(
+    String database,
+    String shard,
+    long epoch,
+    int handovers,
+    SlotSet slots,
+    KeyPlacement placement) {
   /** The name of the auxiliary field. */
   public static final String FIELD = "vedette-shard";
 
   /** Returns the field's value, with one component per line. */
   public String format() {
-    return database + "\n" + shard + "\n" + epoch + "\n" + handovers + "\n" + slots;
+    return database
+        + "\n"
+        + shard
+        + "\n"
+        + epoch
+        + "\n"
+        + handovers
+        + "\n"
+        + slots
+        + (placement.hasRules() ? "\n" + placement : "");
   }
 
   /** Parses the field's value; empty if it is malformed. Additional lines are ignored. */
@@ -31,7 +47,8 @@ public record ShardOrigin(String database, String shard, long epoch, int handove
                   lines[1],
                   Long.parseLong(lines[2]),
                   Integer.parseInt(lines[3]),
-                  SlotSet.parse(lines[4])));
+                  SlotSet.parse(lines[4]),
+                  KeyPlacement.parse(lines.length > 5 ? lines[5] : "")));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

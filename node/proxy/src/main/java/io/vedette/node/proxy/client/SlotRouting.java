@@ -3,6 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.queue.CommandRouting;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.ChannelKeys;
 import io.vedette.protocol.topology.FeatureLevel;
@@ -23,10 +24,12 @@ public final class SlotRouting {
   private final short[] shardOfSlot;
   private final boolean hasOneShard;
   private final FeatureLevel level;
+  private final KeyPlacement placement;
 
   SlotRouting(Topology topology) {
     this.topology = topology;
     this.level = topology.featureLevel();
+    this.placement = topology.placement();
     this.hasOneShard = topology.shards().size() == 1;
     this.shardOfSlot = new short[Slots.COUNT];
     for (int i = 0; i < topology.shards().size(); i++) {
@@ -45,10 +48,19 @@ public final class SlotRouting {
     return topology.shards().size();
   }
 
-  /** Returns, for each shard, the other shards that own some of its slots in {@code later}. */
+  /** Returns, for each shard, the other shards that may own some of its keys in {@code later}. */
   BitSet[] successorShards(SlotRouting later) {
     BitSet[] successorShards = new BitSet[shards()];
     Arrays.setAll(successorShards, shard -> new BitSet());
+    if (!placement.equals(later.placement)) {
+      // A proxy that has missed topologies can find any key on any other shard.
+      for (int shard = 0; shard < successorShards.length; shard++) {
+        for (short owner : later.shardOfSlot) {
+          successorShards[shard].set(owner, owner != shard);
+        }
+      }
+      return successorShards;
+    }
     for (int slot = 0; slot < Slots.COUNT && successorShards.length > 0; slot++) {
       if (shardOfSlot[slot] != later.shardOfSlot[slot]) {
         successorShards[shardOfSlot[slot]].set(later.shardOfSlot[slot]);
@@ -69,10 +81,18 @@ public final class SlotRouting {
 
   /** Returns the shard that carries a channel of PUBLISH. */
   public int shardOfChannel(byte[] bytes, int offset, int length) {
-    return hasOneShard ? 0 : shardOfSlot[ChannelKeys.slotOf(level, bytes, offset, length)];
+    return hasOneShard
+        ? 0
+        : shardOfSlot[ChannelKeys.slotOf(level, placement, bytes, offset, length)];
   }
 
   public int shardOf(byte[] bytes, int offset, int length) {
-    return hasOneShard ? 0 : shardOfSlot[Slots.slotOf(bytes, offset, length)];
+    return hasOneShard ? 0 : shardOfSlot[placement.slotOf(bytes, offset, length)];
+  }
+
+  /** Returns the shard of all keys that start with these bytes, or {@link #CROSS}. */
+  public int shardOfPrefix(byte[] bytes, int offset, int length) {
+    int slot = placement.slotOfPrefix(bytes, offset, length);
+    return slot == KeyPlacement.ANY_SLOT ? CROSS : shardOfSlot[slot];
   }
 }

@@ -53,11 +53,8 @@ final class SortPatterns {
     if (star < 0) {
       return true;
     }
-    int open = indexOf(bytes, from, star, '{');
-    int close = open < 0 ? -1 : indexOf(bytes, open, star, '}');
-    return close > open + 1
-        && routing.shardOf(bytes, from, star - from)
-            == routing.shardOf(bytes, batch.offset(command, KEY), batch.length(command, KEY));
+    return routing.shardOfPrefix(bytes, from, star - from)
+        == routing.shardOf(bytes, batch.offset(command, KEY), batch.length(command, KEY));
   }
 
   private static int indexOf(byte[] bytes, int from, int until, char wanted) {

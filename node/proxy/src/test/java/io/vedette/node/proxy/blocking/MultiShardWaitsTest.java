@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.local.ProxyHarness;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ class MultiShardWaitsTest {
   }
 
   private static SlotSet slotOfFoo() {
-    int slot = Slots.slotOf("foo".getBytes(StandardCharsets.US_ASCII), 0, 3);
+    int slot = KeyPlacement.DEFAULT.slotOf("foo".getBytes(StandardCharsets.US_ASCII), 0, 3);
     return SlotSet.of(List.of(new SlotRange(slot, slot)));
   }
 

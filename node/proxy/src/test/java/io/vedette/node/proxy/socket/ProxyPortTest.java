@@ -11,7 +11,7 @@ import io.vedette.node.proxy.ProxyPorts;
 import io.vedette.node.proxy.ScriptedShard;
 import io.vedette.node.proxy.SocketClient;
 import io.vedette.node.proxy.client.InFlightWindow;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
@@ -354,7 +354,8 @@ class ProxyPortTest {
 
   /** The shard of that key: {@code foo} is in the upper half of the slots. */
   private ScriptedShard shardOf(String key) {
-    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII), 0, key.length());
+    int slot =
+        KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII), 0, key.length());
     return shards.get(slot <= SlotRange.even(0, 2).last() ? 0 : 1);
   }
 }

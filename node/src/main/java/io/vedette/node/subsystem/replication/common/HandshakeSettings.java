@@ -1,7 +1,8 @@
 package io.vedette.node.subsystem.replication.common;
 
+import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.topology.SlotSet;
+import java.util.Optional;
 
 /**
  * The values that a replica sends to its master in the handshake.
@@ -24,7 +25,7 @@ public record HandshakeSettings(
     String runId,
     String node,
     long knownEpoch,
-    SlotSet slots,
+    Optional<Replconf.Slots> slots,
     String historyPath) {
 
   /** Returns the AUTH command; empty if there is no password. */

@@ -1,8 +1,9 @@
 package io.vedette.node.subsystem.replication.common;
 
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.psync.Replconf;
 import io.vedette.store.client.OutputBufferLimit;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -91,7 +92,7 @@ public final class ReplicationSettings {
    * @param historyPath the histories that this copy's data comes from; empty if it has none
    */
   public HandshakeSettings handshake(
-      String runId, long knownEpoch, SlotSet slots, String historyPath) {
+      String runId, long knownEpoch, Optional<Replconf.Slots> slots, String historyPath) {
 
     String password = memberPassword.apply(masterPassword);
     return new HandshakeSettings(

@@ -5,6 +5,7 @@ import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.client.OutputBufferLimit;
@@ -91,6 +92,7 @@ public final class ReplicaProgress {
   private String announcedHost;
   private int listeningPort;
   private SlotSet slots = SlotSet.NONE;
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
   private long cutTimeMs;
   private Replconf.RdbFilter filter;
   private long knownEpoch;
@@ -138,7 +140,10 @@ public final class ReplicaProgress {
       case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
       case Replconf.CopyId c -> runId = c.runId();
       case Replconf.NodeName n -> node = n.node();
-      case Replconf.Slots s -> slots = s.slots();
+      case Replconf.Slots s -> {
+        slots = s.slots();
+        placement = s.placement();
+      }
       case Replconf.AtCut c -> cutTimeMs = c.timeMs();
       case Replconf.KnownHistory h -> historyPath = h.path();
       case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
@@ -279,6 +284,10 @@ public final class ReplicaProgress {
   /** Returns the slots that an importing shard wants; empty for all keys. */
   SlotSet slots() {
     return slots;
+  }
+
+  KeyPlacement placement() {
+    return placement;
   }
 
   /** Whether the peer wants only the stream, and never a snapshot. */

@@ -8,12 +8,14 @@ import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ClientSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -24,7 +26,7 @@ public final class ReplicaRequests {
   private final ConnectedReplicas replicas;
   private final ReplicationPort port;
   private final Supplier<MasterEpoch> masterEpoch;
-  private Supplier<SlotSet> exportedSlots = () -> SlotSet.NONE;
+  private Function<KeyPlacement, SlotSet> exportedSlots = _ -> SlotSet.NONE;
 
   /** The master without which this replica serves its data; null if there is none. */
   private MasterView formerMaster;
@@ -134,7 +136,7 @@ public final class ReplicaRequests {
               ErrorCode.NOMASTERLINK,
               "Can't SYNC until this copy has applied as much of the archive as its replica"));
     }
-    if (!mayExport(progress.slots())) {
+    if (!mayExport(progress.slots(), progress.placement())) {
       return Optional.of(
           Refusal.of(
               ErrorCode.NOMASTERLINK,
@@ -176,7 +178,7 @@ public final class ReplicaRequests {
    * Sets the source of the slots that an importing shard may copy from here. A replica that wants
    * all slots is always allowed.
    */
-  public void setExportedSlots(Supplier<SlotSet> leaving) {
+  public void setExportedSlots(Function<KeyPlacement, SlotSet> leaving) {
     exportedSlots = leaving;
   }
 
@@ -184,7 +186,7 @@ public final class ReplicaRequests {
    * Whether these slots may be exported, which means that the stream is prepared for an importer.
    * An empty set stands for an ordinary replica and is always allowed.
    */
-  private boolean mayExport(SlotSet slots) {
-    return slots.isEmpty() || slots.without(exportedSlots.get()).isEmpty();
+  private boolean mayExport(SlotSet slots, KeyPlacement placement) {
+    return slots.isEmpty() || slots.without(exportedSlots.apply(placement)).isEmpty();
   }
 }

@@ -189,8 +189,8 @@ public final class MasterHandshake {
 
   private byte[] capabilities() {
     List<String> words = new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
-    if (!settings.slots().isEmpty()) {
-      words.addAll(List.of(Replconf.SLOTS_OPTION, settings.slots().toString()));
+    if (settings.slots().isPresent()) {
+      words.addAll(List.of(Replconf.SLOTS_OPTION, settings.slots().get().value()));
     } else {
       words.addAll(List.of("capa", Replconf.ACK_EACH_CAPABILITY, "capa", Replconf.TRANSACTIONS));
       if (!settings.node().isEmpty()) {

@@ -20,13 +20,13 @@ import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.node.subsystem.replication.common.Takeover;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -479,7 +479,7 @@ public final class ReplicaRole {
             .handshake(
                 copy.runId(),
                 copy.epoch(),
-                SlotSet.NONE,
+                Optional.empty(),
                 copy.hasHistory() ? history.path(log.offset()) : "");
     // The link outlasts later fences, so it must not count as a vote if its source becomes a
     // master.

@@ -23,7 +23,6 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.Execution;
@@ -188,7 +187,7 @@ public final class TransactionContext {
   }
 
   public boolean owns(String key) {
-    return copy.state().owns(Slots.slotOf(RespArrayBuilder.bytes(key)));
+    return copy.state().owns(copy.state().placement().slotOf(RespArrayBuilder.bytes(key)));
   }
 
   public boolean ownsAll(Collection<String> keys) {

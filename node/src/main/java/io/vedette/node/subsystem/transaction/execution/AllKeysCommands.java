@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.node.subsystem.transaction.workspace.ScanPage;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.CommandError;
@@ -49,9 +50,10 @@ final class AllKeysCommands {
     if (command.spec().name().equals("scan")) {
       return scan(command);
     }
-    int slot = KeyPatterns.onlySlot(command.call().keyPattern());
+    int slot =
+        KeyPatterns.onlySlot(dispatcher.steps.topology().placement(), command.call().keyPattern());
     List<String> shards =
-        slot == KeyPatterns.ANY_SLOT
+        slot == KeyPlacement.ANY_SLOT
             ? dispatcher.steps.shardsWithSlots()
             : List.of(shardOf(slot).name());
     shards.forEach(shard -> dispatcher.branches.of(shard).lockWholeShard());
@@ -95,8 +97,9 @@ final class AllKeysCommands {
     int index = ClusterCursor.shard(cursor) % topology.shards().size();
     long inShard = ClusterCursor.inShard(cursor);
     int end = topology.shards().size();
-    int slot = KeyPatterns.onlySlot(command.call().keyPattern());
-    if (slot != KeyPatterns.ANY_SLOT) {
+    int slot =
+        KeyPatterns.onlySlot(dispatcher.steps.topology().placement(), command.call().keyPattern());
+    if (slot != KeyPlacement.ANY_SLOT) {
       int owner = topology.shards().indexOf(shardOf(slot));
       inShard = owner == index ? inShard : 0;
       index = owner;

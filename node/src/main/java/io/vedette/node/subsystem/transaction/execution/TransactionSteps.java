@@ -11,7 +11,6 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.CommandError;
@@ -151,7 +150,10 @@ public final class TransactionSteps {
 
   /** Returns the shard that owned a key when the transaction began. */
   public String ownerOf(String key) {
-    return topology.shardOfSlot(Slots.slotOf(RespArrayBuilder.bytes(key))).orElseThrow().name();
+    return topology
+        .shardOfSlot(topology.placement().slotOf(RespArrayBuilder.bytes(key)))
+        .orElseThrow()
+        .name();
   }
 
   /** Returns the shard that owns all these keys; null if there are several. */

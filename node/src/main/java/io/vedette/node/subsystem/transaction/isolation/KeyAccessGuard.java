@@ -10,7 +10,6 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.UndeclaredKeysError;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -87,7 +86,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   }
 
   private boolean owns(byte[] key, int offset, int length) {
-    return state.owns(Slots.slotOf(key, offset, length));
+    return state.owns(state.placement().slotOf(key, offset, length));
   }
 
   /**

@@ -13,7 +13,7 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.resp.UndeclaredKeysError;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
@@ -111,13 +111,13 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   /**
    * Makes a proxy retry unless this shard alone can answer a command on all keys.
    *
-   * @param slot the only slot that the command concerns, or {@link KeyPatterns#ANY_SLOT}
+   * @param slot the only slot that the command concerns, or {@link KeyPlacement#ANY_SLOT}
    */
   public void beforeAllKeysCommand(int slot) {
     // A client may already have the reply of a transaction that is only prepared here.
     boolean isLocal =
         state.ownsAllSlots()
-            || slot != KeyPatterns.ANY_SLOT && state.owns(slot) && !locks.hasPreparedLock();
+            || slot != KeyPlacement.ANY_SLOT && state.owns(slot) && !locks.hasPreparedLock();
     if (isRetryable && !isLocal && missing == null) {
       missing = List.of();
     }
@@ -134,14 +134,14 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     if (messages.outbox().carries(client, spec, words, 0)) {
       forwardedBytes += MessageOutbox.bytesOf(words, 0);
       if (!messages.outbox().accepts(forwardedBytes)) {
-        beforeAllKeysCommand(KeyPatterns.ANY_SLOT);
+        beforeAllKeysCommand(KeyPlacement.ANY_SLOT);
       }
       return;
     }
     byte[] key =
         RespArrayBuilder.bytes(
             TransactionCommand.keysOf(spec, words, 0, state.featureLevel()).getFirst());
-    int slot = Slots.slotOf(key);
+    int slot = state.placement().slotOf(key);
     if (!state.owns(slot) || locks.isLocked(key, 0, key.length, false)) {
       beforeAllKeysCommand(slot);
     }

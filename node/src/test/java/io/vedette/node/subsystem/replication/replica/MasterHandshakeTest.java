@@ -6,9 +6,9 @@ import io.vedette.node.subsystem.replication.common.HandshakeSettings;
 import io.vedette.node.subsystem.replication.replica.MasterHandshake.Effect;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.psync.PayloadHeader;
-import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MasterHandshakeTest {
@@ -16,7 +16,8 @@ class MasterHandshakeTest {
 
   private static MasterHandshake handshake(String password, long epoch, boolean takeOver) {
     return new MasterHandshake(
-        new HandshakeSettings("", password, 6380, "", "run-1", "", epoch, SlotSet.NONE, ID + ":10"),
+        new HandshakeSettings(
+            "", password, 6380, "", "run-1", "", epoch, Optional.empty(), ID + ":10"),
         ID,
         11,
         takeOver);

@@ -18,7 +18,6 @@ import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
 import io.vedette.transport.CpuList;
@@ -29,6 +28,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -143,7 +143,7 @@ class MasterLinkTest {
   private ActorRef<MasterLink.Message> start(
       Endpoint master, String password, Supplier<MasterInput.SnapshotTarget> targets) {
     HandshakeSettings settings =
-        new HandshakeSettings("", password, 1, "", "run", "", 0, SlotSet.NONE, "");
+        new HandshakeSettings("", password, 1, "", "run", "", 0, Optional.empty(), "");
     return kit.spawn(
         MasterLink.create(
             new MasterLink.Environment(

@@ -1,6 +1,5 @@
 package io.vedette.store.keyspace.slot;
 
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
@@ -68,8 +67,7 @@ public final class SlotKeys {
     for (int i = 0; i < Segment.SLOTS; i++) {
       Object entry = segment.isUsed(i) ? segment.entryInBuffer(i) : null;
       if (entry != null && !keyspace.migration().hides(entry) && !database.isExpired(entry)) {
-        int of =
-            Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+        int of = Entry.slot(entry, keyspace.placement());
         counts[of]++;
         if (of == slot && keys.size() < maximum) {
           keys.add(Entry.copyKey(entry));

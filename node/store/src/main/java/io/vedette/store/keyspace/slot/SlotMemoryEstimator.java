@@ -1,6 +1,5 @@
 package io.vedette.store.keyspace.slot;
 
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
@@ -63,8 +62,7 @@ public final class SlotMemoryEstimator {
     for (int i = 0; i < Segment.SLOTS; i++) {
       Object entry = segment.isUsed(i) ? segment.entryInBuffer(i) : null;
       if (entry != null) {
-        int slot =
-            Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+        int slot = Entry.slot(entry, keyspace.placement());
         long bytes = segment.accountedBytes(i) + Segment.BYTES / Segment.SLOTS;
         seen[slot] += bytes;
         total += bytes;

@@ -53,7 +53,7 @@ public final class SlotSweep {
 
   public SlotSweep(Keyspace keyspace, SlotSet slots, Listener listener) {
     this.keyspace = keyspace;
-    this.which = new MigratingKeys(slots, MigratingKeys.Fate.LEFT);
+    this.which = new MigratingKeys(keyspace.placement(), slots, MigratingKeys.Fate.LEFT);
     this.listener = listener;
   }
 

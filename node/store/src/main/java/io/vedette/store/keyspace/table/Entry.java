@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace.table;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.keyspace.layout.Bytes;
 import io.vedette.store.keyspace.layout.KeyHash;
 import io.vedette.store.keyspace.value.PackableValue;
@@ -170,5 +171,9 @@ public final class Entry {
 
   static long hash(long seed, Object entry) {
     return KeyHash.hash(seed, keyBytes(entry), keyOffset(entry), keyLength(entry));
+  }
+
+  public static int slot(Object entry, KeyPlacement placement) {
+    return placement.slotOf(keyBytes(entry), keyOffset(entry), keyLength(entry));
   }
 }

@@ -1,13 +1,13 @@
 package io.vedette.store.keyspace.table;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
  * Identifies the keys of the slots that are migrating to or from this shard. These keys are
  * counted, and they are hidden while another shard owns them.
  */
-public record MigratingKeys(SlotSet slots, Fate fate) {
+public record MigratingKeys(KeyPlacement placement, SlotSet slots, Fate fate) {
   /** The migration state of the keys. */
   public enum Fate {
     /** This shard owns the keys and is migrating them away. */
@@ -23,11 +23,15 @@ public record MigratingKeys(SlotSet slots, Fate fate) {
   }
 
   public boolean has(byte[] key, int offset, int length) {
-    return slots.contains(Slots.slotOf(key, offset, length));
+    return slots.contains(placement.slotOf(key, offset, length));
   }
 
   public boolean has(Object entry) {
     return has(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+  }
+
+  public boolean hasSameKeys(MigratingKeys other) {
+    return slots.equals(other.slots) && placement.equals(other.placement);
   }
 
   public boolean areHidden() {

@@ -2,7 +2,7 @@ package io.vedette.store.keyspace.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ class SlotKeysTest {
 
   @Test
   void countsAllKeysOfASlotIncrementally() {
-    int slot = Slots.slotOf("tag".getBytes(StandardCharsets.US_ASCII));
+    int slot = KeyPlacement.DEFAULT.slotOf("tag".getBytes(StandardCharsets.US_ASCII));
     for (int i = 0; i < 5_000; i++) {
       put("{tag}" + i);
       put("{other}" + i);
@@ -34,7 +34,7 @@ class SlotKeysTest {
     assertThat(counted.count(slot)).isEqualTo(5_000);
     SlotKeys some = new SlotKeys(keyspace, slot, 10);
     assertThat(some.run(() -> clock++, Long.MAX_VALUE / 2)).isTrue();
-    assertThat(some.keys()).hasSize(10).allMatch(key -> Slots.slotOf(key) == slot);
+    assertThat(some.keys()).hasSize(10).allMatch(key -> KeyPlacement.DEFAULT.slotOf(key) == slot);
     assertThat(new SlotKeys(keyspace, slot, 0).run(() -> clock++, 1)).isTrue();
   }
 }

@@ -2,7 +2,7 @@ package io.vedette.store.keyspace.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keys;
@@ -38,12 +38,15 @@ class SlotMemoryEstimatorTest {
     }
     Keys.set(keyspace.database(3), "{heavy}", "x".repeat(3_000_000));
     walk();
-    assertThat(bytes.of(Slots.slotOf(Keys.bytes("heavy")))).isBetween(3_000_000L, 3_200_000L);
+    assertThat(bytes.of(KeyPlacement.DEFAULT.slotOf(Keys.bytes("heavy"))))
+        .isBetween(3_000_000L, 3_200_000L);
     assertThat(sum()).isBetween(keyspace.memoryBytes() * 3 / 4, keyspace.memoryBytes() * 5 / 4);
     Keys.delete(keyspace.database(3), "{heavy}");
     walk();
     walk();
-    assertThat(bytes.of(Slots.slotOf(Keys.bytes("heavy")))).as("fades").isLessThan(300_000);
+    assertThat(bytes.of(KeyPlacement.DEFAULT.slotOf(Keys.bytes("heavy"))))
+        .as("fades")
+        .isLessThan(300_000);
     assertThat(bytes.total()).isEqualTo(sum());
   }
 
@@ -55,7 +58,7 @@ class SlotMemoryEstimatorTest {
     for (int i = 0; i < 10; i++) {
       assertThat(bytes.run(() -> nowNs += 10, 1)).isFalse();
     }
-    double part = (double) bytes.of(Slots.slotOf(Keys.bytes("a"))) / sum();
+    double part = (double) bytes.of(KeyPlacement.DEFAULT.slotOf(Keys.bytes("a"))) / sum();
     assertThat(part).isBetween(0.15, 0.25);
   }
 }

@@ -6,7 +6,7 @@ import static io.vedette.store.keyspace.Keys.peek;
 import static io.vedette.store.keyspace.Keys.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Database;
@@ -35,7 +35,7 @@ class MigratingKeysTest {
   private final LongSupplier hasty = () -> nowNs += 10;
 
   private static boolean isIn(String key) {
-    return SOME.contains(Slots.slotOf(Keys.bytes(key)));
+    return SOME.contains(KeyPlacement.DEFAULT.slotOf(Keys.bytes(key)));
   }
 
   private long counted(int index) {
@@ -51,7 +51,7 @@ class MigratingKeysTest {
     for (int i = 0; i < 20_000; i++) {
       set(database, "k" + i, "v");
     }
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEAVING));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.LEAVING));
     boolean complete = false;
     int range = random.nextBoolean() ? 40_000 : 20_000;
     for (int i = 0; i < 60_000; i++) {
@@ -77,7 +77,7 @@ class MigratingKeysTest {
     }
     assertThat(keyspace.migration().keyCount()).isPositive().isEqualTo(counted(0) + counted(1));
     assertThat(database.visibleSize()).isEqualTo(database.size());
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEFT));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.LEFT));
     assertThat(database.visibleSize()).isEqualTo(database.size() - counted(0));
     keyspace.migration().set(null);
     assertThat(database.visibleSize()).isEqualTo(database.size());
@@ -86,7 +86,7 @@ class MigratingKeysTest {
 
   @Test
   void migratingKeysAreRecountedAfterAKeyspaceIsLoaded() {
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.ARRIVING));
     Keyspace loaded = Keys.keyspace();
     for (int i = 0; i < 1000; i++) {
       set(loaded.database(3), "k" + i, "v");
@@ -103,7 +103,7 @@ class MigratingKeysTest {
       in = "in" + i;
     }
     set(database, in, "v", START_MS + 10);
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.ARRIVING));
     keyspace.migration().continueCount(() -> 0, 1);
     keyspace.advanceTo(START_MS + 20);
     assertThat(database.randomEntry()).isNull();
@@ -122,7 +122,7 @@ class MigratingKeysTest {
     for (EvictionPolicy policy :
         List.of(EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.ALLKEYS_RANDOM)) {
       eviction.policy(policy);
-      keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
+      keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.ARRIVING));
       for (int i = 0; i < 500; i++) {
         eviction.evictOne();
       }
@@ -130,7 +130,7 @@ class MigratingKeysTest {
       evicted.clear();
     }
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.LEFT));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.LEFT));
     for (int i = 0; i < 50; i++) {
       eviction.evictOne();
     }
@@ -150,7 +150,7 @@ class MigratingKeysTest {
     List<String> evicted = new ArrayList<>();
     Eviction eviction = fillForEviction(200, evicted);
     eviction.policy(EvictionPolicy.ALLKEYS_LRU);
-    keyspace.migration().set(new MigratingKeys(SOME, Fate.ARRIVING));
+    keyspace.migration().set(new MigratingKeys(KeyPlacement.DEFAULT, SOME, Fate.ARRIVING));
 
     assertThat(eviction.run(() -> 1, 0, () -> 0, 1)).isEqualTo(Eviction.Outcome.DEFERRED);
     assertThat(evicted).isNotEmpty().noneMatch(MigratingKeysTest::isIn);

@@ -5,7 +5,7 @@ import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.local.ProxyHarness;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -26,7 +26,7 @@ class MovedSlotsTest {
 
   private static SlotSet slotOf(String key) {
     byte[] bytes = key.getBytes(StandardCharsets.US_ASCII);
-    int slot = Slots.slotOf(bytes, 0, bytes.length);
+    int slot = KeyPlacement.DEFAULT.slotOf(bytes, 0, bytes.length);
     return SlotSet.of(List.of(new SlotRange(slot, slot)));
   }
 
@@ -412,5 +412,20 @@ class MovedSlotsTest {
     client.send("GET foo");
     proxy.link(2).reply("$1|1");
     assertThat(client.replies()).isEqualTo("+OK|$1|1");
+  }
+
+  /** The proxy has missed the topologies with one shard. The rule puts "foo" into slot 3168. */
+  @Test
+  void aWaitMovesIfOnlyTheRulesDiffer() {
+    client.send("BLPOP foo 0");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.link(1).received();
+    proxy.topology(before.withPlacement(KeyPlacement.parse("f")).at(after.version()));
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1 ERROR");
+    proxy.link(1).reply("+OK", ">3|$4|wait|:1|-UNBLOCKED client unblocked via CLIENT UNBLOCK");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).startsWith("VEDETTE BLOCK 1, BLPOP foo 0");
   }
 }
