@@ -11,6 +11,7 @@ import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -86,7 +87,8 @@ final class ElectionWarmUp {
         0,
         0,
         "",
-        false);
+        false,
+        KeyPlacement.DEFAULT);
   }
 
   /** Places a shard and crashes its master. Returns whether the master was replaced. */

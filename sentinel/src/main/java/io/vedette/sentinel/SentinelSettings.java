@@ -10,6 +10,7 @@ import io.vedette.http.WebDirectives;
 import io.vedette.http.WebPort;
 import io.vedette.http.WebRoutes;
 import io.vedette.http.WebUsers;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
@@ -47,6 +48,7 @@ public final class SentinelSettings {
   static final Directive<Integer> NODES = Directive.integer(DatabaseSize.NODES, 3, 1, 10_000);
   static final Directive<Integer> SHARDS =
       Directive.integer(DatabaseSize.SHARDS, 3, 1, Topology.MAX_SHARDS);
+  static final Directive<List<String>> TOGETHER = Directive.texts("together");
   static final Directive<Integer> REPLICAS =
       Directive.integer(DatabaseSize.REPLICAS, 2, 0, DatabaseSize.MAX_REPLICAS);
   static final Directive<Integer> DOWN_AFTER =
@@ -87,6 +89,7 @@ public final class SentinelSettings {
           QUORUM,
           NODES,
           SHARDS,
+          TOGETHER,
           REPLICAS,
           DOWN_AFTER,
           FAILOVER_TIMEOUT,
@@ -255,7 +258,8 @@ public final class SentinelSettings {
           get(UNCLEAN_ELECTION_AFTER),
           get(MAJORITY_ELECTION_AFTER),
           get(ControlDirectives.ZONE),
-          !get(STANDBY_OF).isEmpty());
+          !get(STANDBY_OF).isEmpty(),
+          KeyPlacement.of(get(TOGETHER)));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }

@@ -12,6 +12,7 @@ import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.Vote;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
@@ -64,7 +65,8 @@ class SentinelActorTest {
         0,
         0,
         "",
-        false);
+        false,
+        KeyPlacement.DEFAULT);
   }
 
   @TempDir Path dir;

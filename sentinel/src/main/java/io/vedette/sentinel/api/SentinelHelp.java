@@ -37,6 +37,8 @@ final class SentinelHelp {
         "    Return the ID of the sentinel.",
         "PENDING-SCRIPTS",
         "    Accepted for compatibility. Always returns an empty list.",
+        "PLACEMENT SET [<rule> ...]",
+        "    Replace the placement rules, which keep related keys in one slot.",
         "PROBLEMS",
         "    Show the problems of the cluster, with their causes and remedies.",
         "RECOVER PROMOTE <shard> <node> [<lost-node> ...] | FORGET <node> [<node> ...]"

@@ -3,6 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -54,6 +55,7 @@ final class SentinelSubcommands {
                 sub("events", this::events),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
+                sub("placement", this::placement),
                 sub("recover", this::recover),
                 sub("leave", this::leave),
                 sub("stay", this::stay),
@@ -186,6 +188,21 @@ final class SentinelSubcommands {
     } else {
       control.reshard((int) shards, deferReply(session));
     }
+  }
+
+  private void placement(SentinelSession session, String[] args, ReplyBuffer out) {
+    if (!args[2].equalsIgnoreCase("set")) {
+      out.error("ERR SENTINEL PLACEMENT takes SET [<rule> ...]");
+      return;
+    }
+    KeyPlacement placement;
+    try {
+      placement = KeyPlacement.of(List.of(args).subList(3, args.length));
+    } catch (IllegalArgumentException e) {
+      out.error("ERR " + e.getMessage());
+      return;
+    }
+    control.submit(new OperatorRequest.SetPlacement(placement), deferReply(session));
   }
 
   private void recover(SentinelSession session, String[] args, ReplyBuffer out) {

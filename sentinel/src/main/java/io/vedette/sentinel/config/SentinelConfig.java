@@ -1,5 +1,6 @@
 package io.vedette.sentinel.config;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import java.util.Objects;
  *     for ever; {@link AgreedSetting#UNSET}: as the database has recorded
  * @param zone this sentinel's {@code availability-zone}; empty if not set
  * @param isStandby whether a cluster that this sentinel creates is a standby
+ * @param placement the placement rules of a cluster that this sentinel creates
  */
 public record SentinelConfig(
     String name,
@@ -57,7 +59,8 @@ public record SentinelConfig(
     int uncleanElectionAfterMs,
     int majorityElectionAfterMs,
     String zone,
-    boolean isStandby) {
+    boolean isStandby,
+    KeyPlacement placement) {
   public SentinelConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

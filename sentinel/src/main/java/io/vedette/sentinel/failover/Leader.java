@@ -8,6 +8,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.RequestVote;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteState;
@@ -524,13 +525,17 @@ public final class Leader {
     Topology created =
         InitialPlacement.place(
                 new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas())
-            .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL);
+            .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL)
+            .withPlacement(config.placement());
+    // The level excludes the processes that cannot apply the rules.
+    FeatureLevel level =
+        config.placement().hasRules() ? FeatureLevel.SUPPORTED : monitor.releases().initialLevel();
     // The incarnation is a random number, so it can serve as the database ID.
     return created
         .withDatabaseId(config.incarnation() | 1)
         .withSentinels(
             AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
-                .withFeatureLevel(monitor.releases().initialLevel()));
+                .withFeatureLevel(level));
   }
 
   private Optional<Topology> propose(

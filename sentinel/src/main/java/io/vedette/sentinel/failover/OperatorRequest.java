@@ -1,5 +1,6 @@
 package io.vedette.sentinel.failover;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.Set;
 
 /** An operator's command for a change that the sentinels never make by themselves. */
@@ -36,6 +37,9 @@ public sealed interface OperatorRequest {
 
   /** Changes the number of shards without turning on automatic rebalancing. */
   record DrillReshard(int shards) implements OperatorRequest {}
+
+  /** Replaces the placement rules. */
+  record SetPlacement(KeyPlacement placement) implements OperatorRequest {}
 
   /** Takes a step of a rolling upgrade. */
   record Upgrade(UpgradeStep step) implements OperatorRequest {}

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -59,6 +60,8 @@ public final class OperatorRequests {
       case OperatorRequest.Upgrade(UpgradeStep step) -> upgradeChanges.request(step, nowMs);
       case OperatorRequest.DrillReshard(int shards) ->
           reshardRequests.request(ledger.committed(), shards, ReshardRequests.Origin.DRILL, nowMs);
+      case OperatorRequest.SetPlacement(KeyPlacement placement) ->
+          reshardRequests.placementChanges().request(ledger.committed(), placement, nowMs);
       case OperatorRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();

@@ -87,7 +87,8 @@ public final class Reconciler {
     this.ledger = ledger;
     this.monitor = monitor;
     this.resharding = new Resharding(monitor);
-    this.reshardRequests = new ReshardRequests(resharding, monitor.journalLatency());
+    this.reshardRequests =
+        new ReshardRequests(resharding, new PlacementChanges(monitor), monitor.journalLatency());
     this.siteChanges = new SiteChanges(resharding, monitor.journalLatency());
     this.copyPlacement = new CopyPlacement(monitor);
     this.grayFailures = new GrayFailures(config, monitor);

@@ -45,6 +45,7 @@ public final class ReshardRequests {
   private record Begun(Topology base, long epoch, Topology next) {}
 
   private final Resharding resharding;
+  private final PlacementChanges placementChanges;
   private final JournalLatency journalLatency;
   private final Map<TopologyVersion, Pause> pauses = new HashMap<>();
   private int wanted = NOTHING;
@@ -52,9 +53,15 @@ public final class ReshardRequests {
   private Origin origin = Origin.OPERATOR;
   private Begun begun;
 
-  ReshardRequests(Resharding resharding, JournalLatency journalLatency) {
+  ReshardRequests(
+      Resharding resharding, PlacementChanges placementChanges, JournalLatency journalLatency) {
     this.resharding = resharding;
+    this.placementChanges = placementChanges;
     this.journalLatency = journalLatency;
+  }
+
+  PlacementChanges placementChanges() {
+    return placementChanges;
   }
 
   /**
@@ -63,6 +70,9 @@ public final class ReshardRequests {
    * @return empty if the request is accepted
    */
   public Optional<Refusal> request(Topology committed, int shards, Origin origin, long nowMs) {
+    if (placementChanges.isRequested()) {
+      return Optional.of(Refusal.tryAgain("the placement rules are changing"));
+    }
     Optional<Refusal> refusal = resharding.refusal(committed, shards, nowMs);
     if (refusal.isEmpty()) {
       this.origin = origin;
@@ -84,7 +94,7 @@ public final class ReshardRequests {
 
   /** Whether this sentinel holds a request that is not yet in the topology. */
   public boolean isRequested() {
-    return wanted != NOTHING;
+    return wanted != NOTHING || placementChanges.isRequested();
   }
 
   /** Returns why the last request changes the shards or their slots. */
@@ -97,6 +107,7 @@ public final class ReshardRequests {
   }
 
   boolean isDue(Topology committed, long nowMs) {
+    placementChanges.expire(committed, nowMs);
     Topology next = next(committed, 0, nowMs);
     boolean isDue = next != committed && !next.equals(committed);
     if (!isDue || journalLatency.requestClockMs(nowMs) >= wantedUntilMs) {
@@ -135,6 +146,10 @@ public final class ReshardRequests {
   Topology next(Topology base, long epoch, long nowMs) {
     if (base.site().role() != SiteRole.PRIMARY) {
       return base;
+    }
+    Optional<Topology> withNewRules = placementChanges.next(base);
+    if (withNewRules.isPresent()) {
+      return withNewRules.get();
     }
     Topology asked =
         switch (wanted) {

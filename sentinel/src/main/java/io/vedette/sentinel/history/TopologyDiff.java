@@ -65,6 +65,20 @@ final class TopologyDiff {
                 Explanation.of("it has no slots left")));
       }
     }
+    if (!before.placement().equals(after.placement())) {
+      String rules = after.placement().hasRules() ? "set to " + after.placement() : "removed";
+      String cause =
+          after.site().role().isFollowing()
+              ? "this site adopted the rules in the archive"
+              : "an operator changed them";
+      changes.add(
+          new ClusterChange(
+              after.version(),
+              "database",
+              Kind.SLOTS,
+              "placement rules " + rules,
+              Explanation.of(cause)));
+    }
     if (!before.sentinels().isNone()) {
       addSentinels(after.sentinels(), before.sentinels(), " added", changes);
       addSentinels(before.sentinels(), after.sentinels(), " removed", changes);

@@ -9,9 +9,11 @@ import io.vedette.control.message.FsyncedPosition;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -73,6 +75,8 @@ public final class CopyFailureDetector {
   private TopologyVersion minWeightTopology = TopologyVersion.NONE;
 
   private SlotSet slots = SlotSet.NONE;
+  private KeyPlacement placement = KeyPlacement.DEFAULT;
+  private boolean isResampling;
 
   CopyFailureDetector(String shard, CopyLocation copy, long awakeMs, long nowMs) {
     this.shard = shard;
@@ -90,12 +94,20 @@ public final class CopyFailureDetector {
   }
 
   /** Records the shard's slots in a newly committed topology. */
-  void updateSlots(SlotSet newSlots, TopologyVersion since) {
-    if (!newSlots.equals(slots)) {
+  void updateSlots(SlotSet newSlots, Topology topology) {
+    boolean isRehashed = !slots.isEmpty() && !placement.equals(topology.placement());
+    placement = topology.placement();
+    if (isRehashed || !newSlots.equals(slots)) {
       slots = newSlots;
-      minWeightTopology = since;
+      isResampling = isRehashed;
+      minWeightTopology = topology.version();
       weight = Optional.empty();
     }
+  }
+
+  /** Whether the placement rules have changed since the copy's last report of its weight. */
+  public boolean isResampling() {
+    return isResampling;
   }
 
   /** Returns the copy's size and load, and their distribution over the shard's current slots. */
@@ -160,7 +172,7 @@ public final class CopyFailureDetector {
    * compute.
    */
   boolean isWeightDue() {
-    return HealthCheck.requestsWeight(seq + 1);
+    return isResampling || HealthCheck.requestsWeight(seq + 1);
   }
 
   long revision() {
@@ -303,6 +315,7 @@ public final class CopyFailureDetector {
   private void recordWeight(HealthReport newReport) {
     if (newReport.weight().isPresent() && !minWeightTopology.isNewerThan(newReport.known())) {
       weight = newReport.weight();
+      isResampling = false;
     }
   }
 

@@ -371,7 +371,7 @@ public final class HealthMonitor {
       byNode.keySet().removeIf(node -> shard.copy(node).isEmpty());
       for (CopyLocation place : shard.copies()) {
         follow(shard, place, byNode, nowMs, out);
-        byNode.get(place.node()).updateSlots(shard.slots(), topology.version());
+        byNode.get(place.node()).updateSlots(shard.slots(), topology);
       }
     }
     copies.keySet().retainAll(names);

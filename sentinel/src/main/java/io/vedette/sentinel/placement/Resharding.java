@@ -84,6 +84,16 @@ public final class Resharding {
   }
 
   private Optional<Refusal> planRefusal(Topology topology, int shards, long nowMs) {
+    Shard first = topology.shards().getFirst();
+    if (topology.shards().size() == 1
+        && monitor
+            .copy(first.name(), first.master())
+            .filter(CopyFailureDetector::isResampling)
+            .isPresent()) {
+      return Optional.of(
+          Refusal.tryAgain(
+              "the master has not measured its slots under the new placement rules yet"));
+    }
     Optional<SlotWeights> weights = weights(topology);
     if (shards == SAME && weights.isEmpty()) {
       return Optional.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Propose;
 import io.vedette.control.message.Role;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -49,7 +50,8 @@ class TopologyAcceptorTest {
           0,
           0,
           "",
-          false);
+          false,
+          KeyPlacement.DEFAULT);
 
   /** The shard as committed in epoch 6. */
   private static final Shard BEFORE =

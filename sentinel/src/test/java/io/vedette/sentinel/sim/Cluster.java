@@ -1,6 +1,7 @@
 package io.vedette.sentinel.sim;
 
 import io.vedette.control.message.CopyRole;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
@@ -152,7 +153,8 @@ final class Cluster {
               uncleanElectionAfterMs,
               0,
               String.valueOf((char) ('a' + i % 3)),
-              false);
+              false,
+              KeyPlacement.DEFAULT);
       sentinels.put(controls.get(i), new SimSentinel(this, config));
     }
     for (int i = 1; i <= nodeCount; i++) {
@@ -203,7 +205,8 @@ final class Cluster {
         0,
         0,
         "",
-        false);
+        false,
+        KeyPlacement.DEFAULT);
   }
 
   /** Stops a sentinel for good. */

@@ -26,6 +26,7 @@ import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Retention;
@@ -108,7 +109,8 @@ final class LargeCluster {
               0,
               0,
               "",
-              false);
+              false,
+              KeyPlacement.DEFAULT);
       Sentinel sentinel = new Sentinel(config);
       sentinels.add(sentinel);
       sentinelAt.put(control, sentinel);

@@ -4,6 +4,7 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteChange;
@@ -161,7 +162,8 @@ public final class SimSentinel extends SimStatefulProcess {
             0,
             layout.sentinelSettings().majorityElectionAfterMs(),
             SimClusterLayout.zoneOf(host()),
-            layout.isStandby());
+            layout.isStandby(),
+            KeyPlacement.DEFAULT);
     connections.clear();
     tickAtMs = Long.MAX_VALUE;
     core = new SentinelCore(config, scheduler.random().split(), ledger, monotonicMs());
