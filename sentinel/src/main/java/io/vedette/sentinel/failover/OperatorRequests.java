@@ -61,7 +61,7 @@ public final class OperatorRequests {
       case OperatorRequest.DrillReshard(int shards) ->
           reshardRequests.request(ledger.committed(), shards, ReshardRequests.Origin.DRILL, nowMs);
       case OperatorRequest.SetPlacement(KeyPlacement placement) ->
-          reshardRequests.placementChanges().request(ledger.committed(), placement, nowMs);
+          reshardRequests.requestPlacement(ledger.committed(), placement, nowMs);
       case OperatorRequest.Acknowledge _ -> {
         ledger.committed().shards().forEach(it -> acknowledgedLosses.put(it.name(), it.dataLoss()));
         yield Optional.empty();

@@ -92,7 +92,10 @@ final class PlacementChanges {
   /** Drops a request that is done, outdated or too old. */
   void expire(Topology committed, long nowMs) {
     long clockMs = monitor.journalLatency().requestClockMs(nowMs);
-    requested = requested.filter(change -> change.appliesTo(committed) && clockMs < change.untilMs);
+    requested =
+        requested
+            .filter(change -> change.appliesTo(committed) && clockMs < change.untilMs)
+            .filter(change -> conflict(change.to, nowMs).isEmpty());
   }
 
   /** Returns the topology with the requested rules; empty if no request applies to it. */

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
@@ -60,8 +61,11 @@ public final class ReshardRequests {
     this.journalLatency = journalLatency;
   }
 
-  PlacementChanges placementChanges() {
-    return placementChanges;
+  /** Requests new placement rules. Returns the error reply; empty if the request is accepted. */
+  Optional<Refusal> requestPlacement(Topology committed, KeyPlacement placement, long nowMs) {
+    return wanted > CANCEL && !placement.equals(committed.placement())
+        ? Optional.of(Refusal.tryAgain("a reshard is about to begin"))
+        : placementChanges.request(committed, placement, nowMs);
   }
 
   /**

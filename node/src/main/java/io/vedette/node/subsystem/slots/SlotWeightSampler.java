@@ -22,8 +22,11 @@ final class SlotWeightSampler {
   private static final long PAUSE_MS = 10_000;
   private static final long REGROUP_INTERVAL_MS = 3_000;
 
-  /** The time for new samples after a change of the placement rules. */
-  private static final long RESAMPLE_MS = 1_000;
+  /** After a change of the placement rules, the time in which commands are sampled. */
+  private static final long MIN_RESAMPLE_MS = 1_000;
+
+  /** A reshard waits for the scan after such a change, so a large shard settles for a sample. */
+  private static final long MAX_RESAMPLE_MS = 5_000;
 
   /** After this many scans of unchanged data, earlier results have decayed to less than 1%. */
   private static final int SCANS_AFTER_CHANGE = 4;
@@ -33,6 +36,7 @@ final class SlotWeightSampler {
   private final MaxMemoryEnforcer memory;
 
   private final BackgroundScheduler.Job groupingJob;
+  private final BackgroundScheduler.Job resamplingJob;
   private KeyPlacement placement = KeyPlacement.DEFAULT;
   private SlotMemoryEstimator bytes;
   private SlotLoad load;
@@ -62,6 +66,8 @@ final class SlotWeightSampler {
     this.load = new SlotLoad(placement, copy.clock().monotonicMs());
     this.groupingJob =
         copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::continueGrouping);
+    this.resamplingJob =
+        copy.background().newJob(BackgroundScheduler.Kind.SLOT_SCAN, this::continueResampling);
   }
 
   /** Sets the slots of the copy's shard. */
@@ -84,7 +90,25 @@ final class SlotWeightSampler {
       scansLeft = SCANS_AFTER_CHANGE;
       bands = Optional.empty();
       grouping = null;
-      regroupAtMs = nowMs + RESAMPLE_MS;
+      regroupAtMs = nowMs + MAX_RESAMPLE_MS;
+      resamplingJob.request();
+    }
+  }
+
+  private boolean isResampling() {
+    return bands.isEmpty() && grouping == null;
+  }
+
+  private void continueResampling() {
+    if (!isResampling()) {
+      return;
+    }
+    long nowMs = copy.clock().monotonicMs();
+    scan(nowMs);
+    if (isScanning) {
+      resamplingJob.request();
+    } else {
+      regroupAtMs = Math.min(regroupAtMs, nowMs + MIN_RESAMPLE_MS);
     }
   }
 
@@ -121,8 +145,7 @@ final class SlotWeightSampler {
 
   /** Only the first scan after a change is urgent; the later ones refine its result. */
   boolean isIdle() {
-    boolean isResampling = bands.isEmpty() && grouping == null;
-    return !isResampling && (!isScanning || scansLeft < SCANS_AFTER_CHANGE);
+    return !isResampling() && (!isScanning || scansLeft < SCANS_AFTER_CHANGE);
   }
 
   private void startGrouping() {

@@ -241,8 +241,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     own.onTopology();
     hidden.onTopology();
     durability.onTopology();
-    weightSampler.setSlots(migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE));
     weightSampler.setPlacement(topology.placement());
+    weightSampler.setSlots(migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE));
     commandPath.setLeaving(migrationState.leaving());
     boolean isLocal =
         migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();

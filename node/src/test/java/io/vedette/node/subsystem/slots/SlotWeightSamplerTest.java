@@ -80,7 +80,8 @@ class SlotWeightSamplerTest {
     assertThat(sampler.weight(true)).isEmpty();
     assertThat(sampler.isIdle()).isFalse();
 
-    tickFor(1);
+    tickFor(2);
+    assertThat(sampler.weight(true)).isPresent();
     assertThat(bytesIn("5061-5061")).isZero();
     assertThat(bytesIn("3300-3300")).isPositive();
   }
