@@ -345,7 +345,6 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
   @Override
   public void stop() throws Exception {
     try (directory) {
-      // With io_uring, a loop can exit before it has closed its sockets.
       listeners.forEach(ShardPort::close);
       if (actors != null) {
         actors.terminate();

@@ -18,6 +18,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.MessageDigest;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Answers a scratch proxy with constant replies. A real shard copy would make a proxy process load
@@ -48,6 +50,7 @@ final class StubMaster implements Closeable {
 
   private final ServerSocket listener;
   private final byte[] login;
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private volatile OutputStream subscriber = OutputStream.nullOutputStream();
 
   StubMaster(String password) throws IOException {
@@ -84,7 +87,12 @@ final class StubMaster implements Closeable {
   }
 
   private void admit(Socket socket) {
+    sockets.add(socket);
     try (socket) {
+      if (listener.isClosed()) {
+        // close() may have missed this socket.
+        return;
+      }
       socket.setSoTimeout(LOGIN_TIMEOUT_MS);
       socket.setTcpNoDelay(true);
       if (MessageDigest.isEqual(login, socket.getInputStream().readNBytes(login.length))) {
@@ -94,6 +102,8 @@ final class StubMaster implements Closeable {
       }
     } catch (IOException | ProtocolException _) {
       // The proxy reconnects if it is still running.
+    } finally {
+      sockets.remove(socket);
     }
   }
 
@@ -151,7 +161,7 @@ final class StubMaster implements Closeable {
                     + "\r\n*2\r\n"
                     + bulk("key")
                     + bulk("element"));
-        case "SUBSCRIBE", "PSUBSCRIBE" -> {
+        case "SUBSCRIBE", "PSUBSCRIBE", "UNSUBSCRIBE", "PUNSUBSCRIBE" -> {
           subscriber = out;
           yield RespArrayBuilder.bytes(
               ">3\r\n"
@@ -202,5 +212,8 @@ final class StubMaster implements Closeable {
   @Override
   public void close() throws IOException {
     listener.close();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
   }
 }

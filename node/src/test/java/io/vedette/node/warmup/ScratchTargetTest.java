@@ -17,6 +17,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the synthetic load, which fails on any error reply, against each kind of target. */
 class ScratchTargetTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   @TempDir Path directory;
 
   @ParameterizedTest
@@ -59,6 +62,16 @@ class ScratchTargetTest {
   @Test
   void aScratchProxyServesTheLoad() throws Exception {
     exercise(new ScratchProxy());
+  }
+
+  @Test
+  void aStubMasterStopsWhileItsPeerIsStillConnected() throws IOException {
+    try (ScratchClient peer = new ScratchClient()) {
+      try (StubMaster master = new StubMaster("secret")) {
+        peer.connect(master.port(), "secret");
+      }
+      awaitNoWarmUpThread();
+    }
   }
 
   @Test
@@ -98,13 +111,20 @@ class ScratchTargetTest {
     } finally {
       target.stop();
     }
-    await("the port is closed").until(() -> !isListening(port));
+    await("the port is closed").atMost(TIMEOUT).until(() -> !isListening(port));
     assertThat(directory).isEmptyDirectory();
-    await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().startsWith(WarmUpThreads.NAME)));
+    awaitNoWarmUpThread();
+  }
+
+  private static void awaitNoWarmUpThread() {
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warmUpStacks()).isEmpty());
+  }
+
+  private static List<String> warmUpStacks() {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(it -> it.getKey().getName().startsWith(WarmUpThreads.NAME))
+        .map(it -> it.getKey().getName() + " at " + List.of(it.getValue()))
+        .toList();
   }
 
   private static boolean isListening(int port) throws IOException {

@@ -8,6 +8,10 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.uring.IoUringIoEvent;
 import io.netty.channel.uring.IoUringIoHandle;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Prevents heavy input from starving the tasks of an io_uring event loop. Netty's handler keeps
@@ -22,6 +26,10 @@ final class FairIoHandler implements IoHandler {
   private static final int ECANCELED = -125;
   private static final int ENOBUFS = -105;
 
+  private static final int MAX_CLOSE_POLLS = 100;
+  private static final long CLOSE_PAUSE_NS = 1_000_000;
+
+  private final Set<Channel> channels = new HashSet<>();
   private final IoHandler sockets;
   private final int turnBytes;
   private final Runnable tasks;
@@ -65,8 +73,19 @@ final class FairIoHandler implements IoHandler {
     sockets.initialize();
   }
 
+  /**
+   * Closes the sockets before Netty does. A socket closes only after its receive is canceled. Netty
+   * queues that close behind all other pending operations, and may destroy the ring first.
+   */
   @Override
   public void prepareToDestroy() {
+    for (int poll = 0;
+        poll < MAX_CLOSE_POLLS && channels.stream().anyMatch(Channel::isOpen);
+        poll++) {
+      LockSupport.parkNanos(poll == 0 ? 0 : CLOSE_PAUSE_NS);
+      List.copyOf(channels).forEach(it -> it.unsafe().close(it.unsafe().voidPromise()));
+      sockets.run(new NonBlocking());
+    }
     sockets.prepareToDestroy();
   }
 
@@ -83,6 +102,23 @@ final class FairIoHandler implements IoHandler {
   @Override
   public boolean isCompatible(Class<? extends IoHandle> type) {
     return sockets.isCompatible(type);
+  }
+
+  private static final class NonBlocking implements IoHandlerContext {
+    @Override
+    public boolean canBlock() {
+      return false;
+    }
+
+    @Override
+    public long delayNanos(long nowNs) {
+      return 0;
+    }
+
+    @Override
+    public long deadlineNanos() {
+      return -1;
+    }
   }
 
   private final class Counted implements IoUringIoHandle {
@@ -136,11 +172,17 @@ final class FairIoHandler implements IoHandler {
 
     @Override
     public void registered() {
+      if (socket instanceof Channel.Unsafe unsafe) {
+        channels.add(unsafe.voidPromise().channel());
+      }
       socket.registered();
     }
 
     @Override
     public void unregistered() {
+      if (socket instanceof Channel.Unsafe unsafe) {
+        channels.remove(unsafe.voidPromise().channel());
+      }
       socket.unregistered();
     }
 

@@ -82,11 +82,17 @@ class TransportTest {
     }
   }
 
-  /** Excludes io_uring, whose loops may exit with open sockets but stop only with the process. */
   @ParameterizedTest
-  @EnumSource(names = {"EPOLL", "NIO"})
+  @EnumSource
   void shutdownDuringTasksClosesSockets(Transport transport) throws Exception {
     assumeTrue(transport.isAvailable(), transport + " is not available on this machine");
+    // With io_uring, the closing of the sockets races with that of the ring.
+    for (int i = 0; i < 20; i++) {
+      assertShutdownClosesASocket(transport);
+    }
+  }
+
+  private static void assertShutdownClosesASocket(Transport transport) throws Exception {
     var loops = transport.newEventLoops(1, "test");
     Channel server =
         transport.listener(loops).childHandler(new Echo()).bind("127.0.0.1", 0).sync().channel();
@@ -98,6 +104,7 @@ class TransportTest {
       loops.execute(() -> loops.shutdownGracefully(0, 1, TimeUnit.SECONDS));
       assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
+    loops.terminationFuture().sync();
   }
 
   /** The clients send several times the buffer ring's capacity before the first read. */
