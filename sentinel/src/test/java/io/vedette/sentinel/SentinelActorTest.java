@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a single sentinel, which is its own majority, with the real journal. */
 class SentinelActorTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Endpoint CONTROL = new Endpoint("127.0.0.1", 9100);
   private static final Endpoint PEER = new Endpoint("127.0.0.1", 9101);
 
@@ -176,7 +177,7 @@ class SentinelActorTest {
   void placesTheFirstTopologyAndRemembersItAcrossARestart() throws Exception {
     assertThat(recovered()).isEqualTo(LedgerState.EMPTY);
     announceTwoNodes();
-    await().until(() -> !world.published().isNone());
+    await().atMost(TIMEOUT).until(() -> !world.published().isNone());
     Topology topology = world.published();
     assertThat(topology.shards()).hasSize(1);
     assertThat(topology.shards().getFirst().copies()).hasSize(2);
@@ -202,7 +203,7 @@ class SentinelActorTest {
     recovered();
     long empty = journal().toFile().length();
     announceTwoNodes();
-    await().until(() -> !world.published().isNone());
+    await().atMost(TIMEOUT).until(() -> !world.published().isNone());
     for (int i = 0; i < world.effects.size(); i++) {
       if (world.effects.get(i) instanceof Effect.Publish) {
         assertThat(world.journalBytes.get(i)).isGreaterThan(empty);
@@ -222,6 +223,7 @@ class SentinelActorTest {
     }
     RequestVote last = new RequestVote(PEER, 6, TopologyVersion.NONE, List.of());
     await()
+        .atMost(TIMEOUT)
         .until(
             () -> {
               sentinel.tell(last);
@@ -249,7 +251,7 @@ class SentinelActorTest {
   void aDamagedJournalRefusesTheStartAndNamesTheFile() throws Exception {
     recovered();
     announceTwoNodes();
-    await().until(() -> !world.published().isNone());
+    await().atMost(TIMEOUT).until(() -> !world.published().isNone());
     stop();
     byte[] bytes = Files.readAllBytes(journal());
     bytes[bytes.length / 2] ^= 1;

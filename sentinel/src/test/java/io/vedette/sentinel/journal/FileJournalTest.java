@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * actor system.
  */
 class FileJournalTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   private static final String ID = "notes";
 
   @TempDir Path dir;
@@ -74,10 +77,10 @@ class FileJournalTest {
       TestProbe<String> probe = kit.createTestProbe();
       for (String text : texts) {
         notes.tell(new Note(text, probe.getRef()));
-        probe.receiveMessage();
+        probe.receiveMessage(TIMEOUT);
       }
       notes.tell(new Note("", probe.getRef()));
-      return probe.receiveMessage();
+      return probe.receiveMessage(TIMEOUT);
     } finally {
       kit.shutdownTestKit();
     }

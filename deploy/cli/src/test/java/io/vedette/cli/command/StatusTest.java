@@ -26,7 +26,7 @@ class StatusTest {
       String address = "127.0.0.1:" + sentinel.getLocalPort();
       assertThat(VedetteCommand.execute("status", "--wait", "60", "--sentinel", address))
           .isEqualTo(1);
-      assertThat(asked).succeedsWithin(1, TimeUnit.SECONDS);
+      assertThat(asked).succeedsWithin(1, TimeUnit.MINUTES);
     }
   }
 

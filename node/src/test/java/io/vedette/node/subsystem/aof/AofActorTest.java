@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class AofActorTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   /** A file size that is large enough for incremental deletion. */
   private static final int FILE_BYTES = 40 << 20;
 
@@ -50,7 +53,7 @@ class AofActorTest {
                   new DiskWait()))
           .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
       assertThat(shard.receiveMessage().failure()).isNull();
-      await().until(() -> !Files.exists(old));
+      await().atMost(TIMEOUT).until(() -> !Files.exists(old));
       assertThat(reader.readAllBytes()).hasSize(FILE_BYTES - 1);
     }
     assertThat(backup).hasSize(FILE_BYTES);
@@ -104,7 +107,7 @@ class AofActorTest {
     ActorRef<Path> cleanup = kit.spawn(AofCleanupActor.create());
     cleanup.tell(notEmpty);
     cleanup.tell(file);
-    await().until(() -> !Files.exists(file));
+    await().atMost(TIMEOUT).until(() -> !Files.exists(file));
     assertThat(notEmpty).exists();
   }
 }

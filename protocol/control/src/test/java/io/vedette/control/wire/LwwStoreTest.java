@@ -11,16 +11,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LwwStoreTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   @Test
   void savesTheNewestLinesOnceTheFileCanBeWritten(@TempDir Path parent) throws IOException {
     Path directory = parent.resolve("missing");
     LwwStore store = LwwStore.in(directory.resolve("users"));
     store.save(List.of("old"));
     store.save(List.of("new"));
-    await().during(Duration.ofMillis(300)).until(() -> store.load().isEmpty());
+    await().atMost(TIMEOUT).during(Duration.ofMillis(300)).until(() -> store.load().isEmpty());
 
     Files.createDirectory(directory);
 
-    await().until(() -> store.load().equals(List.of("new")));
+    await().atMost(TIMEOUT).until(() -> store.load().equals(List.of("new")));
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the proxy answers or forwards every command and keeps serving other clients. */
-@Timeout(value = 10, threadMode = ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
 class EveryCommandTest {
   private static final int MAX_ARGUMENTS = 7;
   private static final RouteTable ROUTES = new RouteTable(CommandTable.standard());

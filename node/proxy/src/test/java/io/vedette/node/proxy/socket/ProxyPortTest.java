@@ -58,8 +58,12 @@ class ProxyPortTest {
     try (SocketClient client = new SocketClient(proxy.port())) {
       assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
     }
-    ScriptedShard shard = shardOf("foo");
-    assertThat(shard.received)
+    // Heartbeats follow as soon as the connection is idle.
+    List<String> received = new ArrayList<>(shardOf("foo").received);
+    while (received.getLast().equals("PING")) {
+      received.removeLast();
+    }
+    assertThat(received)
         .containsExactly(
             "AUTH secret",
             "HELLO 2 SETNAME proxy:proxy-1",
@@ -77,6 +81,7 @@ class ProxyPortTest {
 
   @Test
   void reportsItsMetrics() throws Exception {
+    await("the client of the setup has left").until(() -> proxy.clients().isEmpty());
     try (SocketClient client = new SocketClient(proxy.port())) {
       assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
       assertThat(proxy.readinessProblems()).isEmpty();

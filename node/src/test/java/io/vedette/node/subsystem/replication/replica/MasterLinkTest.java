@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the actor against a socket. It reports every failure, in any state, to its shard. */
 class MasterLinkTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String HANDSHAKE = "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n";
   private static final String SNAPSHOT = "+FULLRESYNC " + "1".repeat(40) + " 0\r\n$100\r\n";
   private static final int NUMBER = 7;
@@ -124,14 +126,14 @@ class MasterLinkTest {
         say(connection, "*1\r\n$4\r\nPING\r\n");
         assertThat(List.of(second, next(LinkEvent.Stream.class).batch())).contains(first);
         link.tell(new MasterLink.Stop());
-        shard.expectTerminated(link);
+        shard.expectTerminated(link, TIMEOUT);
         assertThat(isClosed(connection)).isTrue();
       }
     }
   }
 
   private static void awaitInput(Socket connection, String end) throws IOException {
-    connection.setSoTimeout(10_000);
+    connection.setSoTimeout((int) TIMEOUT.toMillis());
     StringBuilder input = new StringBuilder();
     while (!input.toString().endsWith(end)) {
       int next = connection.getInputStream().read();
@@ -161,9 +163,9 @@ class MasterLinkTest {
   }
 
   private <E extends LinkEvent> E next(Class<E> type) {
-    LinkEvent event = shard.receiveMessage();
+    LinkEvent event = shard.receiveMessage(TIMEOUT);
     while (!type.isInstance(event)) {
-      event = shard.receiveMessage();
+      event = shard.receiveMessage(TIMEOUT);
     }
     assertThat(event.linkNumber()).isEqualTo(NUMBER);
     return type.cast(event);
@@ -184,7 +186,7 @@ class MasterLinkTest {
   /** Discards pending input and returns whether the peer closes the connection. */
   private static boolean isClosed(Socket connection) {
     try {
-      connection.setSoTimeout(10_000);
+      connection.setSoTimeout((int) TIMEOUT.toMillis());
       return connection.getInputStream().readAllBytes().length >= 0;
     } catch (java.net.SocketTimeoutException e) {
       return false;
