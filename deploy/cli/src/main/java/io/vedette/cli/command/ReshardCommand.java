@@ -1,28 +1,47 @@
 package io.vedette.cli.command;
 
+import io.vedette.cli.advice.PlacementAdvice;
+import io.vedette.cli.advice.SampledCall;
+import io.vedette.cli.advice.WorkloadSampling;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ReshardClient;
+import io.vedette.cluster.view.ShardLayout;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /**
- * The {@code reshard} command: changes the number of shards of a running database, or rebalances
- * its slots.
+ * The {@code reshard} command: changes the number of shards or the placement rules of a running
+ * database, or rebalances its slots.
  */
 @Command(
     name = "reshard",
-    description = "Change the number of shards, or rebalance slots, without downtime.")
+    description =
+        "Change the number of shards or the placement rules, or rebalance slots, without downtime.")
 final class ReshardCommand implements Callable<Integer> {
+  /** Advice is optional in a real reshard, so it must not hold that up. */
+  private static final int ADVICE_TIMEOUT_MS = 1_000;
+
+  private static final int DRY_RUN_TIMEOUT_MS = 30_000;
+
   /** The mutually exclusive options that select the operation. */
-  private static final class Wish {
+  private static final class Operation {
     @Option(names = "--shards", paramLabel = "N", description = "New number of shards.")
-    private int shards;
+    private Integer shards;
 
     @Option(
         names = "--balance",
@@ -39,35 +58,130 @@ final class ReshardCommand implements Callable<Integer> {
     private boolean cancels;
   }
 
-  @ArgGroup(exclusive = true, multiplicity = "1")
-  private Wish reshardTarget;
+  @ArgGroup private Operation operation = new Operation();
+
+  @Option(
+      names = "--together",
+      paramLabel = "RULE",
+      description =
+          "Keep the keys with this prefix on one shard, such as rq: or, for one group per queue,"
+              + " 'bull:*'. Repeatable; replaces all rules. A change needs one shard, before or"
+              + " after resharding.")
+  private List<String> rules = new ArrayList<>();
+
+  @Option(names = "--clear-rules", description = "Remove all placement rules.")
+  private boolean clearsRules;
+
+  @Option(
+      names = "--dry-run",
+      description = "Only estimate the share of cross-shard transactions, and suggest rules.")
+  private boolean isDryRun;
 
   @Option(
       names = "--no-wait",
-      description = "Return immediately; use 'status' to follow the progress.")
+      description = "Return once the last step has begun; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
   @Mixin private ClusterSelection cluster;
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   @Override
   public Integer call() {
-    ReshardClient moves = new ReshardClient(cluster.inventory(), System.out::println);
+    Optional<KeyPlacement> newPlacement = validate();
+    ClusterInventory inventory = cluster.inventory();
+    ReshardClient client = new ReshardClient(inventory, System.out::println);
     long startNs = System.nanoTime();
-    if (reshardTarget.cancels) {
-      moves.cancel();
-    } else if (reshardTarget.balances) {
-      Optional<String> balanced = moves.balance().map(Refusal::reason);
+    if (operation.cancels) {
+      client.cancel();
+    } else if (operation.balances) {
+      Optional<String> balanced = client.balance().map(Refusal::reason);
       if (balanced.isPresent()) {
         System.out.println("no slots to move: " + balanced.get());
         return 0;
       }
     } else {
-      moves.begin(reshardTarget.shards);
+      advise(inventory, client.layout(), newPlacement);
+      if (isDryRun) {
+        return 0;
+      }
+      begin(client, newPlacement);
     }
     if (!returnsAtOnce) {
-      moves.await(reshardTarget.shards);
+      client.await(Objects.requireNonNullElse(operation.shards, 0));
       System.out.printf(Locale.ROOT, "done after %.1f s%n", (System.nanoTime() - startNs) / 1e9);
     }
     return 0;
+  }
+
+  /** Checks the options, and returns the new rules; empty if the rules stay. */
+  private Optional<KeyPlacement> validate() {
+    boolean changesRules = clearsRules || !rules.isEmpty();
+    if (operation.balances || operation.cancels) {
+      requireUsage(
+          !changesRules && !isDryRun,
+          "--balance and --cancel cannot be combined with --together, --clear-rules or --dry-run");
+    } else if (operation.shards == null) {
+      requireUsage(
+          changesRules || isDryRun,
+          "Specify --shards, --together, --clear-rules, --dry-run, --balance or --cancel");
+    } else {
+      ClusterException.require(
+          operation.shards >= 1 && operation.shards <= Topology.MAX_SHARDS,
+          "the number of shards must be between 1 and " + Topology.MAX_SHARDS);
+    }
+    requireUsage(
+        !clearsRules || rules.isEmpty(), "--together and --clear-rules are mutually exclusive");
+    try {
+      return changesRules ? Optional.of(KeyPlacement.of(rules)) : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  private void requireUsage(boolean condition, String message) {
+    if (!condition) {
+      throw new ParameterException(spec.commandLine(), message);
+    }
+  }
+
+  private void begin(ReshardClient client, Optional<KeyPlacement> newPlacement) {
+    if (newPlacement.isEmpty()) {
+      client.begin(operation.shards);
+    } else if (operation.shards == null) {
+      client.setPlacement(newPlacement.get());
+    } else {
+      client.begin(operation.shards, newPlacement.get());
+    }
+  }
+
+  private void advise(
+      ClusterInventory inventory, ShardLayout layout, Optional<KeyPlacement> newPlacement) {
+    int shards = Objects.requireNonNullElse(operation.shards, Math.max(2, layout.shards()));
+    if (shards == 1 && !isDryRun) {
+      return;
+    }
+    var sampling =
+        new WorkloadSampling(
+            inventory, isDryRun ? DRY_RUN_TIMEOUT_MS : ADVICE_TIMEOUT_MS, System.err::println);
+    Optional<List<SampledCall>> calls = sampling.fetchCalls();
+    if (calls.isEmpty()) {
+      ClusterException.require(
+          !isDryRun,
+          "--dry-run needs a running proxy of release 0.8 or later, and permission for CLIENT KEY-SAMPLES");
+      return;
+    }
+    var advice = new PlacementAdvice(calls.get(), shards, newPlacement.orElse(layout.placement()));
+    advice.forecast().forEach(System.out::println);
+    if (advice.hasRules()) {
+      sampling
+          .fetchSizes(layout.masters())
+          .flatMap(advice::sizeWarning)
+          .ifPresent(System.out::println);
+    }
+    boolean staysSharded = layout.shards() > 1 || !isDryRun && operation.shards != null;
+    if (advice.hasSuggestion() && staysSharded) {
+      System.out.println(
+          "to change the rules, pass them to 'vedette reshard --shards 1', then add shards again");
+    }
   }
 }

@@ -2,13 +2,18 @@ package io.vedette.cluster.view;
 
 import static io.vedette.cluster.Timeout.nowMs;
 
+import io.vedette.client.Address;
 import io.vedette.client.Await;
+import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.slot.KeyPlacement;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +27,7 @@ public final class ReshardClient {
   private static final int POLL_MS = 200;
   private static final int REPORT_INTERVAL_MS = 1_000;
   private static final int OVERDUE_MS = 3_000;
+  private static final int QUERY_TIMEOUT_MS = 2_000;
 
   /** A sentinel forgets a request when it restarts or cannot commit it in time. */
   private static final int REPEAT_MS = 5_000;
@@ -56,6 +62,7 @@ public final class ReshardClient {
   }
 
   private final SentinelCaller sentinels;
+  private final ClientAccess access;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
@@ -69,8 +76,13 @@ public final class ReshardClient {
    */
   public ReshardClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this.sentinels = new SentinelCaller(inventory, timeout, progress);
+    this.access = inventory.access();
     this.timeout = timeout;
     this.progress = progress;
+  }
+
+  public ShardLayout layout() {
+    return ShardLayout.of(sentinels.topology());
   }
 
   /** Returns the running and planned migrations in order. */
@@ -100,13 +112,98 @@ public final class ReshardClient {
     submit("SENTINEL", "RESHARD", Integer.toString(shards));
   }
 
-  /** Like {@link #begin}, but leaves automatic rebalancing as it is. Needs release 0.7. */
+  /**
+   * Starts resharding, and replaces the placement rules while there is one shard: after shrinking,
+   * or before growing. A second call continues the work of an interrupted one.
+   */
+  public void begin(int shards, KeyPlacement placement) {
+    ShardLayout layout = layout();
+    if (shards == 1 && layout.shards() > 1 && !layout.placement().equals(placement)) {
+      // The sentinels would refuse the rules only after all data has moved.
+      requireRulesAllowed(layout);
+      ClusterException.require(
+          !placement.hasRules() || !servesClusterClients(layout.masters().getFirst()),
+          "placement rules cannot be combined with 'cluster-clients yes': turn it off, or use hash tags");
+      resume(1);
+      await(1);
+    }
+    setPlacement(placement);
+    resume(shards);
+  }
+
+  private void resume(int shards) {
+    await(0);
+    if (layout().shards() != shards) {
+      begin(shards);
+    }
+  }
+
+  private static void requireRulesAllowed(ShardLayout layout) {
+    ClusterException.require(
+        layout.allowsRules(),
+        "placement rules need a finished upgrade to release 0.8; see 'vedette upgrade --help'");
+  }
+
+  /** Returns false if the node does not answer, which leaves the check to the sentinels. */
+  private boolean servesClusterClients(Address node) {
+    try (RespClient client = RespClient.connect(node, QUERY_TIMEOUT_MS, access)) {
+      return client
+          .call("CONFIG", "GET", "cluster-clients")
+          .items()
+          .contains(new Reply.Text("yes"));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Replaces the placement rules, and waits until they are committed. Throws if it is rejected. */
+  public void setPlacement(KeyPlacement placement) {
+    ShardLayout layout = layout();
+    if (layout.placement().equals(placement)) {
+      return;
+    }
+    requireRulesAllowed(layout);
+    List<String> command = new ArrayList<>(List.of("SENTINEL", "PLACEMENT", "SET"));
+    command.addAll(placement.rules());
+    long startMs = nowMs();
+    while (true) {
+      submit(command.toArray(String[]::new));
+      if (Await.until(Duration.ofMillis(REPEAT_MS), () -> layout().placement().equals(placement))) {
+        progress.accept("placement rules: " + (placement.hasRules() ? placement : "none"));
+        return;
+      }
+      ClusterException.require(
+          !timeout.hasExpiredSince(startMs),
+          "the sentinels have not committed the placement rules; check 'vedette status', then retry");
+      progress.accept("the placement rules have not changed; requesting them again");
+    }
+  }
+
+  /** Like {@link #begin(int)}, but leaves automatic rebalancing as it is. Needs release 0.7. */
   public void beginDrill(int shards) {
     submit("SENTINEL", "RESHARD", Integer.toString(shards), "DRILL");
   }
 
   private void submit(String... command) {
-    check(sentinels.request(command));
+    check(request(command));
+  }
+
+  /** Sends a request, and repeats it while the sentinel is not ready for it. */
+  private Reply request(String... command) {
+    long startMs = nowMs();
+    boolean isReported = false;
+    Reply reply = sentinels.request(command);
+    while (reply instanceof Reply.Failure failure
+        && failure.is(ErrorCode.TRYAGAIN)
+        && !timeout.hasExpiredSince(startMs)) {
+      if (!isReported && nowMs() - startMs >= OVERDUE_MS) {
+        progress.accept("waiting: " + failure.refusal().reason());
+        isReported = true;
+      }
+      PollSleep.ms(POLL_MS);
+      reply = sentinels.request(command);
+    }
+    return reply;
   }
 
   /**
@@ -155,7 +252,7 @@ public final class ReshardClient {
   }
 
   private Reply order(String what) {
-    return sentinels.request("SENTINEL", "RESHARD", what);
+    return request("SENTINEL", "RESHARD", what);
   }
 
   private static void check(Reply reply) {

@@ -8,6 +8,7 @@ import io.vedette.client.Address;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.view.CopyInfo;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.tests.process.TestDeployment;
 import io.vedette.tests.process.TestServer;
@@ -161,7 +162,7 @@ class ApplicationsIT {
   }
 
   private static ApplicationDatabase ofCluster(String prefix) {
-    int slot = Slots.slotOf(prefix.getBytes(StandardCharsets.UTF_8));
+    int slot = KeyPlacement.DEFAULT.slotOf(prefix.getBytes(StandardCharsets.UTF_8));
     List<String> copies = new ArrayList<>();
     copies.add("shard-" + slot * SHARDS / Slots.COUNT);
     cluster.sentinels().forEach(at -> copies.add(Integer.toString(at.port())));

@@ -61,12 +61,13 @@ class ReshardIT {
     }
   }
 
-  private static void reshard(String... options) {
+  private static String reshard(String... options) {
     List<String> words = new ArrayList<>(List.of("reshard"));
     words.addAll(List.of(options));
     words.addAll(List.of("--sentinel", cluster.sentinels().getFirst().toString()));
     ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, words);
     assertThat(output.status()).as(output.text()).isZero();
+    return output.text();
   }
 
   /**
@@ -262,5 +263,58 @@ class ReshardIT {
     }
     assertThat(finished).succeedsWithin(WAIT_TIMEOUT);
     assertThatTheOldKeysAreThere();
+  }
+
+  @Test
+  @Order(5)
+  void theSuggestedRulesEndCrossShardTransactions() throws IOException {
+    assertThat(runJobsAndCountCrossings()).isPositive();
+    assertThat(reshard("--dry-run"))
+        .contains("none would: --together 'jobs:*'")
+        .doesNotContain("warning");
+    try (RespClient client = cluster.connect()) {
+      // These keys must be most of the data, however much the earlier tests have written.
+      client.require("SELECT", "1");
+      for (int i = 0; i < 1_000; i++) {
+        client.send("SETRANGE", "large:" + i, "10000", "x");
+      }
+      client.flush();
+      for (int i = 0; i < 1_000; i++) {
+        client.read();
+      }
+      assertThat(reshard("--dry-run", "--together", "large:")).contains("into the group of large:");
+      client.require("FLUSHDB");
+    }
+
+    reshard("--shards", "1", "--together", "jobs:*");
+    reshard("--shards", "2");
+    awaitShards(2);
+
+    assertThatTheOldKeysAreThere();
+    assertThat(runJobsAndCountCrossings()).isZero();
+    try (RespClient client = cluster.connect()) {
+      for (int queue = 0; queue < QUEUES; queue++) {
+        assertThat(client.call("GET", "jobs:" + queue + ":done").text()).isEqualTo("2");
+      }
+    }
+  }
+
+  private static long runJobsAndCountCrossings() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      long before = crossShardTransactions(client);
+      for (int queue = 0; queue < QUEUES; queue++) {
+        client.require("MULTI");
+        for (String key : List.of("id", "started", "done")) {
+          client.require("INCR", "jobs:" + queue + ":" + key);
+        }
+        client.require("EXEC");
+      }
+      return crossShardTransactions(client) - before;
+    }
+  }
+
+  private static long crossShardTransactions(RespClient client) throws IOException {
+    return Long.parseLong(
+        client.require("INFO", "stats").infoFields().get("proxy_cross_shard_transactions"));
   }
 }

@@ -25,6 +25,7 @@ public final class ClientCommands {
           x -> answers.answer(x.request(), x.session(), new Connections(x.server()), x.nowMs()));
     }
     commands
+        .register("client|key-samples", ClientCommands::rejectKeySamples)
         .register("client|no-touch", ClientCommands::noTouch)
         .register("client|read-from", ClientCommands::rejectReadFrom)
         .register("client|reply", ClientCommands::reply)
@@ -47,6 +48,10 @@ public final class ClientCommands {
     public void closeAfterReply(ClientState client) {
       ((Session) client).closeAfterReply(true);
     }
+  }
+
+  private static void rejectKeySamples(Execution x) {
+    throw new CommandError("ERR CLIENT KEY-SAMPLES requires a connection to a proxy");
   }
 
   private static void rejectReadFrom(Execution x) {

@@ -3,10 +3,12 @@ package io.vedette.node.proxy.client;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
+import io.vedette.node.proxy.sample.KeySampler;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The clients of all event loops of a proxy, ordered by ID. Thread-safe. */
 public final class ClientRegistry {
@@ -25,6 +27,8 @@ public final class ClientRegistry {
   private final DenialLog denialLog = new DenialLog();
   private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
   private final ReplicaReadStats replicaReads = new ReplicaReadStats();
+  private final KeySampler keySampler = new KeySampler();
+  private final LongAdder crossShardTransactions = new LongAdder();
   private final PeerProxies peers = new PeerProxies();
   private final ProxyPause pause = new ProxyPause();
   private volatile int maxClients;
@@ -96,6 +100,15 @@ public final class ClientRegistry {
   /** Returns the counters of the clients' reads from replicas. */
   public ReplicaReadStats replicaReads() {
     return replicaReads;
+  }
+
+  public KeySampler keySampler() {
+    return keySampler;
+  }
+
+  /** Returns the counter of the commands, scripts and MULTI blocks that needed a coordinator. */
+  public LongAdder crossShardTransactions() {
+    return crossShardTransactions;
   }
 
   public BroadcastPrefixes broadcastPrefixes() {

@@ -59,6 +59,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
                 call.session().onPolicyChanged();
               });
       case "read-from" -> readFrom(call, me);
+      case "key-samples" -> registry.keySampler().report(call.out(), core.nowMs());
       case "no-touch" -> noTouch(call, me);
       case "unblock" -> unblock(call);
       case "pause" -> registry.pause().begin(call, core.nowMs());
@@ -179,6 +180,8 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "    Return the ID of the current connection.",
         "INFO",
         "    Return information about the current client connection.",
+        "KEY-SAMPLES",
+        "    Return the keys of a sample of this proxy's recent transactions and scripts.",
         "KILL <ip:port>",
         "    Kill connection made from <ip:port>.",
         "KILL <option> <value> [<option> <value> [...]]",

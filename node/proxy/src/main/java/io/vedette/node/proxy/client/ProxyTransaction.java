@@ -1,11 +1,14 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.sample.KeySample;
+import io.vedette.node.proxy.sample.KeySampler;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -71,6 +74,9 @@ public final class ProxyTransaction {
 
   private final WatchConnections watches;
 
+  /** Null unless the open transaction is sampled. */
+  private KeySample sample;
+
   ProxyTransaction(ProxyCore core, ProxySession session) {
     this.core = core;
     this.session = session;
@@ -128,12 +134,16 @@ public final class ProxyTransaction {
     return hasStarted;
   }
 
-  public void multi() {
+  public void multi(KeySampler sampler) {
     if (open) {
       session.error("ERR MULTI calls can not be nested");
       return;
     }
     open = true;
+    sample = sampler.tryBegin(core.nowMs());
+    if (sample != null) {
+      watches.keys().forEach(sample::addKey);
+    }
     session.info().queuedCommands = 0;
     session.ok();
   }
@@ -278,6 +288,9 @@ public final class ProxyTransaction {
     } else {
       send();
     }
+    if (sample != null) {
+      sample.complete();
+    }
     close();
     return true;
   }
@@ -290,6 +303,13 @@ public final class ProxyTransaction {
     ReplyBuffer reply = core.scratch();
     reply.array(0);
     session.output.reply(reply);
+  }
+
+  /** Records the keys of a queued command if the transaction is sampled. */
+  public void sampleKeys(CommandBatch batch, int command, CommandSpec spec) {
+    if (sample != null) {
+      sample.addKeys(batch, command, spec);
+    }
   }
 
   /** Records that a queued command calls a script. */
@@ -405,6 +425,7 @@ public final class ProxyTransaction {
 
   private void close() {
     open = false;
+    sample = null;
     hasQueueError = false;
     channelShards.clear();
     callsScripts = false;

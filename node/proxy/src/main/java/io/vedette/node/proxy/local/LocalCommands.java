@@ -3,6 +3,7 @@ package io.vedette.node.proxy.local;
 import io.vedette.auth.login.AclReplies;
 import io.vedette.auth.login.Login;
 import io.vedette.auth.login.Request;
+import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.PausedClients;
@@ -88,6 +89,10 @@ public final class LocalCommands {
 
   public PausedClients paused() {
     return paused;
+  }
+
+  public ClientRegistry registry() {
+    return processInfo.clients();
   }
 
   public ProxyMonitors monitors() {

@@ -126,6 +126,8 @@ final class ProxyInfo {
         fields.put("instantaneous_ops_per_sec", processInfo.commands().perSecond());
         fields.put("rejected_connections", processInfo.rejected().sum());
         fields.put("proxy_parked_bytes", core.bufferLimit().bytes());
+        fields.put(
+            "proxy_cross_shard_transactions", processInfo.clients().crossShardTransactions().sum());
         ReplicaReadStats replicaReads = processInfo.clients().replicaReads();
         fields.put("proxy_replica_reads", replicaReads.served().sum());
         fields.put("proxy_replica_read_fallbacks", replicaReads.fallbacks().sum());

@@ -53,6 +53,10 @@ public final class ProxyMetrics {
         "Total number of commands received from clients",
         processInfo.commands().sum());
     out.counter(
+        "vedette_proxy_cross_shard_transactions_total",
+        "Total number of commands, scripts and MULTI blocks run as cross-shard transactions",
+        processInfo.clients().crossShardTransactions().sum());
+    out.counter(
         "vedette_proxy_replica_reads_total",
         "Total number of reads that a replica served",
         processInfo.clients().replicaReads().served().sum());

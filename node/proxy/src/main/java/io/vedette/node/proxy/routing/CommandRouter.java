@@ -12,6 +12,7 @@ import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.local.LocalCommands;
 import io.vedette.node.proxy.local.ProxyUsers;
+import io.vedette.node.proxy.sample.KeySample;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
@@ -70,7 +71,7 @@ public final class CommandRouter implements CommandDispatch {
     this.replicaReads = new ReplicaReadRouter(core, table, routes, local.config().isAtomic());
     this.rules = new PipelineRules(core, table, routes, local.config());
     core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
-    core.across(new TransactionForwarder(core));
+    core.across(new TransactionForwarder(core, local.registry().crossShardTransactions()));
   }
 
   @Override
@@ -288,12 +289,21 @@ public final class CommandRouter implements CommandDispatch {
 
   private boolean forward(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    if (shard == SlotRouting.CROSS) {
-      return across(session, batch, command, spec);
+    if (!spec.runsScript()) {
+      return shard == SlotRouting.CROSS
+          ? across(session, batch, command, spec)
+          : sendOrJoinGroup(session, batch, command, spec, shard);
     }
-    return spec.runsScript()
-        ? callScript(session, batch, command, spec, shard)
-        : sendOrJoinGroup(session, batch, command, spec, shard);
+    boolean hasStarted =
+        shard == SlotRouting.CROSS
+            ? across(session, batch, command, spec)
+            : callScript(session, batch, command, spec, shard);
+    if (hasStarted
+        && local.registry().keySampler().tryBegin(core.nowMs()) instanceof KeySample sample) {
+      sample.addKeys(batch, command, spec);
+      sample.complete();
+    }
+    return hasStarted;
   }
 
   private boolean callScript(

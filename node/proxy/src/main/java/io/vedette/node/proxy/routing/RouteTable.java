@@ -48,6 +48,7 @@ final class RouteTable {
           "info",
           "time",
           "role",
+          "client|key-samples",
           "config|get",
           "config|resetstat",
           "config|rewrite",

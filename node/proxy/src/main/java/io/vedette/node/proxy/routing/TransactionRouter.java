@@ -53,7 +53,7 @@ final class TransactionRouter {
   boolean control(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     ProxyTransaction transaction = session.transaction;
     switch (spec.name()) {
-      case "multi" -> transaction.multi();
+      case "multi" -> transaction.multi(local.registry().keySampler());
       case "discard" -> transaction.discard();
       case "unwatch" -> {
         if (transaction.isOpen()) {
@@ -161,6 +161,7 @@ final class TransactionRouter {
     } else if (spec.runsScript()) {
       transaction.addScript(ScriptLookup.scopeOf(core, session, batch, command, spec, shard));
     }
+    transaction.sampleKeys(batch, command, spec);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE;
     if (aclWrapped == null) {
       transaction.queue(batch, command, shard, writes);

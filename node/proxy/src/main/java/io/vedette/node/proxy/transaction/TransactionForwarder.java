@@ -2,10 +2,12 @@ package io.vedette.node.proxy.transaction;
 
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.CrossShardExecutor;
+import io.vedette.node.proxy.client.CrossShardState;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Starts the cross-shard commands of one event loop. The proxy holds no lock and no decision, so
@@ -13,22 +15,24 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
  */
 public final class TransactionForwarder implements CrossShardExecutor {
   private final ProxyCore core;
+  private final LongAdder started;
 
-  public TransactionForwarder(ProxyCore core) {
+  public TransactionForwarder(ProxyCore core, LongAdder started) {
     this.core = core;
+    this.started = started;
   }
 
   @Override
   public boolean start(ProxySession session, CrossShardCommands commands) {
     if (session.crossShard.hasOpenGroup()) {
-      return session.crossShard.openGroup().tryAdd(commands);
+      return tryJoin(session.crossShard.openGroup(), commands);
     }
     if (session.hasUnanswered()) {
       return false;
     }
     TransactionGroup group = new TransactionGroup(core, session);
     // The invalidations for a client-side cache must follow each reply.
-    if (!session.info().isTracking() && session.reads() == null && group.tryAdd(commands)) {
+    if (!session.info().isTracking() && session.reads() == null && tryJoin(group, commands)) {
       session.crossShard.open(group);
       return true;
     }
@@ -45,6 +49,22 @@ public final class TransactionForwarder implements CrossShardExecutor {
     part.timing().describeCrossShard(commands.requests(), commands.isTransaction());
     ForwardedTransaction transaction = new ForwardedTransaction(core, session, part, commands);
     transaction.describeTo(part);
+    count();
     transaction.start();
+  }
+
+  private boolean tryJoin(CrossShardState.Group group, CrossShardCommands commands) {
+    boolean hasJoined = group.tryAdd(commands);
+    if (hasJoined) {
+      count();
+    }
+    return hasJoined;
+  }
+
+  private void count() {
+    // A block with SELECT needs a coordinator even if there is only one shard.
+    if (core.routing().shards() > 1) {
+      started.increment();
+    }
   }
 }

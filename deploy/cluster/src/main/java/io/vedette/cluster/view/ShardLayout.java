@@ -1,0 +1,37 @@
+package io.vedette.cluster.view;
+
+import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.FeatureLevel;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The shards and placement rules that a sentinel reports.
+ *
+ * @param masters the master of each shard
+ * @param allowsRules whether the cluster's feature level includes placement rules
+ */
+public record ShardLayout(List<Address> masters, KeyPlacement placement, boolean allowsRules) {
+  static ShardLayout of(Map<String, Reply> topology) {
+    List<Address> masters =
+        topology.get("shards").items().stream()
+            .map(shard -> shard.fields().get("master").fields())
+            .map(SentinelReport::address)
+            .toList();
+    Reply rules = topology.get("placement-rules");
+    if (rules == null) {
+      return new ShardLayout(masters, KeyPlacement.DEFAULT, false);
+    }
+    int level = Integer.parseInt(topology.get("upgrade").fields().get("feature-level").text());
+    return new ShardLayout(
+        masters,
+        KeyPlacement.of(rules.items().stream().map(Reply::text).toList()),
+        level >= FeatureLevel.RELEASE_0_8.number());
+  }
+
+  public int shards() {
+    return masters.size();
+  }
+}
