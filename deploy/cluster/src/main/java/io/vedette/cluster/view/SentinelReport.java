@@ -1,5 +1,6 @@
 package io.vedette.cluster.view;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.ConnectionFailure;
@@ -47,6 +48,7 @@ record SentinelReport(
     GroupView group,
     Optional<UpgradeView> upgrade,
     List<ReshardClient.Move> moves,
+    KeyPlacement placement,
     Map<String, Reply> settings) {
   /** Orders reports from the oldest topology to the newest. */
   static final Comparator<SentinelReport> AGE =
@@ -89,12 +91,21 @@ record SentinelReport(
           HealthReplies.group(replyFields),
           UpgradeView.of(replyFields.get("upgrade")),
           ReshardClient.moves(replyFields),
+          placement(replyFields),
           client
               .call("SENTINEL", "CONFIG", "GET", "shards", "replicas", DIRECTIVE_OF_0_6)
               .fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isUnresponsive(e), String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Returns the placement in a {@code SENTINEL TOPOLOGY} reply. Release 0.7 lists no rules. */
+  static KeyPlacement placement(Map<String, Reply> topology) {
+    return KeyPlacement.of(
+        topology.getOrDefault("placement-rules", new Reply.Nil()).items().stream()
+            .map(Reply::text)
+            .toList());
   }
 
   private static SentinelReport silent(Address sentinel, boolean hasResponded, String refusal) {
@@ -113,6 +124,7 @@ record SentinelReport(
         GroupView.NONE,
         Optional.empty(),
         List.of(),
+        KeyPlacement.DEFAULT,
         Map.of());
   }
 
