@@ -4,6 +4,8 @@
 database: vedette
 # Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
 shards: 1
+# Placement rules of the new database, such as ["bull:*", "rq:"]. To change them later, run `vedette reshard --together`.
+together: []
 # Replicas per shard, fewer than nodes.count.
 replicas: 2
 # The proxies' read-only port, which Sentinel clients use as a replica. 0: none, which pods of release 0.7 require.

@@ -85,6 +85,9 @@ control-port 7200
 quorum {{ div .Values.sentinels.count 2 | add1 }}
 nodes {{ int .Values.nodes.count }}
 shards {{ int .Values.shards }}
+{{- with .Values.together }}
+together{{ range sortAlpha . }} "{{ . }}"{{ end }}
+{{- end }}
 replicas {{ int .Values.replicas }}
 {{- with (.Values.standby).of }}
 standby-of {{ quote . }}

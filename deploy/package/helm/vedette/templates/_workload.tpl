@@ -224,12 +224,15 @@ spec:
         name: data
         {{- if eq .role "sentinel" }}
         # The API server refuses to change a claim template, so it keeps the values of the installation. That also
-        # protects `shards` for users of `helm template`, where the chart cannot look anything up.
+        # protects `shards` and `together` for users of `helm template`, where the chart cannot look anything up.
         {{- $claims := lookup "apps/v1" "StatefulSet" .root.Release.Namespace $name | dig "spec" "volumeClaimTemplates" (list dict) }}
         {{- $installed := first $claims | dig "metadata" "annotations" dict }}
         {{- $initial := $own.installedWith | default dict }}
         annotations:
           vedette.io/shards: {{ int $values.shards | quote }}
+          {{- with $values.together }}
+          vedette.io/together: {{ sortAlpha . | join "," | quote }}
+          {{- end }}
           vedette.io/replicas: {{ dig "vedette.io/replicas" (dig "replicas" $values.replicas $initial) $installed | int | quote }}
           vedette.io/sentinels: {{ dig "vedette.io/sentinels" (dig "count" $own.count $initial) $installed | int | quote }}
         {{- end }}

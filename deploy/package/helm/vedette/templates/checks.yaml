@@ -40,10 +40,32 @@
 {{- fail "nodes.config.maxmemory must be less than nodes.resources.limits.memory; see Memory in docs/CONFIGURATION.md" }}
 {{- end }}
 
+{{- $rules := .Values.together | default list | sortAlpha }}
+{{- range $rule := $rules }}
+{{- $prefix := trimSuffix "*" $rule }}
+{{- if gt (len $prefix) 200 }}
+{{- fail "together: a placement rule can have at most 200 bytes" }}
+{{- else if hasPrefix $rule "pubsu" }}
+{{- fail (printf "together: the rule '%s' matches the reserved hash tag {pubsub}: use a longer prefix" $rule) }}
+{{- end }}
+{{- range without $rules $rule }}
+{{- if hasPrefix $prefix . }}
+{{- fail (printf "together: the rules '%s' and '%s' overlap: keep one of them" $rule .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if and $rules (.Values.standby).of }}
+{{- fail "together conflicts with standby.of, because a standby follows its primary's rules" }}
+{{- end }}
+{{- if and $rules (regexMatch "(?im)^cluster-clients \"?yes" (include "vedette.directives" .Values.nodes.config)) }}
+{{- fail "together conflicts with nodes.config.cluster-clients, because Redis Cluster clients compute slots without the rules" }}
+{{- end }}
+
 {{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
 {{- $replacements := dict "sentinels" "sentinels.count" "quorum" "sentinels.count" "nodes" "nodes.count" "shards" "shards" "replicas" "replicas" "requirepass" "auth.existingSecret" "appendonly" "nodes.persistence.enabled" }}
 {{- $_ := set $replacements "proxy-replica-port" "replicaPort" }}
 {{- $_ := set $replacements "database" "database" }}
+{{- $_ := set $replacements "together" "together" }}
 {{- $_ := set $replacements "shutdown-majority-timeout" "rollout.majorityTimeoutSeconds" }}
 {{- $_ := set $replacements "shutdown-deadline" "terminationGracePeriodSeconds" }}
 {{- range list "tls-cert-file" "tls-key-file" "tls-ca-cert-file" "tls-replication" }}
@@ -74,6 +96,10 @@
 {{- $shards := get . "vedette.io/shards" }}
 {{- if and $shards (ne (int $shards) (int $.Values.shards)) }}
 {{- fail (printf "shards applies only to a new database: keep shards=%s, and run: kubectl exec -n %s %s-sentinels-0 -- vedette reshard --shards %d --config /etc/vedette/sentinel.conf" $shards $.Release.Namespace $name (int $.Values.shards)) }}
+{{- end }}
+{{- $initialRules := get . "vedette.io/together" }}
+{{- if and $shards (ne $initialRules (join "," $rules)) }}
+{{- fail (printf "together applies only to a new database: keep together=[%s], and run: kubectl exec -n %s %s-sentinels-0 -- vedette reshard --together RULE --config /etc/vedette/sentinel.conf" $initialRules $.Release.Namespace $name) }}
 {{- end }}
 {{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-sentinels" $name) }}

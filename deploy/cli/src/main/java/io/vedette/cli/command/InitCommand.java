@@ -1,5 +1,6 @@
 package io.vedette.cli.command;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
 import io.vedette.cluster.DatabaseName;
@@ -52,6 +53,8 @@ final class InitCommand implements Callable<Integer> {
       defaultValue = "1",
       description = "Number of shards (default: ${DEFAULT-VALUE}).")
   private int shards;
+
+@Mixin private InitialPlacementOption together;
 
   @Option(names = "--database", paramLabel = "NAME", description = DatabaseName.HELP)
   private String database = DatabaseName.DEFAULT.text();
@@ -115,7 +118,7 @@ final class InitCommand implements Callable<Integer> {
             zones,
             isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE,
             standby.directives(),
-            new DatabaseName(database));
+            new DatabaseName(database), together.validate(standby, List.of()).orElse(KeyPlacement.DEFAULT));
     System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;

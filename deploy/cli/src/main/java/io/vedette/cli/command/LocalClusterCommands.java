@@ -1,5 +1,6 @@
 package io.vedette.cli.command;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
@@ -65,6 +66,8 @@ public final class LocalClusterCommands {
                 + " single-shard commands.")
     private Integer shards;
 
+@Mixin private InitialPlacementOption together;
+
     @Option(
         names = "--replicas",
         description = "Replicas per shard (default: 2, or fewer if there are not enough nodes).")
@@ -112,17 +115,18 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      LocalCluster cluster = directory.cluster();
-      return StopSignal.run(() -> run(cluster), Thread.currentThread()::interrupt);
+      Optional<KeyPlacement> placement = together.validate(standby, settings.stream().map(Setting::parse).toList());
+LocalCluster cluster = directory.cluster();
+      return StopSignal.run(() -> run(cluster, placement), Thread.currentThread()::interrupt);
     }
 
-    private int run(LocalCluster cluster) {
+    private int run(LocalCluster cluster, Optional<KeyPlacement> placement) {
       try {
         cluster.awaitDown(Up::tell);
         if (deleteData) {
           cluster.deleteData(Up::tell);
         }
-        return cluster.running().isPresent() ? revive(cluster) : start(cluster);
+        return cluster.running().isPresent() ? revive(cluster, placement) : start(cluster, placement);
       } catch (ClusterException e) {
         throw Thread.interrupted()
             ? new ClusterException("interrupted; " + describeRunning(cluster), e)
@@ -152,7 +156,7 @@ public final class LocalClusterCommands {
       System.out.println("  " + line);
     }
 
-    private int revive(LocalCluster cluster) {
+    private int revive(LocalCluster cluster, Optional<KeyPlacement> placement) {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port, database)
               .anyMatch(Objects::nonNull)
@@ -167,13 +171,14 @@ public final class LocalClusterCommands {
       System.out.println();
       ClusterView view = ClusterView.look(state.inventory());
       System.out.print(StatusReport.text(view, StatusReport.site(view)));
+placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
 
-    private int start(LocalCluster cluster) {
+    private int start(LocalCluster cluster, Optional<KeyPlacement> placement) {
       PrintStream out = System.out;
       Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
-      ClusterOptions options = options(former).withDefaults(durability(former));
+      ClusterOptions options = options(former, placement).withDefaults(durability(former));
       if (isCache) {
         former.flatMap(previous -> previous.cacheWarning(options)).ifPresent(out::println);
       }
@@ -217,11 +222,18 @@ public final class LocalClusterCommands {
         out.println(
             "warning: --standby-of applies only to a new cluster, so this one stays a primary");
       }
+placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
 
-    /** Omitted options keep their values from the previous start. */
-    private ClusterOptions options(Optional<PreviousCluster> former) {
+    private static void warnIfDifferent(KeyPlacement wanted, ClusterView view) {
+if (!wanted.equals(view.placement())) {
+System.out.println("warning: --together applies only to a new cluster; to change the placement rules of" + " this one, run 'vedette reshard --together'");
+}
+}
+
+/** Omitted options keep their values from the previous start. */
+    private ClusterOptions options(Optional<PreviousCluster> former, Optional<KeyPlacement> placement) {
       Optional<Shape> shape = former.map(PreviousCluster::shape);
       Optional<Integer> knownShards = shape.map(Shape::shards).or(standby::archivedShards);
       ClusterOptions usual = ClusterOptions.defaults();
@@ -243,7 +255,7 @@ public final class LocalClusterCommands {
           Optional.ofNullable(database)
               .or(() -> former.map(PreviousCluster::database))
               .map(DatabaseName::new)
-              .orElse(usual.database()));
+              .orElse(usual.database()), placement.or(() -> shape.map(Shape::placement)).orElse(usual.placement()));
     }
 
     private List<Setting> durability(Optional<PreviousCluster> former) {

@@ -54,7 +54,8 @@ final class StatusReport {
     root.put("proxy", view.proxy().orElse(null));
     root.put("sentinels", view.inventory().sentinels());
     root.put("shards", view.shards().stream().map(StatusReport::shardJson).toList());
-    root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
+    root.put("placementRules", view.placement().rules());
+root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
@@ -180,7 +181,10 @@ final class StatusReport {
                   .waitingFor()
                   .forEach(line -> out.append("           waiting: ").append(line).append('\n'));
             });
-    view.notices()
+    if (view.placement().hasRules()) {
+out.append("together   ").append(String.join(" ", view.placement().rules())).append('\n');
+}
+view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));
     BackupStatus backups = backups(view);

@@ -1,5 +1,6 @@
 package io.vedette.cli.hosts;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,7 @@ class HostPlanTest {
         List.of(),
         DurabilityPreset.SAFE,
         Map.of(),
-        new DatabaseName("mymaster"));
+        new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
   }
 
   private static HostPlan inZones(String... zones) {
@@ -48,7 +49,7 @@ class HostPlanTest {
         List.of(zones),
         DurabilityPreset.SAFE,
         Map.of(),
-        new DatabaseName("mymaster"));
+        new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
   }
 
   @Test
@@ -114,7 +115,7 @@ class HostPlanTest {
                     List.of(),
                     DurabilityPreset.SAFE,
                     Map.of(),
-                    new DatabaseName("mymaster")))
+                    new DatabaseName("mymaster"), KeyPlacement.DEFAULT))
         .hasMessageContaining("--shards");
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.cluster.local;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static io.vedette.cluster.ClusterException.require;
 
 import io.vedette.cluster.ClusterException;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param portFixed whether exactly that port is required; otherwise a free port may replace it
  * @param settings directives in addition to those that the layout sets
  * @param zones the number of availability zones that the processes are assigned to; 0 for none
+ * @param placement the placement rules with which the database is created
  */
 public record ClusterOptions(
     int nodes,
@@ -32,7 +34,7 @@ public record ClusterOptions(
     boolean portFixed,
     List<Setting> settings,
     int zones,
-    DatabaseName database) {
+    DatabaseName database, KeyPlacement placement) {
   private static final int MAX_NODES = 64;
   private static final int MAX_SHARDS = 256;
   private static final int MAX_SENTINELS = 15;
@@ -148,13 +150,14 @@ public record ClusterOptions(
     for (Setting setting : settings) {
       require(
           !setting.directive().equals("database"), "--set database is not allowed: use --database");
+require(!setting.directive().equals("together"), "--set together is not allowed: use --together");
       require(
           setting.equals(CLOSED) || !LAYOUT_DIRECTIVES.contains(setting.directive()),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
   }
 
-  /** Creates the options of a database with the default name. */
+  /** Creates the options of a database with the default name and no placement rules. */
   public ClusterOptions(
       int nodes,
       int shards,
@@ -165,7 +168,7 @@ public record ClusterOptions(
       List<Setting> settings,
       int zones) {
     this(
-        nodes, shards, replicas, sentinels, port, portFixed, settings, zones, DatabaseName.DEFAULT);
+        nodes, shards, replicas, sentinels, port, portFixed, settings, zones, DatabaseName.DEFAULT, KeyPlacement.DEFAULT);
   }
 
   /** Creates the options of a cluster without zones. */
@@ -196,7 +199,7 @@ public record ClusterOptions(
     List<Setting> all = new ArrayList<>(settings);
     all.add(setting);
     return new ClusterOptions(
-        nodes, shards, replicas, sentinels, port, portFixed, all, zones, database);
+        nodes, shards, replicas, sentinels, port, portFixed, all, zones, database, placement);
   }
 
   /** Returns these options with each of the settings whose directive is not set yet. */
@@ -219,7 +222,7 @@ public record ClusterOptions(
 
   /** Returns the options that must match the data already in the cluster directory. */
   PreviousCluster.Shape shape() {
-    return new PreviousCluster.Shape(nodes, shards, replicas, sentinels);
+    return new PreviousCluster.Shape(nodes, shards, replicas, sentinels, placement);
   }
 
   /** How many sentinels must agree that a master is down: a majority. */

@@ -1,5 +1,6 @@
 package io.vedette.cluster.local;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static java.util.stream.Collectors.joining;
 
 import io.vedette.cluster.ClusterException;
@@ -40,8 +41,8 @@ public record PreviousCluster(
   private static final String CONFIG = ".conf";
   private static final String OFF = "no";
 
-  /** The cluster's size. The sentinels' journals also store it, so it must match existing data. */
-  public record Shape(int nodes, int shards, int replicas, int sentinels) {
+  /** The initial size and rules. The sentinels also store them, so they must match existing data. */
+  public record Shape(int nodes, int shards, int replicas, int sentinels, KeyPlacement placement) {
     @Override
     public String toString() {
       return String.format(
@@ -49,8 +50,7 @@ public record PreviousCluster(
           "--nodes %d --shards %d --replicas %d --sentinels %d",
           nodes,
           shards,
-          replicas,
-          sentinels);
+          replicas, sentinels) + placement.rules().stream().map(rule -> " --together '" + rule + "'").collect(joining());
     }
   }
 
@@ -76,7 +76,7 @@ public record PreviousCluster(
               + ", not "
               + wanted
               + ".\nOmit these options to keep using it, choose another directory with --dir, or"
-              + " delete the data with --delete-data");
+              + " delete the data with --delete-data" + (shape.placement().equals(wanted.placement()) ? "" : ".\nTo change the placement rules, start it and run 'vedette reshard --together'"));
     }
   }
 
@@ -160,7 +160,7 @@ public record PreviousCluster(
               Integer.parseInt(told.get("nodes")),
               Integer.parseInt(told.get("shards")),
               Integer.parseInt(told.get("replicas")),
-              sentinels.size());
+              sentinels.size(), placement(sentinels.getFirst(), told));
       return Optional.of(
           new PreviousCluster(
               shape,
@@ -179,7 +179,16 @@ public record PreviousCluster(
     }
   }
 
-  /** Ignores an invalid value, because the next start replaces the file. */
+  private static KeyPlacement placement(String sentinel, Map<String, String> directives) {
+String rules = directives.getOrDefault("together", "");
+try {
+return rules.isEmpty() ? KeyPlacement.DEFAULT : KeyPlacement.of(List.of(rules.split(" ")));
+} catch (IllegalArgumentException e) {
+throw new ClusterException("config/" + sentinel + CONFIG + ": " + e.getMessage(), e);
+}
+}
+
+/** Ignores an invalid value, because the next start replaces the file. */
   private static int replicaPort(Map<String, Map<String, String>> configurations) {
     String port =
         configurations

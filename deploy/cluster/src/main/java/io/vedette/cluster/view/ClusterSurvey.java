@@ -1,5 +1,7 @@
 package io.vedette.cluster.view;
 
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.cluster.SlotTags;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
@@ -142,7 +144,7 @@ public final class ClusterSurvey {
         any.map(SentinelReport::group).orElse(GroupView.NONE),
         UpgradeView.newest(reports),
         NoticeView.of(reports),
-        any.map(SentinelReport::moves).orElse(List.of()));
+        any.map(SentinelReport::moves).orElse(List.of()), any.map(SentinelReport::placement).orElse(KeyPlacement.DEFAULT));
   }
 
   private SentinelReport querySentinel(Entry sentinel) {
@@ -216,12 +218,7 @@ public final class ClusterSurvey {
 
   /** Returns a key in these slots, because a shard may reject keys of other slots. */
   private static String keyIn(SlotSet slots) {
-    int i = 0;
-    byte[] tag = {'0'};
-    while (!slots.isEmpty() && !slots.contains(Slots.slotOf(tag))) {
-      tag = Integer.toString(++i).getBytes(StandardCharsets.US_ASCII);
-    }
-    return "vedette:ready{" + i + "}";
+    return "vedette:ready{" + (slots.isEmpty() ? "0" : SlotTags.within(slots)) + "}";
   }
 
   private static List<Problem> gaps(

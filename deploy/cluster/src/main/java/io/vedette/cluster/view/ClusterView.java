@@ -1,5 +1,6 @@
 package io.vedette.cluster.view;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
@@ -46,7 +47,7 @@ public record ClusterView(
     GroupView group,
     Optional<UpgradeView> upgrade,
     NoticeView notices,
-    List<ReshardClient.Move> moves) {
+    List<ReshardClient.Move> moves, KeyPlacement placement) {
   /**
    * A sentinel and its highest known epoch.
    *

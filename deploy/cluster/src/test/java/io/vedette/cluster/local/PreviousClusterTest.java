@@ -1,5 +1,6 @@
 package io.vedette.cluster.local;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,7 +66,7 @@ class PreviousClusterTest {
   @Test
   void readsTheLayoutAndPortsFromConfigurationFiles() {
     PreviousCluster former = PreviousCluster.of(WRITTEN, true).orElseThrow();
-    assertThat(former.shape()).isEqualTo(new Shape(2, 3, 1, 1));
+    assertThat(former.shape()).isEqualTo(new Shape(2, 3, 1, 1, KeyPlacement.DEFAULT));
     assertThat(former.proxyPort()).contains(6380);
     assertThat(former.members().values())
         .containsExactlyInAnyOrder(
@@ -123,7 +124,7 @@ class PreviousClusterTest {
 
   @Test
   void rejectsADifferentLayoutIfDataExists() {
-    Shape other = new Shape(2, 1, 1, 1);
+    Shape other = new Shape(2, 1, 1, 1, KeyPlacement.DEFAULT);
     assertThatThrownBy(
             () -> PreviousCluster.of(WRITTEN, true).orElseThrow().requireNoData(other, DIR))
         .isInstanceOf(ClusterException.class)
@@ -149,7 +150,7 @@ class PreviousClusterTest {
   @Test
   void onlyANewClusterGetsAReplicaPort(@TempDir Path dir) throws IOException {
     ClusterOptions options =
-        new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, new DatabaseName("mymaster"));
+        new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
     Function<Optional<PreviousCluster>, ClusterLayout> choose =
         former -> ClusterLayout.choose(options, 21_001, FreePorts.search(), former);
     choose.apply(Optional.empty()).write(dir, _ -> {});
@@ -160,7 +161,18 @@ class PreviousClusterTest {
         .isFalse();
   }
 
-  private static ClusterLayout chooseWithReplicaPort(String value) {
+  @Test
+void placementRulesAreReadBackAndMustMatchTheData(@TempDir Path dir) throws IOException {
+KeyPlacement placement = KeyPlacement.parse("bull:*,#a,заказ:");
+ClusterOptions options = new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, DatabaseName.DEFAULT, placement);
+ClusterLayout.choose(options, 21_001, FreePorts.search(), Optional.empty()).write(dir, _ -> {});
+
+assertThat(PreviousCluster.in(dir).orElseThrow().shape().placement()).isEqualTo(placement);
+PreviousCluster withoutRules = PreviousCluster.of(WRITTEN, true).orElseThrow();
+assertThatThrownBy(() -> withoutRules.requireNoData(options.shape(), DIR)).hasMessageContainingAll("--together 'bull:*'", "vedette reshard --together");
+}
+
+private static ClusterLayout chooseWithReplicaPort(String value) {
     List<ClusterOptions.Setting> settings =
         List.of(new ClusterOptions.Setting("proxy-replica-port", value));
     return ClusterLayout.choose(

@@ -1,5 +1,6 @@
 package io.vedette.cluster.view;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
@@ -40,7 +41,7 @@ class ClusterViewTest {
             GroupView.NONE,
             Optional.empty(),
             NoticeView.of(List.of()),
-            List.of())
+            List.of(), KeyPlacement.DEFAULT)
         .missing();
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.drill.load;
 
+import io.vedette.cluster.SlotTags;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ public record ShardKeys(List<String> tags) {
    * @param slotRanges each shard's slots as {@code first-last} ranges, separated by commas
    */
   public static ShardKeys of(List<String> slotRanges) {
-    return new ShardKeys(slotRanges.stream().map(ShardKeys::tagWithin).toList());
+    return new ShardKeys(slotRanges.stream().map(SlotSet::parse).map(SlotTags::within).toList());
   }
 
   /** The hash tag of the keys that live on the shard. */
@@ -25,16 +26,5 @@ public record ShardKeys(List<String> tags) {
   /** A key that lives on the shard. */
   String key(int shard, String rest) {
     return "drill:{" + tags.get(shard) + "}:" + rest;
-  }
-
-  private static String tagWithin(String ranges) {
-    SlotSet slots = SlotSet.parse(ranges);
-    for (int i = 0; i < 100 * Slots.COUNT; i++) {
-      String tag = Integer.toString(i, Character.MAX_RADIX);
-      if (slots.contains(Slots.slotOf(tag.getBytes(StandardCharsets.UTF_8)))) {
-        return tag;
-      }
-    }
-    throw new IllegalArgumentException("no key falls into the slots '" + ranges + "'");
   }
 }

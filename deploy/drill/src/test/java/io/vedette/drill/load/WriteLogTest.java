@@ -1,5 +1,6 @@
 package io.vedette.drill.load;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.drill.fault.MasterFault;
@@ -131,7 +132,7 @@ class WriteLogTest {
     List<String> ranges = List.of("0-5460", "5461-10922", "10923-16383");
     ShardKeys keys = ShardKeys.of(ranges);
     for (int shard = 0; shard < 3; shard++) {
-      int slot = Slots.slotOf(keys.key(shard, "rest").getBytes(StandardCharsets.UTF_8));
+      int slot = KeyPlacement.parse("0,1,2").slotOf(keys.key(shard, "rest").getBytes(StandardCharsets.UTF_8));
       assertThat(slot / 5461).isEqualTo(shard);
     }
   }

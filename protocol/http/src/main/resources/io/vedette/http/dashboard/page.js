@@ -76,6 +76,9 @@ function copy(shard, copy, use) {
 }
 
 function shards(news) {
+  const rules = news.placementRules ?? [];
+  at('together').hidden = rules.length === 0;
+  at('together').textContent = `Keys kept together: ${rules.join(', ')}`;
   const order = news.processes.map(process => process.name);
   show(at('shards'), news.shards.map(shard => {
     const master = news.use[shard.master]?.copies[shard.name];

@@ -27,7 +27,7 @@ final class ShardObserver {
   private final SimCluster cluster;
   private final SimProxy proxy;
   private final SimNetwork network;
-  private final int slot;
+  private final byte[] key;
   private final Map<Impairment, Long> lastSeenMs = new EnumMap<>(Impairment.class);
   private Shard shard;
 
@@ -41,9 +41,13 @@ final class ShardObserver {
     this.cluster = cluster;
     this.proxy = proxy;
     network = proxy.network();
-    slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
-    shard = cluster.newestTopologyEver().shardOfSlot(slot).orElseThrow();
-  }
+    this.key = key.getBytes(StandardCharsets.US_ASCII);
+    shard = shardIn(cluster.newestTopologyEver());
+}
+
+private Shard shardIn(Topology topology) {
+return topology.shardOfSlot(topology.placement().slotOf(key)).orElseThrow();
+}
 
   Shard shard() {
     return shard;
@@ -64,7 +68,7 @@ final class ShardObserver {
   void observe() {
     Topology topology = cluster.newestTopologyEver();
     Shard previous = shard;
-    shard = topology.shardOfSlot(slot).orElseThrow();
+    shard = shardIn(topology);
     SimNode master = cluster.node(shard.master());
     if (shard.epoch() != previous.epoch()
         || topology.site().role() != SiteRole.PRIMARY

@@ -119,7 +119,7 @@ public final class SimCluster {
 
   /** The shard that currently owns a key. */
   public Shard shardOf(String key) {
-    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+    int slot = topology().placement().slotOf(key.getBytes(StandardCharsets.US_ASCII));
     return topology().shardOfSlot(slot).orElseThrow();
   }
 
