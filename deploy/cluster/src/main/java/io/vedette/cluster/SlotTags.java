@@ -1,8 +1,8 @@
 package io.vedette.cluster;
 
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.slot.SlotSet;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
 
 /** Finds hash tags that put a key into chosen slots, whatever the placement rules are. */

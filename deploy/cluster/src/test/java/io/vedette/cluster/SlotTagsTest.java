@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.slot.SlotSet;
+import io.vedette.protocol.topology.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

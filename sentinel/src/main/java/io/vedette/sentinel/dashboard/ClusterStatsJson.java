@@ -28,7 +28,7 @@ public final class ClusterStatsJson {
     json.put("processes", views.processes().stream().map(stats::process).toList());
     json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
     json.put("replicas", views.replicas());
-json.put("placementRules", views.topology().placement().rules());
+    json.put("placementRules", views.topology().placement().rules());
     json.put("moves", views.moves().stream().map(stats::move).toList());
     json.put("problems", problems.stream().map(Problem::fields).toList());
     json.put("troubles", Problem.sentences(problems));

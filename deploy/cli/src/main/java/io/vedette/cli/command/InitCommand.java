@@ -1,11 +1,11 @@
 package io.vedette.cli.command;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
 import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class InitCommand implements Callable<Integer> {
       description = "Number of shards (default: ${DEFAULT-VALUE}).")
   private int shards;
 
-@Mixin private InitialPlacementOption together;
+  @Mixin private InitialPlacementOption together;
 
   @Option(names = "--database", paramLabel = "NAME", description = DatabaseName.HELP)
   private String database = DatabaseName.DEFAULT.text();
@@ -118,7 +118,8 @@ final class InitCommand implements Callable<Integer> {
             zones,
             isCache ? DurabilityPreset.CACHE : DurabilityPreset.SAFE,
             standby.directives(),
-            new DatabaseName(database), together.validate(standby, List.of()).orElse(KeyPlacement.DEFAULT));
+            new DatabaseName(database),
+            together.validate(standby, List.of()).orElse(KeyPlacement.DEFAULT));
     System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;

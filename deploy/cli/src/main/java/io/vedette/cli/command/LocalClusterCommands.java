@@ -1,6 +1,5 @@
 package io.vedette.cli.command;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
@@ -23,6 +22,7 @@ import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.SiteClient;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -66,7 +66,7 @@ public final class LocalClusterCommands {
                 + " single-shard commands.")
     private Integer shards;
 
-@Mixin private InitialPlacementOption together;
+    @Mixin private InitialPlacementOption together;
 
     @Option(
         names = "--replicas",
@@ -115,8 +115,9 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      Optional<KeyPlacement> placement = together.validate(standby, settings.stream().map(Setting::parse).toList());
-LocalCluster cluster = directory.cluster();
+      Optional<KeyPlacement> placement =
+          together.validate(standby, settings.stream().map(Setting::parse).toList());
+      LocalCluster cluster = directory.cluster();
       return StopSignal.run(() -> run(cluster, placement), Thread.currentThread()::interrupt);
     }
 
@@ -126,7 +127,9 @@ LocalCluster cluster = directory.cluster();
         if (deleteData) {
           cluster.deleteData(Up::tell);
         }
-        return cluster.running().isPresent() ? revive(cluster, placement) : start(cluster, placement);
+        return cluster.running().isPresent()
+            ? revive(cluster, placement)
+            : start(cluster, placement);
       } catch (ClusterException e) {
         throw Thread.interrupted()
             ? new ClusterException("interrupted; " + describeRunning(cluster), e)
@@ -171,7 +174,7 @@ LocalCluster cluster = directory.cluster();
       System.out.println();
       ClusterView view = ClusterView.look(state.inventory());
       System.out.print(StatusReport.text(view, StatusReport.site(view)));
-placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
+      placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
 
@@ -222,18 +225,21 @@ placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
         out.println(
             "warning: --standby-of applies only to a new cluster, so this one stays a primary");
       }
-placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
+      placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
 
     private static void warnIfDifferent(KeyPlacement wanted, ClusterView view) {
-if (!wanted.equals(view.placement())) {
-System.out.println("warning: --together applies only to a new cluster; to change the placement rules of" + " this one, run 'vedette reshard --together'");
-}
-}
+      if (!wanted.equals(view.placement())) {
+        System.out.println(
+            "warning: --together applies only to a new cluster; to change the placement rules of"
+                + " this one, run 'vedette reshard --together'");
+      }
+    }
 
-/** Omitted options keep their values from the previous start. */
-    private ClusterOptions options(Optional<PreviousCluster> former, Optional<KeyPlacement> placement) {
+    /** Omitted options keep their values from the previous start. */
+    private ClusterOptions options(
+        Optional<PreviousCluster> former, Optional<KeyPlacement> placement) {
       Optional<Shape> shape = former.map(PreviousCluster::shape);
       Optional<Integer> knownShards = shape.map(Shape::shards).or(standby::archivedShards);
       ClusterOptions usual = ClusterOptions.defaults();
@@ -255,7 +261,8 @@ System.out.println("warning: --together applies only to a new cluster; to change
           Optional.ofNullable(database)
               .or(() -> former.map(PreviousCluster::database))
               .map(DatabaseName::new)
-              .orElse(usual.database()), placement.or(() -> shape.map(Shape::placement)).orElse(usual.placement()));
+              .orElse(usual.database()),
+          placement.or(() -> shape.map(Shape::placement)).orElse(usual.placement()));
     }
 
     private List<Setting> durability(Optional<PreviousCluster> former) {

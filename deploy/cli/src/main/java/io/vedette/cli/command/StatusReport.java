@@ -55,7 +55,7 @@ final class StatusReport {
     root.put("sentinels", view.inventory().sentinels());
     root.put("shards", view.shards().stream().map(StatusReport::shardJson).toList());
     root.put("placementRules", view.placement().rules());
-root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
+    root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
         view.inventory().processes().stream().map(one -> processJson(one, view)).toList());
@@ -182,9 +182,9 @@ root.put("moves", view.moves().stream().map(StatusReport::moveJson).toList());
                   .forEach(line -> out.append("           waiting: ").append(line).append('\n'));
             });
     if (view.placement().hasRules()) {
-out.append("together   ").append(String.join(" ", view.placement().rules())).append('\n');
-}
-view.notices()
+      out.append("together   ").append(String.join(" ", view.placement().rules())).append('\n');
+    }
+    view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));
     BackupStatus backups = backups(view);

@@ -1,11 +1,11 @@
 package io.vedette.cli.hosts;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.control.wire.ControlDirectives;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigTokenizer;
@@ -38,7 +38,8 @@ public record HostPlan(
     List<String> zones,
     DurabilityPreset durability,
     Map<String, String> sentinelDirectives,
-    DatabaseName database, KeyPlacement placement) {
+    DatabaseName database,
+    KeyPlacement placement) {
   static final int PROXY_PORT = 6379;
   static final int REPLICA_PORT = 6390;
   static final int COPY_PORT = 7000;
@@ -167,10 +168,13 @@ public record HostPlan(
             + " later.");
     lines.add("nodes " + hosts.size());
     lines.add("shards " + shards);
-if (placement.hasRules()) {
-lines.add("# Placement rules, for the first start only. They exclude 'cluster-clients yes'.");
-lines.add(placement.rules().stream().map(HostPlan::quoted).collect(Collectors.joining(" ", "together ", "")));
-}
+    if (placement.hasRules()) {
+      lines.add("# Placement rules, for the first start only. They exclude 'cluster-clients yes'.");
+      lines.add(
+          placement.rules().stream()
+              .map(HostPlan::quoted)
+              .collect(Collectors.joining(" ", "together ", "")));
+    }
     lines.add(
         "# Replicas per shard. The value in the files of a majority of the sentinels applies.");
     lines.add("replicas " + replicas());

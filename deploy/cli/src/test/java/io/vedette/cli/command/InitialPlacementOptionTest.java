@@ -25,7 +25,11 @@ class InitialPlacementOptionTest {
   void upRejectsConflictsBeforeItTouchesTheDirectory(String option, String message) {
     LocalClusterCommands.Up up =
         CommandLine.populateCommand(
-            new LocalClusterCommands.Up(), "--dir=" + dir, "--delete-data", "--together=rq:", option);
+            new LocalClusterCommands.Up(),
+            "--dir=" + dir,
+            "--delete-data",
+            "--together=rq:",
+            option);
 
     assertThatThrownBy(up::call).hasMessageContainingAll("--together", message);
     assertThat(dir).isEmptyDirectory();
@@ -34,7 +38,11 @@ class InitialPlacementOptionTest {
   @Test
   void initWritesTheRulesForTheSentinels() throws IOException {
     CommandLine.populateCommand(
-            new InitCommand(), "--dir=" + dir, "--hosts=127.0.0.1", "--together=rq:", "--together=bull:*")
+            new InitCommand(),
+            "--dir=" + dir,
+            "--hosts=127.0.0.1",
+            "--together=rq:",
+            "--together=bull:*")
         .call();
 
     assertThat(Files.readAllLines(dir.resolve("127.0.0.1/sentinel.conf")))

@@ -1,6 +1,5 @@
 package io.vedette.cli.hosts;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,8 @@ class HostPlanTest {
         List.of(),
         DurabilityPreset.SAFE,
         Map.of(),
-        new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
+        new DatabaseName("mymaster"),
+        KeyPlacement.DEFAULT);
   }
 
   private static HostPlan inZones(String... zones) {
@@ -49,7 +50,8 @@ class HostPlanTest {
         List.of(zones),
         DurabilityPreset.SAFE,
         Map.of(),
-        new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
+        new DatabaseName("mymaster"),
+        KeyPlacement.DEFAULT);
   }
 
   @Test
@@ -115,7 +117,8 @@ class HostPlanTest {
                     List.of(),
                     DurabilityPreset.SAFE,
                     Map.of(),
-                    new DatabaseName("mymaster"), KeyPlacement.DEFAULT))
+                    new DatabaseName("mymaster"),
+                    KeyPlacement.DEFAULT))
         .hasMessageContaining("--shards");
   }
 

@@ -208,9 +208,12 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
         lines.add("quorum " + options.quorum());
         lines.add("nodes " + options.nodes());
         lines.add("shards " + options.shards());
-if (options.placement().hasRules()) {
-lines.add(options.placement().rules().stream().map(ClusterLayout::quoted).collect(Collectors.joining(" ", "together ", "")));
-}
+        if (options.placement().hasRules()) {
+          lines.add(
+              options.placement().rules().stream()
+                  .map(ClusterLayout::quoted)
+                  .collect(Collectors.joining(" ", "together ", "")));
+        }
         lines.add("replicas " + options.replicas());
         options.password().ifPresent(password -> lines.add("auth-pass " + quoted(password)));
       }

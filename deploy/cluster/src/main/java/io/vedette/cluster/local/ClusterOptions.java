@@ -1,6 +1,5 @@
 package io.vedette.cluster.local;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static io.vedette.cluster.ClusterException.require;
 
 import io.vedette.cluster.ClusterException;
@@ -8,6 +7,7 @@ import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.transport.CpuList;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ public record ClusterOptions(
     boolean portFixed,
     List<Setting> settings,
     int zones,
-    DatabaseName database, KeyPlacement placement) {
+    DatabaseName database,
+    KeyPlacement placement) {
   private static final int MAX_NODES = 64;
   private static final int MAX_SHARDS = 256;
   private static final int MAX_SENTINELS = 15;
@@ -150,7 +151,8 @@ public record ClusterOptions(
     for (Setting setting : settings) {
       require(
           !setting.directive().equals("database"), "--set database is not allowed: use --database");
-require(!setting.directive().equals("together"), "--set together is not allowed: use --together");
+      require(
+          !setting.directive().equals("together"), "--set together is not allowed: use --together");
       require(
           setting.equals(CLOSED) || !LAYOUT_DIRECTIVES.contains(setting.directive()),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
@@ -168,7 +170,16 @@ require(!setting.directive().equals("together"), "--set together is not allowed:
       List<Setting> settings,
       int zones) {
     this(
-        nodes, shards, replicas, sentinels, port, portFixed, settings, zones, DatabaseName.DEFAULT, KeyPlacement.DEFAULT);
+        nodes,
+        shards,
+        replicas,
+        sentinels,
+        port,
+        portFixed,
+        settings,
+        zones,
+        DatabaseName.DEFAULT,
+        KeyPlacement.DEFAULT);
   }
 
   /** Creates the options of a cluster without zones. */

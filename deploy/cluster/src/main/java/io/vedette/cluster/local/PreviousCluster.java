@@ -1,6 +1,5 @@
 package io.vedette.cluster.local;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static java.util.stream.Collectors.joining;
 
 import io.vedette.cluster.ClusterException;
@@ -8,6 +7,7 @@ import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -41,16 +41,20 @@ public record PreviousCluster(
   private static final String CONFIG = ".conf";
   private static final String OFF = "no";
 
-  /** The initial size and rules. The sentinels also store them, so they must match existing data. */
+  /**
+   * The initial size and rules. The sentinels also store them, so they must match existing data.
+   */
   public record Shape(int nodes, int shards, int replicas, int sentinels, KeyPlacement placement) {
     @Override
     public String toString() {
       return String.format(
-          Locale.ROOT,
-          "--nodes %d --shards %d --replicas %d --sentinels %d",
-          nodes,
-          shards,
-          replicas, sentinels) + placement.rules().stream().map(rule -> " --together '" + rule + "'").collect(joining());
+              Locale.ROOT,
+              "--nodes %d --shards %d --replicas %d --sentinels %d",
+              nodes,
+              shards,
+              replicas,
+              sentinels)
+          + placement.rules().stream().map(rule -> " --together '" + rule + "'").collect(joining());
     }
   }
 
@@ -76,7 +80,10 @@ public record PreviousCluster(
               + ", not "
               + wanted
               + ".\nOmit these options to keep using it, choose another directory with --dir, or"
-              + " delete the data with --delete-data" + (shape.placement().equals(wanted.placement()) ? "" : ".\nTo change the placement rules, start it and run 'vedette reshard --together'"));
+              + " delete the data with --delete-data"
+              + (shape.placement().equals(wanted.placement())
+                  ? ""
+                  : ".\nTo change the placement rules, start it and run 'vedette reshard --together'"));
     }
   }
 
@@ -160,7 +167,8 @@ public record PreviousCluster(
               Integer.parseInt(told.get("nodes")),
               Integer.parseInt(told.get("shards")),
               Integer.parseInt(told.get("replicas")),
-              sentinels.size(), placement(sentinels.getFirst(), told));
+              sentinels.size(),
+              placement(sentinels.getFirst(), told));
       return Optional.of(
           new PreviousCluster(
               shape,
@@ -180,15 +188,15 @@ public record PreviousCluster(
   }
 
   private static KeyPlacement placement(String sentinel, Map<String, String> directives) {
-String rules = directives.getOrDefault("together", "");
-try {
-return rules.isEmpty() ? KeyPlacement.DEFAULT : KeyPlacement.of(List.of(rules.split(" ")));
-} catch (IllegalArgumentException e) {
-throw new ClusterException("config/" + sentinel + CONFIG + ": " + e.getMessage(), e);
-}
-}
+    String rules = directives.getOrDefault("together", "");
+    try {
+      return rules.isEmpty() ? KeyPlacement.DEFAULT : KeyPlacement.of(List.of(rules.split(" ")));
+    } catch (IllegalArgumentException e) {
+      throw new ClusterException("config/" + sentinel + CONFIG + ": " + e.getMessage(), e);
+    }
+  }
 
-/** Ignores an invalid value, because the next start replaces the file. */
+  /** Ignores an invalid value, because the next start replaces the file. */
   private static int replicaPort(Map<String, Map<String, String>> configurations) {
     String port =
         configurations

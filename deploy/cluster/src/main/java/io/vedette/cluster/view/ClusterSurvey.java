@@ -1,7 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.cluster.SlotTags;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
@@ -9,6 +7,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.SlotTags;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
@@ -17,12 +16,11 @@ import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.RecoveryView;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,7 +142,8 @@ public final class ClusterSurvey {
         any.map(SentinelReport::group).orElse(GroupView.NONE),
         UpgradeView.newest(reports),
         NoticeView.of(reports),
-        any.map(SentinelReport::moves).orElse(List.of()), any.map(SentinelReport::placement).orElse(KeyPlacement.DEFAULT));
+        any.map(SentinelReport::moves).orElse(List.of()),
+        any.map(SentinelReport::placement).orElse(KeyPlacement.DEFAULT));
   }
 
   private SentinelReport querySentinel(Entry sentinel) {

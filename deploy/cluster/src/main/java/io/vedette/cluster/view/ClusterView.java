@@ -1,6 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
@@ -10,6 +9,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ public record ClusterView(
     GroupView group,
     Optional<UpgradeView> upgrade,
     NoticeView notices,
-    List<ReshardClient.Move> moves, KeyPlacement placement) {
+    List<ReshardClient.Move> moves,
+    KeyPlacement placement) {
   /**
    * A sentinel and its highest known epoch.
    *

@@ -1,6 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.ConnectionFailure;
@@ -14,6 +13,7 @@ import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.vedette.cluster.local;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.PreviousCluster.Shape;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -150,7 +150,17 @@ class PreviousClusterTest {
   @Test
   void onlyANewClusterGetsAReplicaPort(@TempDir Path dir) throws IOException {
     ClusterOptions options =
-        new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, new DatabaseName("mymaster"), KeyPlacement.DEFAULT);
+        new ClusterOptions(
+            1,
+            1,
+            0,
+            1,
+            21_000,
+            false,
+            List.of(),
+            0,
+            new DatabaseName("mymaster"),
+            KeyPlacement.DEFAULT);
     Function<Optional<PreviousCluster>, ClusterLayout> choose =
         former -> ClusterLayout.choose(options, 21_001, FreePorts.search(), former);
     choose.apply(Optional.empty()).write(dir, _ -> {});
@@ -162,17 +172,20 @@ class PreviousClusterTest {
   }
 
   @Test
-void placementRulesAreReadBackAndMustMatchTheData(@TempDir Path dir) throws IOException {
-KeyPlacement placement = KeyPlacement.parse("bull:*,#a,заказ:");
-ClusterOptions options = new ClusterOptions(1, 1, 0, 1, 21_000, false, List.of(), 0, DatabaseName.DEFAULT, placement);
-ClusterLayout.choose(options, 21_001, FreePorts.search(), Optional.empty()).write(dir, _ -> {});
+  void placementRulesAreReadBackAndMustMatchTheData(@TempDir Path dir) throws IOException {
+    KeyPlacement placement = KeyPlacement.parse("bull:*,#a,заказ:");
+    ClusterOptions options =
+        new ClusterOptions(
+            1, 1, 0, 1, 21_000, false, List.of(), 0, DatabaseName.DEFAULT, placement);
+    ClusterLayout.choose(options, 21_001, FreePorts.search(), Optional.empty()).write(dir, _ -> {});
 
-assertThat(PreviousCluster.in(dir).orElseThrow().shape().placement()).isEqualTo(placement);
-PreviousCluster withoutRules = PreviousCluster.of(WRITTEN, true).orElseThrow();
-assertThatThrownBy(() -> withoutRules.requireNoData(options.shape(), DIR)).hasMessageContainingAll("--together 'bull:*'", "vedette reshard --together");
-}
+    assertThat(PreviousCluster.in(dir).orElseThrow().shape().placement()).isEqualTo(placement);
+    PreviousCluster withoutRules = PreviousCluster.of(WRITTEN, true).orElseThrow();
+    assertThatThrownBy(() -> withoutRules.requireNoData(options.shape(), DIR))
+        .hasMessageContainingAll("--together 'bull:*'", "vedette reshard --together");
+  }
 
-private static ClusterLayout chooseWithReplicaPort(String value) {
+  private static ClusterLayout chooseWithReplicaPort(String value) {
     List<ClusterOptions.Setting> settings =
         List.of(new ClusterOptions.Setting("proxy-replica-port", value));
     return ClusterLayout.choose(

@@ -1,6 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
@@ -10,6 +9,7 @@ import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,8 @@ class ClusterViewTest {
             GroupView.NONE,
             Optional.empty(),
             NoticeView.of(List.of()),
-            List.of(), KeyPlacement.DEFAULT)
+            List.of(),
+            KeyPlacement.DEFAULT)
         .missing();
   }
 

@@ -1,9 +1,7 @@
 package io.vedette.drill.load;
 
 import io.vedette.cluster.SlotTags;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**

@@ -1,6 +1,5 @@
 package io.vedette.drill.load;
 
-import io.vedette.protocol.slot.KeyPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.drill.fault.MasterFault;
@@ -9,7 +8,7 @@ import io.vedette.drill.load.WriteLog.Page;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
@@ -132,7 +131,9 @@ class WriteLogTest {
     List<String> ranges = List.of("0-5460", "5461-10922", "10923-16383");
     ShardKeys keys = ShardKeys.of(ranges);
     for (int shard = 0; shard < 3; shard++) {
-      int slot = KeyPlacement.parse("0,1,2").slotOf(keys.key(shard, "rest").getBytes(StandardCharsets.UTF_8));
+      int slot =
+          KeyPlacement.parse("0,1,2")
+              .slotOf(keys.key(shard, "rest").getBytes(StandardCharsets.UTF_8));
       assertThat(slot / 5461).isEqualTo(shard);
     }
   }

@@ -67,8 +67,8 @@ final class SimFaultInjector {
   }
 
   /** The injected faults with their virtual times. */
-  List<String> log() {
-    return log.lines();
+  SimFaultLog log() {
+    return log;
   }
 
   void inject(SimFault fault) {

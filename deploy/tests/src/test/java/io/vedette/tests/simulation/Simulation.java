@@ -108,7 +108,7 @@ final class Simulation {
     return new Result(
         seed,
         simulation.scenario,
-        simulation.faults.log(),
+        simulation.faults.log().lines(),
         history.violations(),
         history.operations().size(),
         history.crossShardCommits(),

@@ -1,6 +1,5 @@
 package io.vedette.tests.simulation.bystander;
 
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -43,11 +42,11 @@ final class ShardObserver {
     network = proxy.network();
     this.key = key.getBytes(StandardCharsets.US_ASCII);
     shard = shardIn(cluster.newestTopologyEver());
-}
+  }
 
-private Shard shardIn(Topology topology) {
-return topology.shardOfSlot(topology.placement().slotOf(key)).orElseThrow();
-}
+  private Shard shardIn(Topology topology) {
+    return topology.shardOfSlot(topology.placement().slotOf(key)).orElseThrow();
+  }
 
   Shard shard() {
     return shard;

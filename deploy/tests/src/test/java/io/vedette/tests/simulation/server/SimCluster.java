@@ -2,7 +2,6 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthReport;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A sentinel process: the real {@link SentinelCore} with a ledger that survives restarts. */
 public final class SimSentinel extends SimStatefulProcess {
@@ -41,6 +42,8 @@ public final class SimSentinel extends SimStatefulProcess {
   private LedgerState ledger = LedgerState.EMPTY;
   private Map<String, String> settings = Map.of();
   private Topology newestEver = Topology.none();
+  private KeyPlacement initialPlacement = KeyPlacement.DEFAULT;
+  private Consumer<Topology> commitListener = _ -> {};
   private SentinelCore core;
   private long tickAtMs;
   private long slowFsyncUs;
@@ -78,6 +81,22 @@ public final class SimSentinel extends SimStatefulProcess {
     scheduler.trace(() -> host() + " reshard to " + shards + ": " + refusal.orElse("OK"));
     tick();
     return refusal.isEmpty();
+  }
+
+  /** Does what {@code SENTINEL RESHARD CANCEL} does. */
+  public void cancelReshard() {
+    core.cancelReshard(monotonicMs());
+    tick();
+  }
+
+  /** Sets the directive {@code together} for the next start. */
+  public void setInitialPlacement(KeyPlacement placement) {
+    initialPlacement = placement;
+  }
+
+  /** Sets the listener that gets each newer topology that this sentinel stores as committed. */
+  public void setCommitListener(Consumer<Topology> listener) {
+    commitListener = listener;
   }
 
   /** Does what {@code SENTINEL RECOVER} does. */
@@ -163,7 +182,7 @@ public final class SimSentinel extends SimStatefulProcess {
             layout.sentinelSettings().majorityElectionAfterMs(),
             SimClusterLayout.zoneOf(host()),
             layout.isStandby(),
-            KeyPlacement.DEFAULT);
+            initialPlacement);
     connections.clear();
     tickAtMs = Long.MAX_VALUE;
     core = new SentinelCore(config, scheduler.random().split(), ledger, monotonicMs());
@@ -228,6 +247,7 @@ public final class SimSentinel extends SimStatefulProcess {
     }
     if (topology().version().isNewerThan(newestEver.version())) {
       newestEver = topology();
+      commitListener.accept(newestEver);
     }
     perform(core.onPersisted(monotonicMs()));
   }

@@ -12,7 +12,7 @@ import java.util.Map;
  * The final lists reveal the order of all writes.
  */
 public final class AppendWorkload implements SimWorkload {
-  private static final int KEYS = 14;
+  public static final int KEYS = 14;
   private static final String READ = "-";
 
   /** A list with such a value is not copied to a coordinator, so its commands run on its shard. */
@@ -71,10 +71,16 @@ public final class AppendWorkload implements SimWorkload {
 
   /** With {@code listsKeys}, some scripts call KEYS and therefore lock every key of every shard. */
   public AppendWorkload(Scheduler scheduler, History history, boolean listsKeys) {
+    this(scheduler, history, listsKeys, SimWorkload.keyNames("list", KEYS, scheduler.random()));
+  }
+
+  /** Creates the workload on the given keys, at least {@link #KEYS} of them. */
+  public AppendWorkload(
+      Scheduler scheduler, History history, boolean listsKeys, List<String> keys) {
     this.listsKeys = listsKeys;
     this.scheduler = scheduler;
     this.history = history;
-    this.keys = SimWorkload.keyNames("list", KEYS, scheduler.random());
+    this.keys = keys;
   }
 
   @Override

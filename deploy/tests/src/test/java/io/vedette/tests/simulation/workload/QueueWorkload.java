@@ -23,9 +23,13 @@ public final class QueueWorkload implements SimWorkload {
   private final List<SimOperation> pops = new ArrayList<>();
 
   public QueueWorkload(Scheduler scheduler, History history) {
+    this(scheduler, history, SimWorkload.keyNames("queue", 4, scheduler.random()));
+  }
+
+  public QueueWorkload(Scheduler scheduler, History history, List<String> keys) {
     this.scheduler = scheduler;
     this.history = history;
-    this.keys = SimWorkload.keyNames("queue", 4, scheduler.random());
+    this.keys = keys;
   }
 
   static List<String> randomMove(String from, String to, RandomGenerator random) {

@@ -38,10 +38,18 @@ public final class SessionWorkload implements SimWorkload {
    */
   public SessionWorkload(
       Scheduler scheduler, History history, Supplier<SimRespConnection> connector) {
+    this(scheduler, history, connector, SimWorkload.keyNames("session", KEYS, scheduler.random()));
+  }
+
+  public SessionWorkload(
+      Scheduler scheduler,
+      History history,
+      Supplier<SimRespConnection> connector,
+      List<String> keys) {
     this.scheduler = scheduler;
     this.history = history;
     this.connector = connector;
-    this.keys = SimWorkload.keyNames("session", KEYS, scheduler.random());
+    this.keys = keys;
   }
 
   @Override

@@ -24,8 +24,12 @@ public final class SimClients extends SimProcess {
 
   /** Starts the clients. Each operation comes from a random entry of the workloads. */
   public void run(List<Endpoint> proxies, List<SimWorkload> workloads) {
+    run(proxies, workloads, CLIENTS_PER_PROXY);
+  }
+
+  public void run(List<Endpoint> proxies, List<SimWorkload> workloads, int clientsPerProxy) {
     for (Endpoint proxy : proxies) {
-      for (int i = 0; i < CLIENTS_PER_PROXY; i++) {
+      for (int i = 0; i < clientsPerProxy; i++) {
         running++;
         next(proxy, new SimRespConnection(this, proxy), workloads);
       }

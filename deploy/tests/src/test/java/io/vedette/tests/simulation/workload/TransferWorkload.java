@@ -34,20 +34,28 @@ public final class TransferWorkload implements SimWorkload {
 
   /** One list that RENAME moves between three names. */
   public static TransferWorkload renames(Scheduler scheduler, History history) {
+    return renames(scheduler, history, SimWorkload.keyNames("name", 3, scheduler.random()));
+  }
+
+  public static TransferWorkload renames(Scheduler scheduler, History history, List<String> keys) {
     return new TransferWorkload(
         scheduler,
         history,
-        SimWorkload.keyNames("name", 3, scheduler.random()),
+        keys,
         List.of("token"),
         (from, to) -> List.of(List.of("RENAME", from, to)));
   }
 
   /** Fewer items than lists, so that BLMOVE often blocks. */
   public static TransferWorkload moves(Scheduler scheduler, History history) {
+    return moves(scheduler, history, SimWorkload.keyNames("ring", 5, scheduler.random()));
+  }
+
+  public static TransferWorkload moves(Scheduler scheduler, History history, List<String> keys) {
     return new TransferWorkload(
         scheduler,
         history,
-        SimWorkload.keyNames("ring", 5, scheduler.random()),
+        keys,
         List.of("a", "b", "c", "d"),
         (from, to) -> List.of(QueueWorkload.randomMove(from, to, scheduler.random())));
   }
