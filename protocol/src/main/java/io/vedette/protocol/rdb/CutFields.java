@@ -11,6 +11,9 @@ public final class CutFields {
   /** The slot ranges that the shard owned. */
   public static final String SLOTS = TIME + "-slots";
 
+  /** The placement rules that map the keys to those slots. Absent if there are none. */
+  public static final String PLACEMENT = TIME + "-placement";
+
   /** The IDs of the transactions that were prepared and not applied, one per line. */
   public static final String LOCKS = TIME + "-locks";
 

@@ -1,5 +1,6 @@
 package io.vedette.backup;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -19,17 +20,25 @@ import java.util.TreeMap;
  * @param attachments the SHA-256 of each other file, by name
  * @param partial whether a restore into the database was unfinished at the cut; empty if the writer
  *     did not record that
+ * @param placement maps the keys to the slots of the files
  */
 public record BackupManifest(
     Optional<Instant> cutTime,
     List<BackupFile> files,
     Map<String, String> attachments,
-    Optional<Boolean> partial) {
+    Optional<Boolean> partial,
+    KeyPlacement placement) {
   /** The manifest's file name in the backup directory. */
   public static final String NAME = "backup.manifest";
 
+  private static final String HEADER = "vedette-backup 2\n";
+
+  /** Format 3 adds the {@code placement} line. Release 0.7 cannot read it. */
+  private static final String HEADER_WITH_RULES = "vedette-backup 3\n";
+
   /** Format 1 has only {@code file} lines, without {@code importing}. */
-  private static final List<String> HEADERS = List.of("vedette-backup 1\n", "vedette-backup 2\n");
+  private static final List<String> HEADERS =
+      List.of("vedette-backup 1\n", HEADER, HEADER_WITH_RULES);
 
   private static final String PARTIAL = " partial ";
   private static final String TRAILER = "sha256-of-the-above ";
@@ -39,10 +48,12 @@ public record BackupManifest(
     attachments = Map.copyOf(attachments);
   }
 
-  /** Creates the manifest of a backup that is not known to be partial. */
+  /**
+   * Creates the manifest of a backup that has no placement rules and is not known to be partial.
+   */
   public BackupManifest(
       Optional<Instant> cutTime, List<BackupFile> files, Map<String, String> attachments) {
-    this(cutTime, files, attachments, Optional.empty());
+    this(cutTime, files, attachments, Optional.empty(), KeyPlacement.DEFAULT);
   }
 
   public boolean isPartial() {
@@ -50,7 +61,9 @@ public record BackupManifest(
   }
 
   public byte[] toBytes() {
-    StringBuilder text = new StringBuilder(HEADERS.getLast());
+    StringBuilder text =
+        new StringBuilder(
+            placement.hasRules() ? HEADER_WITH_RULES + "placement " + placement + "\n" : HEADER);
     // Earlier releases reject an unknown line, but ignore an unknown name within a line.
     String flag = partial.map(isPartial -> PARTIAL + (isPartial ? "yes" : "no")).orElse("");
     cutTime.ifPresent(time -> text.append("cut " + time + flag + "\n"));
@@ -84,6 +97,7 @@ public record BackupManifest(
       throw new BackupException("the manifest is damaged: its SHA-256 checksum does not match");
     }
     Instant cutTime = null;
+    KeyPlacement placement = KeyPlacement.DEFAULT;
     Optional<Boolean> partial = Optional.empty();
     List<BackupFile> files = new ArrayList<>();
     Map<String, String> attachments = new HashMap<>();
@@ -97,6 +111,7 @@ public record BackupManifest(
               partial = Optional.of(line.contains(PARTIAL + "yes"));
             }
           }
+          case "placement" -> placement = KeyPlacement.parse(value(words, "placement"));
           case "attachment" ->
               attachments.put(plainName(value(words, "attachment")), value(words, "sha256"));
           default -> files.add(file(words));
@@ -105,7 +120,7 @@ public record BackupManifest(
         throw new BackupException("invalid line in the manifest: " + line);
       }
     }
-    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments, partial);
+    return new BackupManifest(Optional.ofNullable(cutTime), files, attachments, partial, placement);
   }
 
   private static BackupFile file(String[] words) throws BackupException {

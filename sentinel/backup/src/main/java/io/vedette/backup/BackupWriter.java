@@ -11,6 +11,7 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -139,7 +140,12 @@ public final class BackupWriter {
       if (isPartial) {
         progress.accept("warning: the backup " + BackupInventory.PARTIAL_PROBLEM);
       }
-      return finish(Optional.of(Instant.ofEpochMilli(cut.timeMs())), files, attachments, isPartial);
+      return finish(
+          Optional.of(Instant.ofEpochMilli(cut.timeMs())),
+          files,
+          attachments,
+          isPartial,
+          cut.placement());
     } catch (IOException | BackupException | InterruptedException e) {
       // Delete this attempt's files, because the next attempt may find different shards.
       for (BackupFile file : files) {
@@ -179,8 +185,12 @@ public final class BackupWriter {
     complete.sort(Comparator.comparing(BackupFile::name));
   }
 
-  /** Backs up servers one after another. Each file shows a different instant. */
-  public BackupManifest writeEach(List<Source> sources, ClientAccess access)
+  /**
+   * Backs up servers one after another. Each file shows a different instant.
+   *
+   * @param placement maps the keys to the slots of the sources
+   */
+  public BackupManifest writeEach(List<Source> sources, ClientAccess access, KeyPlacement placement)
       throws IOException, BackupException {
     requireNoBackup();
     List<BackupFile> files = new ArrayList<>();
@@ -191,7 +201,7 @@ public final class BackupWriter {
         files.add(download(fetch, source.shard(), source.slots(), false));
       }
     }
-    return finish(Optional.empty(), files, Map.of(), false);
+    return finish(Optional.empty(), files, Map.of(), false, placement);
   }
 
   private void requireNoBackup() throws IOException, BackupException {
@@ -259,7 +269,8 @@ public final class BackupWriter {
       Optional<Instant> cutTime,
       List<BackupFile> files,
       Map<String, String> attachments,
-      boolean isPartial)
+      boolean isPartial,
+      KeyPlacement placement)
       throws IOException {
     Map<String, String> checksums = new HashMap<>();
     for (Map.Entry<String, String> attachment : attachments.entrySet()) {
@@ -268,7 +279,7 @@ public final class BackupWriter {
       checksums.put(attachment.getKey(), Sha256.of(content));
     }
     BackupManifest manifest =
-        new BackupManifest(cutTime, files, checksums, cutTime.map(_ -> isPartial));
+        new BackupManifest(cutTime, files, checksums, cutTime.map(_ -> isPartial), placement);
     storage.write(BackupManifest.NAME, manifest.toBytes());
     return manifest;
   }

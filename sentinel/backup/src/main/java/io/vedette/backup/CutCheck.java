@@ -3,6 +3,7 @@ package io.vedette.backup;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.check.RdbCheck;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.config.ByteStrings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,8 @@ final class CutCheck {
     Map<String, BackupFile> commits = new HashMap<>();
     for (BackupFile file : manifest.files()) {
       if (!timeMs.equals(field(file, CutFields.TIME))
-          || !file.slots().equals(field(file, CutFields.SLOTS))) {
+          || !file.slots().equals(field(file, CutFields.SLOTS))
+          || hasOtherRules(file)) {
         throw new BackupException(file.name() + " was not taken at the cut of this backup");
       }
       slots.add(SlotSet.parse(file.slots()));
@@ -62,6 +64,15 @@ final class CutCheck {
         }
       }
     }
+  }
+
+  /** The {@code backup} command of release 0.7 writes a valid backup without naming its rules. */
+  private boolean hasOtherRules(BackupFile file) {
+    return manifest.placement().hasRules()
+        && !manifest
+            .placement()
+            .toString()
+            .equals(ByteStrings.decode(field(file, CutFields.PLACEMENT)));
   }
 
   private String field(BackupFile file, String name) {

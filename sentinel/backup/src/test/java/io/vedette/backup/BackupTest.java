@@ -7,6 +7,7 @@ import io.vedette.backup.storage.DirectoryStorage;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +75,8 @@ class BackupTest {
     return new BackupWriter(new DirectoryStorage(directory), line -> {})
         .writeEach(
             List.of(new BackupWriter.Source("shard-0", "0-16383", serverSaying(answer))),
-            ClientAccess.OPEN);
+            ClientAccess.OPEN,
+            KeyPlacement.DEFAULT);
   }
 
   private BackupManifest verify() throws IOException, BackupException {
@@ -163,5 +165,25 @@ class BackupTest {
             Map.of());
     assertThatThrownBy(() -> BackupManifest.parse(manifest.toBytes()))
         .hasMessageContaining("outside the backup directory");
+  }
+
+  @Test
+  void onlyAManifestWithRulesHasTheFormatThatThePreviousReleaseRejects() throws BackupException {
+    BackupManifest plain = new BackupManifest(Optional.empty(), List.of(), Map.of());
+    BackupManifest withRules =
+        new BackupManifest(
+            Optional.empty(),
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            KeyPlacement.parse("bull:*,büro:"));
+
+    assertThat(plain.toBytes())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith("vedette-backup 2\nsha256");
+    assertThat(withRules.toBytes())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith("vedette-backup 3\n");
+    assertThat(BackupManifest.parse(withRules.toBytes())).isEqualTo(withRules);
   }
 }

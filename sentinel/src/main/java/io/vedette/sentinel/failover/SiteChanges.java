@@ -58,19 +58,26 @@ public final class SiteChanges {
       requested = Optional.empty();
       return Optional.empty();
     }
+    // A standby can skip the primary's time with one shard. Equal slots then hold other keys.
+    boolean regroupsKeys = !change.placement().equals(base.placement()) && base.shards().size() > 1;
     List<Shard> shards = new ArrayList<>();
     for (SlotSet slots : change.slots()) {
       Shard shard = placed.get(shards.size());
-      boolean gainsSlots = !slots.without(shard.slots()).isEmpty();
+      boolean gainsKeys = regroupsKeys || !slots.without(shard.slots()).isEmpty();
       shards.add(
           shard
               .withMaster(shard.master(), shard.masterIncarnation(), epoch)
               .withSlots(slots)
-              .withSlotsEpoch(gainsSlots ? epoch : shard.slotsEpoch()));
+              .withSlotsEpoch(gainsKeys ? epoch : shard.slotsEpoch()));
     }
-    Topology next = base.with(List.of()).withShards(shards).withSite(change.site());
+    Topology next =
+        base.with(List.of())
+            .withShards(shards)
+            .withSite(change.site())
+            .withPlacement(change.placement());
     boolean hasMoved = change.hidesOtherSlots() || !base.moves().isEmpty();
-    boolean isHandover = hasMoved && (!base.hasMoved() || !next.slots().equals(base.slots()));
+    boolean isHandover =
+        hasMoved && (!base.hasMoved() || regroupsKeys || !next.slots().equals(base.slots()));
     return Optional.of(isHandover ? next.afterHandover() : next);
   }
 }

@@ -17,6 +17,7 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ final class BackupCommand implements Callable<Integer> {
       BackupWriter writer = new BackupWriter(storage, BackupCommand::print);
       if (from != null) {
         Source server = new Source(BackupFile.NONE, BackupFile.NONE, Address.parse(from));
-        writer.writeEach(List.of(server), cluster.access());
+        writer.writeEach(List.of(server), cluster.access(), KeyPlacement.DEFAULT);
       } else {
         backUp(cluster.inventory(), writer);
       }
@@ -105,6 +106,9 @@ final class BackupCommand implements Callable<Integer> {
     } else if (manifest.files().size() > 1) {
       print("warning: the files were taken one after another and can split a transaction");
     }
+    if (manifest.placement().hasRules()) {
+      print("placement rules: " + manifest.placement());
+    }
     if (manifest.isPartial()) {
       print("warning: the backup " + BackupInventory.PARTIAL_PROBLEM);
     }
@@ -121,13 +125,15 @@ final class BackupCommand implements Callable<Integer> {
       System.err.println(
           "warning: copying the shards one after another, which can split a transaction: "
               + e.getMessage());
-      writer.writeEach(shards(inventory), inventory.access());
+      ClusterView view = ClusterView.look(inventory);
+      writer.writeEach(shards(view), inventory.access(), view.placement());
     }
   }
 
-  private static List<Source> shards(ClusterInventory inventory) {
+  private static List<Source> shards(ClusterView view) {
+    ClusterInventory inventory = view.inventory();
     List<Source> sources = new ArrayList<>();
-    List<ShardView> shards = ClusterView.look(inventory).shards();
+    List<ShardView> shards = view.shards();
     if (shards.isEmpty()) {
       throw new ClusterException("0 of " + inventory.shards() + " shards have a master");
     }

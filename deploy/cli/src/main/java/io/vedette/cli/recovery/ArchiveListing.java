@@ -6,6 +6,7 @@ import io.vedette.backup.BackupInventory;
 import io.vedette.backup.archive.StoredArchive;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,8 +69,9 @@ public final class ArchiveListing {
   private static String describe(BackupInventory.Entry backup) {
     List<BackupFile> files = backup.intactFiles();
     long bytes = files.stream().mapToLong(BackupFile::bytes).sum();
-    return String.format(
-        Locale.ROOT, "%s  %d files, %,d bytes", backup.path(), files.size(), bytes);
+    KeyPlacement placement = backup.backup().orElseThrow().manifest().placement();
+    return String.format(Locale.ROOT, "%s  %d files, %,d bytes", backup.path(), files.size(), bytes)
+        + (placement.hasRules() ? ", placement rules " + placement : "");
   }
 
   private static String describe(RecoveryCatalog.Flush flush) {

@@ -102,7 +102,8 @@ final class ReplayServer implements AutoCloseable {
     BackupWriter.Source source = new BackupWriter.Source(shard.name(), shard.slots(), address);
     BackupWriter writer = BackupWriter.inBackground(result);
     return new StoredBackup(
-        result, writer.writeEach(List.of(source), ClientAccess.password(password)));
+        result,
+        writer.writeEach(List.of(source), ClientAccess.password(password), shard.placement()));
   }
 
   /** Waits while the load makes progress. Returns what has gone wrong; empty after a success. */

@@ -93,7 +93,7 @@ final class DuplicateKeys {
           @Override
           void key(int database, Slice key, int type, long valueBytes, long expireAtMs) {
             if (type != RdbFormat.TYPE_MODULE
-                && isWanted.test(KeySelection.slotOf(key))
+                && isWanted.test(survey.file.slotOf(key))
                 && selection.includes(database, key)) {
               action.accept(survey, new Key(database, key));
             }

@@ -7,6 +7,7 @@ import io.vedette.cli.importer.value.DumpedKey;
 import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  * The data in the target that a restore replaces: all keys and function libraries, or only the keys
  * that match the pattern.
  */
-record ExistingData(ReconnectingClient target, Optional<String> pattern) {
+record ExistingData(ReconnectingClient target, KeyPlacement placement, Optional<String> pattern) {
   private static final int MAX_DELETE_PASSES = 5;
 
   /** Throws if the target has data that the restore would replace. */
@@ -100,7 +101,7 @@ record ExistingData(ReconnectingClient target, Optional<String> pattern) {
                   database, keys.stream().map(key -> List.of("MEMORY", "USAGE", key)).toList());
           for (int i = 0; i < keys.size(); i++) {
             if (sizes.get(i) instanceof Reply.Number(long size)) {
-              bytes[Slots.slotOf(Latin1.bytes(keys.get(i)))] += size;
+              bytes[placement.slotOf(Latin1.bytes(keys.get(i)))] += size;
             }
           }
         });

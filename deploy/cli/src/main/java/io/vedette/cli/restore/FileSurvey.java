@@ -5,6 +5,7 @@ import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.script.LibraryHeader;
@@ -23,7 +24,10 @@ final class FileSurvey extends KeyVisitor {
   private static final int EMPTY_SERVER_BYTES = 2 << 20;
 
   final RdbSource file;
+
+  /** The number of selected keys, by their slot in the source. */
   final long[] slotKeys = new long[Slots.COUNT];
+
   final Map<String, String> libraries = new HashMap<>();
   final Set<String> scripts = new HashSet<>();
   String fingerprint;
@@ -40,12 +44,15 @@ final class FileSurvey extends KeyVisitor {
   private final ModuleData modules;
   private final LongAdder progress;
   private final long nowMs = System.currentTimeMillis();
-  private final long[] slotBytes = new long[Slots.COUNT];
+  private final KeyPlacement targetPlacement;
+  private final long[] targetSlotBytes = new long[Slots.COUNT];
   private long fileBytes;
   private long writerMemoryBytes;
 
-  private FileSurvey(RdbSource file, RestoreOptions options, LongAdder progress) {
+  private FileSurvey(
+      RdbSource file, KeyPlacement targetPlacement, RestoreOptions options, LongAdder progress) {
     this.file = file;
+    this.targetPlacement = targetPlacement;
     this.selection = new KeySelection(file, options);
     this.modules = options.modules();
     this.progress = progress;
@@ -56,19 +63,20 @@ final class FileSurvey extends KeyVisitor {
    *
    * @param progress counts the keys that have been read
    */
-  static FileSurvey of(RdbSource file, RestoreOptions options, LongAdder progress) {
-    FileSurvey survey = new FileSurvey(file, options, progress);
+  static FileSurvey of(
+      RdbSource file, KeyPlacement targetPlacement, RestoreOptions options, LongAdder progress) {
+    FileSurvey survey = new FileSurvey(file, targetPlacement, options, progress);
     survey.fingerprint = survey.read(file, true);
     return survey;
   }
 
   /**
-   * Estimates the memory that the selected keys of a slot need. Collections are compressed in the
-   * file, so the sizes are scaled up to the memory that the file's writer used.
+   * Estimates the memory that the selected keys need in a slot of the target. Collections are
+   * compressed in the file, so the sizes are scaled up to the memory that the file's writer used.
    */
   long memoryBytes(int slot) {
     double scale = (double) (writerMemoryBytes - EMPTY_SERVER_BYTES) / Math.max(1, fileBytes);
-    return (long) (slotBytes[slot] * Math.max(1, scale));
+    return (long) (targetSlotBytes[slot] * Math.max(1, scale));
   }
 
   @Override
@@ -85,9 +93,8 @@ final class FileSurvey extends KeyVisitor {
       moduleKeys++;
       return;
     }
-    int slot = KeySelection.slotOf(key);
     keys++;
-    slotKeys[slot]++;
+    slotKeys[file.slotOf(key)]++;
     highestDatabase = Math.max(highestDatabase, database);
     largestValueBytes = Math.max(largestValueBytes, valueBytes);
     if (type == RdbFormat.TYPE_STRING) {
@@ -100,7 +107,7 @@ final class FileSurvey extends KeyVisitor {
     if (expireAtMs != RdbFormat.NO_EXPIRY && expireAtMs < nowMs) {
       expiredKeys++;
     } else {
-      slotBytes[slot] += bytes;
+      targetSlotBytes[targetPlacement.slotOf(key.bytes(), key.offset(), key.length())] += bytes;
     }
   }
 

@@ -2,7 +2,6 @@ package io.vedette.cli.restore;
 
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.protocol.rdb.Slice;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.runtime.glob.Glob;
 import java.util.Arrays;
 
@@ -20,10 +19,6 @@ final class KeySelection {
     this.pattern = options.pattern().map(Latin1::bytes).orElse(null);
   }
 
-  static int slotOf(Slice key) {
-    return Slots.slotOf(key.bytes(), key.offset(), key.length());
-  }
-
   static boolean isMarker(int database, Slice key) {
     return database == 0
         && key.length() == MARKER.length
@@ -33,7 +28,7 @@ final class KeySelection {
 
   boolean includes(int database, Slice key) {
     return !isMarker(database, key)
-        && (!file.skipsOtherSlots() || file.slots().contains(slotOf(key)))
+        && (!file.skipsOtherSlots() || file.slots().contains(file.slotOf(key)))
         && (pattern == null
             || Glob.matches(
                 pattern, 0, pattern.length, key.bytes(), key.offset(), key.length(), false));

@@ -6,7 +6,9 @@ import io.vedette.backup.StoredBackup;
 import io.vedette.cli.importer.destination.ParallelKeyWriter;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * @param name identifies the file in messages
  * @param listed the file's entry in a manifest, with its checksum
  * @param slots the slots that the file's shard owned; empty if they are unknown
+ * @param placement maps the keys to those slots; the same for all files of a restore
  * @param skipsOtherSlots whether keys outside {@code slots} are left out
  */
 public record RdbSource(
@@ -28,6 +31,7 @@ public record RdbSource(
     Content content,
     Optional<BackupFile> listed,
     SlotSet slots,
+    KeyPlacement placement,
     boolean skipsOtherSlots) {
   private static final int CHUNK_BYTES = 256 * 1024;
 
@@ -42,7 +46,8 @@ public record RdbSource(
 
   /** Returns a file about which nothing else is known. */
   public static RdbSource plain(String name, Content content) {
-    return new RdbSource(name, content, Optional.empty(), SlotSet.NONE, false);
+    return new RdbSource(
+        name, content, Optional.empty(), SlotSet.NONE, KeyPlacement.DEFAULT, false);
   }
 
   /** Returns a file of a backup. */
@@ -50,12 +55,22 @@ public record RdbSource(
     SlotSet slots =
         file.slots().equals(BackupFile.NONE) ? SlotSet.NONE : SlotSet.parse(file.slots());
     return new RdbSource(
-        file.name(), () -> backup.storage().open(file.name()), Optional.of(file), slots, false);
+        file.name(),
+        () -> backup.storage().open(file.name()),
+        Optional.of(file),
+        slots,
+        backup.manifest().placement(),
+        false);
   }
 
   /** Returns this file without the keys outside the given slots. */
   public RdbSource only(SlotSet kept) {
-    return new RdbSource(name, content, listed, kept, true);
+    return new RdbSource(name, content, listed, kept, placement, true);
+  }
+
+  /** Returns the slot that a key had in the database that wrote this file. */
+  int slotOf(Slice key) {
+    return placement.slotOf(key.bytes(), key.offset(), key.length());
   }
 
   /**

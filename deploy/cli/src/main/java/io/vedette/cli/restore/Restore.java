@@ -51,6 +51,7 @@ public final class Restore implements AutoCloseable {
   private final RestoreOptions options;
   private final Consumer<String> log;
   private final ReconnectingClient client;
+  private final ExistingData existing;
   private final ImportConfirmation confirmation;
 
   /**
@@ -66,12 +67,13 @@ public final class Restore implements AutoCloseable {
     this.client =
         ReconnectingClient.connect(
             new ImportEndpoint("target", target.address(), target.access(), log));
+    this.existing = new ExistingData(client, target.placement(), options.pattern());
   }
 
   /** Refuses a target that has data, unless it may be replaced. {@link #run} checks this too. */
   public void checkTarget() {
     if (readMarker().isEmpty() && !options.has(Flag.REPLACE)) {
-      new ExistingData(client, options.pattern()).requireNone();
+      existing.requireNone();
     }
   }
 
@@ -123,9 +125,9 @@ public final class Restore implements AutoCloseable {
 
   private void restore(RestoreInput input) {
     long startNs = System.nanoTime();
-    ExistingData existing = new ExistingData(client, options.pattern());
     checkTarget();
     Optional<RestoreMarker> unfinished = readMarker();
+    target.placementNotice(input.placement()).ifPresent(log);
     RestorePlan plan = verify(input);
     String fingerprint = input.isRebuilt() ? plan.fingerprint(input.name()) : plan.fingerprint();
     RestoreMarker marker = new RestoreMarker(fingerprint, input.name());
@@ -169,7 +171,7 @@ public final class Restore implements AutoCloseable {
     RestorePlan plan;
     try (var _ =
         showProgress(() -> String.format(Locale.ROOT, "verifying: %,d keys", read.sum()))) {
-      plan = new RestorePlan(input.files(), options, read, log);
+      plan = new RestorePlan(input.files(), target.placement(), options, read, log);
     }
     if (plan.keys() == 0 && options.pattern().isPresent()) {
       throw new ClusterException(

@@ -5,6 +5,7 @@ import io.vedette.backup.BackupInventory;
 import io.vedette.backup.BackupManifest;
 import io.vedette.backup.StoredBackup;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,11 @@ public record RestoreInput(
     List<RdbSource> files =
         manifest.files().stream().map(file -> RdbSource.of(backup, file)).toList();
     return new RestoreInput(name, files, backup.users(), backup.settings());
+  }
+
+  /** Returns the placement that the files were written under, as far as it is recorded. */
+  KeyPlacement placement() {
+    return files.isEmpty() ? KeyPlacement.DEFAULT : files.getFirst().placement();
   }
 
   /** Returns the destination of scheduled backups, if the locations are just that. */

@@ -4,6 +4,7 @@ import io.vedette.cli.importer.SnapshotImport;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cluster.ClusterException;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import java.util.HashMap;
 import java.util.List;
@@ -44,9 +45,14 @@ final class RestorePlan {
    * @param progress counts the keys that have been read
    */
   RestorePlan(
-      List<RdbSource> files, RestoreOptions options, LongAdder progress, Consumer<String> log) {
+      List<RdbSource> files,
+      KeyPlacement targetPlacement,
+      RestoreOptions options,
+      LongAdder progress,
+      Consumer<String> log) {
     this.options = options;
-    this.surveys = inParallel(files, file -> FileSurvey.of(file, options, progress));
+    this.surveys =
+        inParallel(files, file -> FileSurvey.of(file, targetPlacement, options, progress));
     for (FileSurvey survey : surveys) {
       if (survey.hasMarker && !options.has(RestoreOptions.Flag.ALLOW_PARTIAL)) {
         throw new UnusableFileException(
@@ -145,7 +151,7 @@ final class RestorePlan {
     return surveys.stream().mapToLong(measure).max().orElse(0);
   }
 
-  /** Estimates the memory that the restored keys of a slot need. */
+  /** Estimates the memory that the restored keys need in a slot of the target. */
   long memoryBytes(int slot) {
     return sum(survey -> survey.memoryBytes(slot));
   }

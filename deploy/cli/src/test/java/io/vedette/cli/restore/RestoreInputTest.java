@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.backup.BackupManifest;
 import io.vedette.cli.restore.RestoreOptions.Flag;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,12 @@ class RestoreInputTest {
     write("backups/20260105T000000.000Z/backup.manifest", new byte[1]);
     write(
         "backups/20260106T000000.000Z/backup.manifest",
-        new BackupManifest(Optional.of(Instant.EPOCH), List.of(), Map.of(), Optional.of(true))
+        new BackupManifest(
+                Optional.of(Instant.EPOCH),
+                List.of(),
+                Map.of(),
+                Optional.of(true),
+                KeyPlacement.DEFAULT)
             .toBytes());
     assertThat(restoreNewest(Optional.empty(), corrupt)).isEqualTo(good);
     assertThat(log).filteredOn(line -> line.startsWith("warning: skipping")).hasSize(5);

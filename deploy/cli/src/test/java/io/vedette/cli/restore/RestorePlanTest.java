@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.cli.importer.SnapshotImport;
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.protocol.rdb.Slice;
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RestorePlanTest {
@@ -38,12 +41,17 @@ class RestorePlanTest {
         () -> new ByteArrayInputStream(Latin1.bytes(content)),
         Optional.empty(),
         slots,
+        KeyPlacement.DEFAULT,
         false);
   }
 
   private RestorePlan plan(String pattern, RdbSource... files) {
+    return planFor(KeyPlacement.DEFAULT, pattern, files);
+  }
+
+  private RestorePlan planFor(KeyPlacement target, String pattern, RdbSource... files) {
     RestoreOptions options = new RestoreOptions(Optional.ofNullable(pattern), Set.of());
-    return new RestorePlan(List.of(files), options, new LongAdder(), log::add);
+    return new RestorePlan(List.of(files), target, options, new LongAdder(), log::add);
   }
 
   /** Returns "FILE KEY" for each key that the plan writes. */
@@ -138,5 +146,32 @@ class RestorePlanTest {
     assertThat(MemoryBudget.of(copy, info, 16_384).findShortage(_ -> 1)).isPresent();
     assertThat(MemoryBudget.of(copy, Map.of("maxmemory_share", "100"), 0).findShortage(_ -> 1))
         .hasValueSatisfying(text -> assertThat(text).startsWith("node would need"));
+  }
+
+  @Test
+  void theSourcesRulesSelectKeysAndTheTargetsRulesPlaceThem() {
+    KeyPlacement target = KeyPlacement.parse("a:");
+    RdbSource.Content content =
+        file("f", HIGH, "a:1", "a:2", "a:3", "a:4", "b:1", "b:2", "b:3", "b:4").content();
+    RdbSource file =
+        new RdbSource("f", content, Optional.empty(), HIGH, KeyPlacement.parse("a,b"), true);
+
+    RestorePlan plan = planFor(target, null, file);
+
+    assertThat(written(plan)).containsExactly("f a:1", "f a:2", "f a:3", "f a:4");
+    assertThat(log).isEmpty();
+    assertThat(IntStream.range(0, Slots.COUNT).filter(slot -> plan.memoryBytes(slot) > 0))
+        .containsExactly(target.slotOf(Latin1.bytes("a:")));
+  }
+
+  @Test
+  void theOperatorLearnsOfRulesThatTheTargetLacks() {
+    List<RestoreTarget.Copy> copies = List.of(new RestoreTarget.Copy("copy", "node", null, LOW, 1));
+    RestoreTarget target = new RestoreTarget(null, null, copies, KeyPlacement.parse("rq:"));
+
+    assertThat(target.placementNotice(KeyPlacement.parse("rq:"))).isEmpty();
+    assertThat(target.placementNotice(KeyPlacement.DEFAULT)).isEmpty();
+    assertThat(target.placementNotice(KeyPlacement.parse("bull:*")).orElseThrow())
+        .contains("rules bull:*, and the target has rq:");
   }
 }

@@ -133,7 +133,8 @@ public final class SimArchiveWriter {
                         at.slots().toString(),
                         at.hidesOtherSlots(),
                         streams.get(at.shard()).start,
-                        false))
+                        false,
+                        at.placement()))
             .toList();
     List<Long> offsets = cut.shards().stream().map(ShardPosition::offset).toList();
     long previousMs = log.isEmpty() ? 0 : log.getLast().timeMs();

@@ -3,7 +3,6 @@ package io.vedette.tests.simulation;
 import io.vedette.backup.cut.CutAttempt;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.client.Reply;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.workload.History;
@@ -135,7 +134,9 @@ final class SimBackups {
       Map<String, List<String>> lists = new HashMap<>();
       for (ShardPosition position : attempt.cut().shards()) {
         for (String key : keys) {
-          if (position.slots().contains(Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII)))) {
+          if (position
+              .slots()
+              .contains(position.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII)))) {
             lists.put(key, dataByShard.get(position.shard()).get(key));
           }
         }

@@ -12,6 +12,7 @@ import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
@@ -31,7 +32,7 @@ import java.util.function.BooleanSupplier;
  * Implements {@code VEDETTE CUT}, with which a backup finds one instant on all masters.
  *
  * <pre>
- * STATE       reports the slots, the stream position and the open transactions
+ * STATE       reports the slots, the placement rules, the stream position and the open transactions
  * BEGIN ms    blocks new commits, until END and for at most this time
  * PAUSE       also pauses all writes
  * END         resumes; succeeds only if this copy has been a paused master since PAUSE
@@ -163,30 +164,33 @@ public final class CutSubsystem implements Subsystem {
 
   private void report(ReplyBuffer out) {
     Map<String, String> fields =
-        Map.of(
-            "slots",
-            slots().toString(),
-            "hides-other-slots",
-            hidesOtherSlots() ? "1" : "0",
-            "importing",
-            migration.arriving().isPresent() ? "1" : "0",
-            "restoring",
-            isRestoring() ? "1" : "0",
-            "snapshot-in-progress",
-            isSnapshotInProgress.getAsBoolean() ? "1" : "0",
-            "replication-id",
-            replication.history().id(),
-            "offset",
-            Long.toString(replication.offset()),
-            "confirmed-offset",
-            Long.toString(confirmedOffset()));
+        new TreeMap<>(
+            Map.of(
+                "slots",
+                slots().toString(),
+                "hides-other-slots",
+                hidesOtherSlots() ? "1" : "0",
+                "importing",
+                migration.arriving().isPresent() ? "1" : "0",
+                "restoring",
+                isRestoring() ? "1" : "0",
+                "snapshot-in-progress",
+                isSnapshotInProgress.getAsBoolean() ? "1" : "0",
+                "replication-id",
+                replication.history().id(),
+                "offset",
+                Long.toString(replication.offset()),
+                "confirmed-offset",
+                Long.toString(confirmedOffset())));
+    if (placement().hasRules()) {
+      fields.put("placement", placement().toString());
+    }
     out.array(2 * (fields.size() + 2));
-    new TreeMap<>(fields)
-        .forEach(
-            (name, value) -> {
-              out.bulk(name);
-              out.bulk(value);
-            });
+    fields.forEach(
+        (name, value) -> {
+          out.bulk(name);
+          out.bulk(value);
+        });
     report("locks", locks(), out);
     report("commits", commits(), out);
   }
@@ -198,13 +202,21 @@ public final class CutSubsystem implements Subsystem {
   }
 
   private CutSnapshot describeSnapshot(long timeMs) {
-    return new CutSnapshot(
-        hidesOtherSlots() ? slots() : SlotSet.NONE,
-        Map.of(
-            CutFields.TIME, Long.toString(timeMs),
-            CutFields.SLOTS, slots().toString(),
-            CutFields.LOCKS, String.join("\n", locks()),
-            CutFields.COMMITS, String.join("\n", commits())));
+    Map<String, String> fields =
+        new TreeMap<>(
+            Map.of(
+                CutFields.TIME, Long.toString(timeMs),
+                CutFields.SLOTS, slots().toString(),
+                CutFields.LOCKS, String.join("\n", locks()),
+                CutFields.COMMITS, String.join("\n", commits())));
+    if (placement().hasRules()) {
+      fields.put(CutFields.PLACEMENT, placement().toString());
+    }
+    return new CutSnapshot(hidesOtherSlots() ? slots() : SlotSet.NONE, fields);
+  }
+
+  private KeyPlacement placement() {
+    return migration.topology().placement();
   }
 
   private SlotSet slots() {

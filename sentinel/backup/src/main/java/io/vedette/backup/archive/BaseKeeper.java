@@ -4,6 +4,7 @@ import io.vedette.backup.BackupException;
 import io.vedette.backup.BackupFile;
 import io.vedette.backup.BackupWriter;
 import io.vedette.client.Address;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class BaseKeeper {
         List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
     BackupFile file;
     try {
-      file = writer.writeEach(source, state.access).files().getFirst();
+      file = writer.writeEach(source, state.access, KeyPlacement.DEFAULT).files().getFirst();
       if (!file.replicationId().equals(stream.history())) {
         // The stream after a replica's snapshot does not begin with SELECT.
         throw new IOException(master + " is no longer the master of " + shard);

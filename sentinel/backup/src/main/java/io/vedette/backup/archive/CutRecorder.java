@@ -278,7 +278,8 @@ final class CutRecorder {
         shard.slots().toString(),
         shard.hidesOtherSlots(),
         stream.start(),
-        shard.isRestoring());
+        shard.isRestoring(),
+        shard.placement());
   }
 
   /** A shard that was last seen before a recorded cut has given away its slots. */

@@ -1,5 +1,6 @@
 package io.vedette.backup.cut;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.List;
 
 /**
@@ -11,5 +12,10 @@ import java.util.List;
 public record Cut(long timeMs, List<ShardPosition> shards) {
   public Cut {
     shards = List.copyOf(shards);
+  }
+
+  /** Returns the placement, on which all shards of a cut agree. */
+  public KeyPlacement placement() {
+    return shards.getFirst().placement();
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.backup.cut;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
@@ -186,7 +187,8 @@ public final class CutAttempt {
                     // Masters of earlier releases do not report this field.
                     report.containsKey("restoring") && report.get("restoring").text().equals("1"),
                     report.get("replication-id").text(),
-                    Long.parseLong(report.get("offset").text()))));
+                    Long.parseLong(report.get("offset").text()),
+                    placementOf(report))));
     return List.copyOf(reported);
   }
 
@@ -195,8 +197,15 @@ public final class CutAttempt {
     return ranges.isEmpty() ? SlotSet.NONE : SlotSet.parse(ranges);
   }
 
+  private static KeyPlacement placementOf(Map<String, Reply> report) {
+    Reply rules = report.get("placement");
+    return rules == null ? KeyPlacement.DEFAULT : KeyPlacement.parse(rules.text());
+  }
+
+  /** Whether each key has one owner. Slots under different placements do not add up. */
   private static boolean ownAllSlots(Map<String, Map<String, Reply>> reports) {
-    return SlotSet.isPartition(reports.values().stream().map(CutAttempt::slotsOf).toList());
+    return SlotSet.isPartition(reports.values().stream().map(CutAttempt::slotsOf).toList())
+        && reports.values().stream().map(CutAttempt::placementOf).distinct().count() == 1;
   }
 
   /**

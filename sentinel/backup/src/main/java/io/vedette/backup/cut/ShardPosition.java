@@ -1,6 +1,7 @@
 package io.vedette.backup.cut;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Map;
  *     stream cannot be replayed on top of it.
  * @param isRestoring whether the shard has the marker of an unfinished restore
  * @param offset the length of the replication stream up to the cut, in bytes
+ * @param placement maps the keys to the slots at this position
  */
 public record ShardPosition(
     String shard,
@@ -23,7 +25,8 @@ public record ShardPosition(
     boolean isImporting,
     boolean isRestoring,
     String replicationId,
-    long offset) {
+    long offset,
+    KeyPlacement placement) {
   /**
    * Returns whether a master's reply to {@code VEDETTE CUT STATE} shows that a failover keeps this
    * position. A master of an earlier release does not report that, and is believed.

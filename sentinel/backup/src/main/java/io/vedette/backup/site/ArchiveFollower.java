@@ -9,6 +9,8 @@ import io.vedette.backup.archive.catalog.BaseSnapshot;
 import io.vedette.backup.archive.catalog.ReplayStep;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.cut.ArchivedConfiguration;
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
@@ -30,8 +32,8 @@ import java.util.function.Consumer;
 
 /**
  * Moves a standby's masters from one cut of the archive to a later one, and gives the standby the
- * shards, slots, users and settings of that cut. The masters know their positions, so any sentinel
- * can continue the work.
+ * shards, slots, placement rules, users and settings of that cut. The masters know their positions,
+ * so any sentinel can continue the work.
  */
 final class ArchiveFollower {
   /**
@@ -116,6 +118,7 @@ final class ArchiveFollower {
     Map<String, SiteMasters.Data> before = masters.read();
     verify(before);
     ArchiveTail.Plan plan = plan(before, primary, untilMs);
+    requireSupport(topology, plan.cut());
     if (untilMs == SiteRequest.LATEST) {
       restorableMs = plan.cut().untilMs();
     } else if (limitMs == SiteRequest.LATEST
@@ -132,11 +135,13 @@ final class ArchiveFollower {
       return false;
     }
     boolean hidesOtherSlots = plan.cut().shards().stream().anyMatch(ArchivedShard::hidesOtherSlots);
+    KeyPlacement placement = plan.cut().placement();
     if (!slots.equals(topology.slots())
+        || !placement.equals(topology.placement())
         || hidesOtherSlots && !topology.hasMoved()
         || !isSyncing && plan.steps().stream().anyMatch(step -> step.base().isPresent())) {
       SiteState syncing = topology.site().in(SiteRole.SYNCING);
-      cluster.request(new SiteChange(topology, syncing, slots, hidesOtherSlots));
+      cluster.request(new SiteChange(topology, syncing, slots, placement, hidesOtherSlots));
       return false;
     }
     apply(masters, plan);
@@ -162,6 +167,19 @@ final class ArchiveFollower {
                         + " primary has backup-archive on and the same backup-destination"));
   }
 
+  /**
+   * Throws if the standby cannot take the placement rules of a cut. It then stays at its own cut.
+   */
+  private static void requireSupport(Topology topology, ArchivedCut cut) throws IOException {
+    if (cut.placement().hasRules()
+        && !topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_8)) {
+      throw new IOException(
+          "the primary has placement rules, which need feature level "
+              + FeatureLevel.RELEASE_0_8
+              + ": upgrade all processes of this standby, and run 'vedette upgrade finish'");
+    }
+  }
+
   /** Returns the slots of each shard. A shard that a cut leaves out has none. */
   private static List<SlotSet> slotsOf(ArchivedCut cut) {
     List<SlotSet> slots = new ArrayList<>();
@@ -185,7 +203,7 @@ final class ArchiveFollower {
     if (shards > topology.shards().size()) {
       List<SlotSet> slots = new ArrayList<>(topology.slots());
       slots.addAll(Collections.nCopies(shards - slots.size(), SlotSet.NONE));
-      cluster.request(new SiteChange(topology, topology.site(), slots, true));
+      cluster.request(new SiteChange(topology, topology.site(), slots, topology.placement(), true));
       return true;
     }
     List<ReplayStep> loads =

@@ -7,6 +7,7 @@ import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.CutLog;
 import io.vedette.backup.archive.catalog.StreamPosition;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +37,9 @@ class ArchiveListingCostTest {
 
   private void append(int count) throws IOException {
     List<ArchivedShard> shards =
-        List.of(new ArchivedShard("shard-0", HISTORY, "0-16383", false, 0, false));
+        List.of(
+            new ArchivedShard(
+                "shard-0", HISTORY, "0-16383", false, 0, false, KeyPlacement.DEFAULT));
     for (int i = 0; i < count; i++) {
       files.writeSegment(
           "shard-0", HISTORY, rounds * SEGMENT_BYTES, new byte[SEGMENT_BYTES], SEGMENT_BYTES);

@@ -14,6 +14,7 @@ import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.backup.archive.catalog.ShardReplay;
 import io.vedette.backup.archive.catalog.StreamRun;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -181,7 +182,9 @@ class ArchiveModelTest {
         shard.stored = end;
         shard.cuts.add(cut);
         cut.data.put(entry.getKey(), shard.data);
-        described.add(new ArchivedShard(entry.getKey(), shard.history, "0-1", false, 0, false));
+        described.add(
+            new ArchivedShard(
+                entry.getKey(), shard.history, "0-1", false, 0, false, KeyPlacement.DEFAULT));
         offsets.add((long) end);
       }
       long previousMs = cuts.isEmpty() ? 0 : cuts.lastKey();

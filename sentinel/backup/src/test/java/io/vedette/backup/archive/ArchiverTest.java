@@ -15,6 +15,7 @@ import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -47,7 +48,8 @@ class ArchiverTest {
   void aFailoverIsRecordedWhileAnotherShardIsDown() throws Exception {
     BackupStorage destination = new MapStorage();
     ArchiveFiles files = new ArchiveFiles(destination);
-    List<ArchivedShard> shards = List.of(new ArchivedShard("a", OLD_ID, "0-99", false, 0, false));
+    List<ArchivedShard> shards =
+        List.of(new ArchivedShard("a", OLD_ID, "0-99", false, 0, false, KeyPlacement.DEFAULT));
     ArchivedCut cut = new ArchivedCut(1_000, 1_000, 0, shards, List.of(10L), List.of(), "");
     files.writeLog(cut.timeMs(), CutLog.encode(List.of(cut)));
     CountDownLatch branched = new CountDownLatch(1);
@@ -144,10 +146,13 @@ class ArchiverTest {
     ArchiveState state =
         new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
     ShardFollower follower = new ShardFollower("a", state);
-    follower.resume(new ArchivedShard("a", NEW_ID, "0-99", false, 0, false), 5);
+    follower.resume(
+        new ArchivedShard("a", NEW_ID, "0-99", false, 0, false, KeyPlacement.DEFAULT), 5);
     state.followers.put("a", follower);
     List<ShardPosition> idle =
-        List.of(new ShardPosition("a", SlotSet.parse("0-99"), false, false, false, NEW_ID, 5));
+        List.of(
+            new ShardPosition(
+                "a", SlotSet.parse("0-99"), false, false, false, NEW_ID, 5, KeyPlacement.DEFAULT));
     CutRecorder recorder = new CutRecorder(state, Optional.empty());
     try (ServerSocket master = listen(ArchiverTest::replyAsNewMaster)) {
       follower.follow(

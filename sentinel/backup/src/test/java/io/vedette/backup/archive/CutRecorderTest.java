@@ -9,6 +9,7 @@ import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.client.ClientAccess;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +28,10 @@ class CutRecorderTest {
         new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
     CutRecorder recorder = new CutRecorder(state, Optional.empty());
     List<ShardPosition> shards =
-        Collections.nCopies(64, new ShardPosition("a", SlotSet.NONE, false, false, false, "id", 0));
+        Collections.nCopies(
+            64,
+            new ShardPosition(
+                "a", SlotSet.NONE, false, false, false, "id", 0, KeyPlacement.DEFAULT));
     for (long timeMs = 0; timeMs <= 320_000; timeMs += 500) {
       recorder.add(new Cut(timeMs, shards));
     }
@@ -46,7 +50,8 @@ class CutRecorderTest {
   private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
     resumed =
         new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, new ArchivePace());
-    ArchivedShard shard = new ArchivedShard("a", "id", "0-1", false, 0, false);
+    ArchivedShard shard =
+        new ArchivedShard("a", "id", "0-1", false, 0, false, KeyPlacement.DEFAULT);
     ShardFollower follower = new ShardFollower("a", resumed);
     follower.resume(shard, 10);
     resumed.followers.put("a", follower);
@@ -58,7 +63,9 @@ class CutRecorderTest {
   private static Cut cut(long timeMs, String slots) {
     return new Cut(
         timeMs,
-        List.of(new ShardPosition("a", SlotSet.parse(slots), false, false, false, "id", 10)));
+        List.of(
+            new ShardPosition(
+                "a", SlotSet.parse(slots), false, false, false, "id", 10, KeyPlacement.DEFAULT)));
   }
 
   @Test

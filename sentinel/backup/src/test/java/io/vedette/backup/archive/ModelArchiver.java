@@ -11,6 +11,7 @@ import io.vedette.backup.archive.catalog.HistoryBranch;
 import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -97,7 +98,8 @@ public final class ModelArchiver {
                         false,
                         isRestoring,
                         shard.history,
-                        shard.data.length()))
+                        shard.data.length(),
+                        KeyPlacement.DEFAULT))
             .toList());
   }
 
@@ -121,7 +123,8 @@ public final class ModelArchiver {
     Optional<Instant> time = Optional.of(Instant.ofEpochMilli(clockMs.getAsLong()));
     backup.write(
         BackupManifest.NAME,
-        new BackupManifest(time, written, Map.of(), Optional.of(isRestoring)).toBytes());
+        new BackupManifest(time, written, Map.of(), Optional.of(isRestoring), KeyPlacement.DEFAULT)
+            .toBytes());
   }
 
   /** Stores the streams in small segments, and then records a cut. */
@@ -138,7 +141,9 @@ public final class ModelArchiver {
         files.writeSegment(name, shard.history, from, bytes, bytes.length);
         shard.stored = end;
       }
-      described.add(new ArchivedShard(name, shard.history, "0-1", false, 0, isRestoring));
+      described.add(
+          new ArchivedShard(
+              name, shard.history, "0-1", false, 0, isRestoring, KeyPlacement.DEFAULT));
     }
     long nowMs = clockMs.getAsLong();
     List<Long> offsets = shards.stream().map(shard -> (long) shard.stored).toList();

@@ -88,4 +88,23 @@ class CutAttemptTest {
     assertThat(round(LOW, new Reply.Failure("TIMEOUT too long"))).isEqualTo(State.FAILED);
     assertThat(attempt.hasTimedOut()).isTrue();
   }
+
+  private static Reply withRules(Reply report, String rules) {
+    List<Reply> fields = new ArrayList<>(report.items());
+    fields.addAll(List.of(new Reply.Text("placement"), new Reply.Text(rules)));
+    return new Reply.Many(fields);
+  }
+
+  @Test
+  void aCutHasTheRulesOfItsInstant() {
+    advanceTo(State.PAUSING);
+    assertThat(round(withRules(LOW, "rq:"), withRules(HIGH, "rq:"))).isEqualTo(State.RESUMING);
+    assertThat(attempt.cut().placement().rules()).containsExactly("rq:");
+  }
+
+  @Test
+  void mastersWithDifferentRulesFailTheAttempt() {
+    advanceTo(State.PAUSING);
+    assertThat(round(withRules(LOW, "rq:"), HIGH)).isEqualTo(State.FAILED);
+  }
 }

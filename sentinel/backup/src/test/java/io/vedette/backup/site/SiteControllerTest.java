@@ -11,8 +11,10 @@ import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.MapStorage;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteHealth;
@@ -78,7 +80,7 @@ class SiteControllerTest {
 
     @Override
     public void request(SiteChange change) {
-      topology = topology.withSite(change.site());
+      topology = topology.withSite(change.site()).withPlacement(change.placement());
     }
 
     @Override
@@ -289,5 +291,42 @@ class SiteControllerTest {
     assertThat(SiteStatus.parse("site_role:primary\nsite_term:1").hasReached(SiteRole.PRIMARY))
         .as("release 0.6")
         .isTrue();
+  }
+
+  private void followUntilThePrimarySetsRules() throws IOException {
+    archive(10);
+    runSeconds(1);
+    ArchiveFixture.write(storage, HISTORY, KeyPlacement.parse("rq:"), CUT_MS + 1_000, 10);
+  }
+
+  private void finishUpgrade() {
+    cluster.topology =
+        cluster.topology.withSentinels(
+            cluster.topology.sentinels().withFeatureLevel(FeatureLevel.RELEASE_0_8));
+  }
+
+  @Test
+  void aStandbyTakesRulesOnlyAfterItsUpgrade() throws IOException {
+    followUntilThePrimarySetsRules();
+    assertThat(runSeconds(5)).isEqualTo(SiteRole.STANDBY);
+    assertThat(status().error()).contains("placement rules", "vedette upgrade finish");
+    assertThat(status().health().restorableMs()).isEqualTo(CUT_MS);
+
+    finishUpgrade();
+    assertThat(runSeconds(1)).isEqualTo(SiteRole.SYNCING);
+    assertThat(runSeconds(1)).isEqualTo(SiteRole.STANDBY);
+    assertThat(cluster.topology.placement().rules()).containsExactly("rq:");
+  }
+
+  @Test
+  void aStandbyThatCannotTakeTheRulesIsPromotedOnlyAtItsOwnCut() throws IOException {
+    followUntilThePrimarySetsRules();
+    run(SiteRequest.Kind.SWITCHOVER, SiteRequest.LATEST, 0);
+    assertThat(SiteRecords.read(storage).of(SiteRecord.Kind.SWITCHOVER)).isEmpty();
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS + 1_000))
+        .isEqualTo(SiteRole.STANDBY);
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS))
+        .isEqualTo(SiteRole.PRIMARY);
+    assertThat(cluster.topology.placement().hasRules()).isFalse();
   }
 }

@@ -8,7 +8,7 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -55,7 +55,7 @@ public final class SourceMaster implements StreamImport.Source, AutoCloseable {
 
   /** Returns a number that is equal for keys that one transaction may read. */
   public int slotOf(String key) {
-    return slots == null ? 0 : Slots.slotOf(Latin1.bytes(key));
+    return slots == null ? 0 : KeyPlacement.DEFAULT.slotOf(Latin1.bytes(key));
   }
 
   @Override

@@ -8,11 +8,9 @@ import io.vedette.backup.cut.CutAttempt;
 import io.vedette.backup.cut.ShardPosition;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.server.SimNode;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,9 +53,7 @@ final class SimArchiver {
     Map<String, List<String>> lists = Map.of();
     while (!attempt.isFinished()) {
       if (attempt.state() == CutAttempt.State.RESUMING) {
-        Map<String, SlotSet> slots = new HashMap<>();
-        attempt.cut().shards().forEach(at -> slots.put(at.shard(), at.slots()));
-        lists = site.lists(topology, slots);
+        lists = site.lists(topology, attempt.cut());
       }
       attempt.onReplies(
           calls.callEach(mastersOf(topology, attempt.shards()), attempt.command()),

@@ -1,6 +1,8 @@
 package io.vedette.tests.simulation.site;
 
-import io.vedette.protocol.slot.Slots;
+import io.vedette.backup.cut.Cut;
+import io.vedette.backup.cut.ShardPosition;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
@@ -173,20 +175,18 @@ final class SimSite {
   }
 
   /** Reads each list from the memory of the master whose shard has its slot. */
-  Map<String, List<String>> lists(Topology topology, Map<String, SlotSet> slots) {
+  Map<String, List<String>> lists(Topology topology, Cut cut) {
     Map<String, List<String>> lists = new TreeMap<>();
-    slots.forEach(
-        (shard, own) ->
-            lists.putAll(
-                cluster
-                    .node(topology.shard(shard).orElseThrow().master())
-                    .lists(shard, keysIn(own))));
+    for (ShardPosition at : cut.shards()) {
+      String master = topology.shard(at.shard()).orElseThrow().master();
+      lists.putAll(cluster.node(master).lists(at.shard(), keysIn(at.slots(), cut.placement())));
+    }
     return lists;
   }
 
-  List<String> keysIn(SlotSet slots) {
+  List<String> keysIn(SlotSet slots, KeyPlacement placement) {
     return keys.stream()
-        .filter(key -> slots.contains(Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII))))
+        .filter(key -> slots.contains(placement.slotOf(key.getBytes(StandardCharsets.US_ASCII))))
         .toList();
   }
 

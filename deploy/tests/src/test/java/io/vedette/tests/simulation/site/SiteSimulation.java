@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.tests.simulation.bystander.Bystanders;
+import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
+import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.server.SimSentinelSettings;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimWorkload;
@@ -22,8 +27,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +41,14 @@ import java.util.stream.Stream;
 final class SiteSimulation {
   private static final long TIMEOUT_MS = 60_000;
   private static final int STEP_MS = 10;
+  private static final int REQUEST_INTERVAL_MS = 300;
   private static final int ROLE_CHANGES = 2;
+
+  /** Each of these gives the workload's keys other slots. */
+  private static final List<KeyPlacement> PLACEMENTS =
+      Stream.of("", "list", "list*", "list0:,list1:,list2:,list3:")
+          .map(KeyPlacement::parse)
+          .toList();
 
   private final Scheduler scheduler;
   private final SimProcess operator;
@@ -90,13 +104,21 @@ final class SiteSimulation {
   }
 
   void run() {
+    run(this::followUnderFaults);
+  }
+
+  void runWithRuleChanges() {
+    run(this::changeRulesUnderFaults);
+  }
+
+  private void run(Runnable following) {
     operator.start();
     primary.cluster().startAll();
     standby.cluster().startAll();
     awaitHealthy(primary);
     workload.start(primary);
     for (int i = 0; i < ROLE_CHANGES; i++) {
-      followUnderFaults();
+      following.run();
       switch (scheduler.random().nextInt(6)) {
         case 0, 1 -> loseSite();
         case 2 -> loseSiteAndDestination();
@@ -107,7 +129,7 @@ final class SiteSimulation {
         default -> switchOver();
       }
     }
-    followUnderFaults();
+    following.run();
     workload.stop();
     await("the clients to finish", workload::isIdle);
     checkConvergence();
@@ -121,6 +143,76 @@ final class SiteSimulation {
     faults.schedule(primary, false);
     faults.schedule(standby, false);
     await("the faults to end", faults::isIdle);
+  }
+
+  /**
+   * Shrinks the primary to one shard, changes its rules, and grows it again. A standby that misses
+   * the steps may find its own slots with other keys. The last reshard may overlap the next change
+   * of roles.
+   */
+  private void changeRulesUnderFaults() {
+    awaitCaughtUp();
+    bystanders.computeIfAbsent(primary, SiteSimulation::startBystanders);
+    Topology before = primary.cluster().topology();
+    KeyPlacement rules =
+        scheduler.pick(PLACEMENTS.stream().filter(it -> !it.equals(before.placement())).toList());
+    boolean missesSteps = scheduler.random().nextBoolean();
+    int shards =
+        missesSteps ? Math.max(2, before.shards().size()) : scheduler.random().nextInt(1, 4);
+    primary.log(
+        "changes to the rules '"
+            + rules
+            + "' and "
+            + shards
+            + " shards"
+            + (missesSteps ? ", unseen" : ""));
+    standby.setStorageDown(missesSteps);
+    operate("one shard", it -> it.requestReshard(1), it -> it.shards().size() == 1);
+    faults.schedule(primary, false);
+    faults.schedule(standby, false);
+    long dueMs = scheduler.nowMs() + scheduler.random().nextInt(1_000);
+    await("the time of the change", () -> scheduler.nowMs() >= dueMs);
+    operate(
+        "the new rules",
+        it -> {
+          // A fault may have added shards.
+          if (it.topology().shards().size() > 1) {
+            it.requestReshard(1);
+          } else {
+            it.submit(new OperatorRequest.SetPlacement(rules));
+          }
+        },
+        it -> it.placement().equals(rules));
+    await("the faults to end", faults::isIdle);
+    operate(
+        shards + " shards", it -> it.requestReshard(shards), it -> it.shards().size() == shards);
+    if (missesSteps) {
+      awaitHealthy(primary);
+      long nowMs = operator.wallMs();
+      await("a cut after the reshard", () -> primary.archivedUntilMs() > nowMs);
+      standby.setStorageDown(false);
+    }
+  }
+
+  /** Repeats a request to the primary's sentinels until its topology shows the result. */
+  private void operate(String what, Consumer<SimSentinel> request, Predicate<Topology> isDone) {
+    SimCluster cluster = primary.cluster();
+    AtomicLong dueMs = new AtomicLong();
+    await(
+        what,
+        () -> {
+          if (isDone.test(cluster.topology())) {
+            return true;
+          }
+          if (scheduler.nowMs() >= dueMs.get() && cluster.topology().moves().isEmpty()) {
+            dueMs.set(scheduler.nowMs() + REQUEST_INTERVAL_MS);
+            cluster.sentinels().stream()
+                .filter(SimSentinel::isAlive)
+                .findFirst()
+                .ifPresent(request);
+          }
+          return false;
+        });
   }
 
   private static Bystanders startBystanders(SimSite site) {
@@ -266,6 +358,8 @@ final class SiteSimulation {
         "the standby to catch up",
         () -> standby.reportedCutMs() > nowMs && standby.role() == SiteRole.STANDBY);
     assertThat(readLists(standby)).isEqualTo(lists);
+    assertThat(standby.cluster().topology().placement())
+        .isEqualTo(primary.cluster().topology().placement());
     Reply size = new Reply.Number(lists.values().stream().filter(list -> !list.isEmpty()).count());
     await("the standby to count " + size, () -> call(standby, "DBSIZE").equals(size));
     await("all copies of the standby to agree", () -> haveAllCopies(standby, lists));
@@ -275,7 +369,7 @@ final class SiteSimulation {
 
   private static boolean haveAllCopies(SimSite site, Map<String, List<String>> lists) {
     for (Shard shard : site.cluster().topology().shards()) {
-      List<String> own = site.keysIn(shard.slots());
+      List<String> own = site.keysIn(shard.slots(), site.cluster().topology().placement());
       for (CopyLocation copy : shard.copies()) {
         Map<String, List<String>> found = site.cluster().node(copy.node()).lists(shard.name(), own);
         if (own.stream().anyMatch(key -> !lists.get(key).equals(found.get(key)))) {

@@ -16,4 +16,13 @@ class StandbySimTest {
     SimSeeds.run(
         "StandbySimTest", 40, (scheduler, log) -> new SiteSimulation(scheduler, log).run());
   }
+
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
+  void aStandbyFollowsChangesOfThePlacementRules() {
+    SimSeeds.run(
+        "StandbySimTest",
+        5,
+        (scheduler, log) -> new SiteSimulation(scheduler, log).runWithRuleChanges());
+  }
 }

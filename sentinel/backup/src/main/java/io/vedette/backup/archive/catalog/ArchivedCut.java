@@ -1,5 +1,6 @@
 package io.vedette.backup.archive.catalog;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -36,5 +37,10 @@ public record ArchivedCut(
 
   public ArchivedCut extendedTo(long laterMs) {
     return new ArchivedCut(timeMs, laterMs, previousMs, shards, offsets, flushes, gap);
+  }
+
+  /** Returns the placement, on which all shards of a cut agree. */
+  public KeyPlacement placement() {
+    return shards.getFirst().placement();
   }
 }

@@ -1,5 +1,7 @@
 package io.vedette.backup.archive.catalog;
 
+import io.vedette.protocol.slot.KeyPlacement;
+
 /**
  * The properties of a shard that stay the same over many cuts.
  *
@@ -7,6 +9,7 @@ package io.vedette.backup.archive.catalog;
  * @param hidesOtherSlots whether keys of other slots are leftovers of a migration
  * @param streamStart the offset from which the stream was archived without a gap
  * @param isRestoring whether the shard has the marker of an unfinished restore
+ * @param placement maps the keys to the slots
  */
 public record ArchivedShard(
     String name,
@@ -14,4 +17,5 @@ public record ArchivedShard(
     String slots,
     boolean hidesOtherSlots,
     long streamStart,
-    boolean isRestoring) {}
+    boolean isRestoring,
+    KeyPlacement placement) {}

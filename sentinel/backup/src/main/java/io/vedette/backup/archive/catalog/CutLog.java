@@ -1,5 +1,6 @@
 package io.vedette.backup.archive.catalog;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,12 +14,16 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  * vedette-cuts 1
+ * placement RULES                                             for the next list of shards
  * shard NAME HISTORY SLOTS HIDES-OTHER-SLOTS STREAM-START [RESTORING]  for the following cuts
  * flush COMMAND SHARD HISTORY OFFSET                          before the next cut
  * gap REASON                                                  before the next cut
  * cut TIME UNTIL PREVIOUS OFFSET...
  * crc32c CHECKSUM
  * </pre>
+ *
+ * <p>Without rules, there is no {@code placement} line. Release 0.7, which would look for keys in
+ * the wrong slots, rejects a log that has one.
  */
 public final class CutLog {
   private static final String HEADER = "vedette-cuts 1\n";
@@ -32,6 +37,9 @@ public final class CutLog {
     for (ArchivedCut cut : cuts) {
       if (!cut.shards().equals(shards)) {
         shards = cut.shards();
+        if (cut.placement().hasRules()) {
+          line(text, "placement", cut.placement());
+        }
         for (ArchivedShard s : shards) {
           line(
               text,
@@ -82,10 +90,12 @@ public final class CutLog {
     List<ArchivedShard> newShards = new ArrayList<>();
     List<ArchivedFlush> flushes = new ArrayList<>();
     String gap = "";
+    KeyPlacement placement = KeyPlacement.DEFAULT;
     for (String line : body.substring(HEADER.length()).lines().toList()) {
       String[] words = line.split(" ");
       switch (words[0]) {
-        case "shard" -> newShards.add(shard(words));
+        case "placement" -> placement = KeyPlacement.parse(words[1]);
+        case "shard" -> newShards.add(shard(words, placement));
         case "flush" -> {
           StreamPosition at = new StreamPosition(words[3], Long.parseLong(words[4]));
           flushes.add(new ArchivedFlush(words[1], words[2], at));
@@ -95,6 +105,7 @@ public final class CutLog {
           cuts.add(
               cut(words, newShards.isEmpty() ? cuts.getLast().shards() : newShards, flushes, gap));
           newShards.clear();
+          placement = KeyPlacement.DEFAULT;
           flushes.clear();
           gap = "";
         }
@@ -106,14 +117,15 @@ public final class CutLog {
     return Optional.of(cuts);
   }
 
-  private static ArchivedShard shard(String[] words) {
+  private static ArchivedShard shard(String[] words, KeyPlacement placement) {
     return new ArchivedShard(
         words[1],
         words[2],
         words[3],
         Boolean.parseBoolean(words[4]),
         Long.parseLong(words[5]),
-        words.length > 6 && Boolean.parseBoolean(words[6]));
+        words.length > 6 && Boolean.parseBoolean(words[6]),
+        placement);
   }
 
   private static ArchivedCut cut(

@@ -3,7 +3,9 @@ package io.vedette.backup.archive.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class RecoveryCatalogTest {
   private static final List<ArchivedShard> SHARDS =
       List.of(
-          new ArchivedShard("shard-0", "a", "0-99", false, 0, false),
-          new ArchivedShard("shard-1", "b", "100-16383", true, 0, false));
+          new ArchivedShard("shard-0", "a", "0-99", false, 0, false, KeyPlacement.DEFAULT),
+          new ArchivedShard("shard-1", "b", "100-16383", true, 0, false, KeyPlacement.DEFAULT));
 
   private final List<ArchivedCut> cuts = new ArrayList<>();
   private final List<HistoryBranch> branches = new ArrayList<>();
@@ -114,5 +116,20 @@ class RecoveryCatalogTest {
     cut(1_500, 1_500, 20, flush(0, 15));
     branches.add(new HistoryBranch(2_000, "a", "c", 12));
     assertThat(catalog().flushes()).isEmpty();
+  }
+
+  @Test
+  void aLogKeepsTheRulesOfEachCut() {
+    for (String rules : List.of("", "rq:", "rq:", "bull:*,büro:", "")) {
+      ArchivedShard shard =
+          new ArchivedShard("shard-0", "a", "0-16383", false, 0, false, KeyPlacement.parse(rules));
+      cuts.add(
+          new ArchivedCut(cuts.size(), cuts.size(), 0, List.of(shard), List.of(0L), List.of(), ""));
+    }
+
+    assertThat(CutLog.decode(CutLog.encode(cuts))).contains(cuts);
+    assertThat(CutLog.encode(cuts.subList(0, 1)))
+        .asString(StandardCharsets.UTF_8)
+        .doesNotContain("placement");
   }
 }
