@@ -71,6 +71,7 @@ public final class DataFileGuard {
   private Path file;
   private Optional<ShardOrigin> fileOrigin = Optional.empty();
   private String backupSlots;
+  private String backupRules;
   private boolean hasEpoch;
   private Optional<String> identity = Optional.empty();
   private List<String> knownIdentities = List.of();
@@ -93,6 +94,7 @@ public final class DataFileGuard {
     file = loadedFile;
     fileOrigin = ShardOrigin.parse(data.fields().getOrDefault(ShardOrigin.FIELD, ""));
     backupSlots = data.fields().get(CutFields.SLOTS);
+    backupRules = data.fields().getOrDefault(CutFields.PLACEMENT, "");
     identity = KnownSnapshots.identify(file);
     knownIdentities = identity.isPresent() ? KnownSnapshots.read(file) : List.of();
     hasEpoch = data.epoch() > 0;
@@ -169,6 +171,8 @@ public final class DataFileGuard {
     if (backupSlots != null) {
       if (!backupSlots.equals(shard.slots().toString())) {
         refuse("it is a backup of " + describe(backupSlots), shard);
+      } else if (!backupRules.equals(topology.placement().toString())) {
+        checkKeys(shard);
       }
     } else if (fileOrigin.isPresent()) {
       checkOrigin(fileOrigin.get(), shard);

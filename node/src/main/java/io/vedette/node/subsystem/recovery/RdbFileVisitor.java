@@ -6,6 +6,7 @@ import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.store.snapshot.ShardOrigin;
 import io.vedette.store.snapshot.SnapshotLoader;
 import java.util.HashMap;
@@ -40,7 +41,8 @@ final class RdbFileVisitor implements RdbVisitor {
       case "repl-offset" -> offsetBytes = number(value, offsetBytes);
       case "vedette-epoch" -> epoch = number(value, epoch);
       case "aof-base", "aof-preamble" -> aofBase |= value.equals("1");
-      case ShardOrigin.FIELD, CutFields.SLOTS -> fields.put(name, value);
+      case ShardOrigin.FIELD, CutFields.SLOTS, CutFields.PLACEMENT ->
+          fields.put(name, ByteStrings.decode(value));
       case "used-mem" -> observer.writerMemory(number(value, 0));
       default -> loader.aux(name, value);
     }

@@ -221,4 +221,24 @@ class DataFileGuardTest {
         .isFalse();
     assertRefused("1 of its 2 keys are in other slots");
   }
+
+  @Test
+  void refusesABackupOfTheSameSlotsUnderOtherRules() throws Exception {
+    Map<String, String> fields = Map.of(CutFields.SLOTS, "0-8191", CutFields.PLACEMENT, "rq:");
+    assertThat(start(topology(2, 1, 0), fields, "a", "b")).isFalse();
+    assertRefused("1 of its 2 keys are in other slots");
+  }
+
+  @Test
+  void recognizesItsOwnRulesOutsideAscii() throws Exception {
+    KeyPlacement rules = KeyPlacement.parse("büro:");
+    ShardOrigin origin = new ShardOrigin("db", "shard-0", 1, 0, SlotSet.even(0, 2), rules);
+    assertThat(
+            start(
+                topology(2, 1, 0).withPlacement(rules),
+                Map.of(ShardOrigin.FIELD, origin.format()),
+                "a",
+                "b"))
+        .isTrue();
+  }
 }
