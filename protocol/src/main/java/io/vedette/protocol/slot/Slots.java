@@ -1,7 +1,8 @@
 package io.vedette.protocol.slot;
 
 /**
- * A key's hash slot: CRC16 of the key, or of its {@code {hash tag}}, modulo 16384.
+ * The hash function of the slots: CRC16 modulo 16384. {@link KeyPlacement} chooses the part of a
+ * key that is hashed.
  *
  * <p>Format: Redis Cluster specification, "Key distribution model" (CRC16-CCITT, XMODEM variant).
  */
@@ -14,30 +15,7 @@ public final class Slots {
 
   private Slots() {}
 
-  /** Returns a key's slot. If the key has a non-empty hash tag, only the tag is hashed. */
-  public static int slotOf(byte[] data, int offset, int length) {
-    int end = offset + length;
-    for (int open = offset; open < end; open++) {
-      if (data[open] != '{') {
-        continue;
-      }
-      int close = open + 1;
-      while (close < end && data[close] != '}') {
-        close++;
-      }
-      if (close < end && close > open + 1) {
-        return crc16(data, open + 1, close - open - 1) & (COUNT - 1);
-      }
-      break;
-    }
-    return crc16(data, offset, length) & (COUNT - 1);
-  }
-
-  public static int slotOf(byte[] key) {
-    return slotOf(key, 0, key.length);
-  }
-
-  /** Whether only a part of the name is hashed. */
+  /** Whether the name has a non-empty {@code {hash tag}}. */
   public static boolean hasHashTag(byte[] data, int offset, int length) {
     int end = offset + length;
     int open = indexOf('{', data, offset, end);

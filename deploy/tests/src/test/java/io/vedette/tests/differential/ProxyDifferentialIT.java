@@ -3,7 +3,7 @@ package io.vedette.tests.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Address;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.process.BorrowsCluster;
@@ -50,7 +50,9 @@ class ProxyDifferentialIT {
     prefix =
         IntStream.iterate(0, i -> i + 1)
             .mapToObj(i -> "{p" + i + "}")
-            .filter(tag -> SlotSet.even(0, SHARDS).contains(Slots.slotOf(Draw.bytes(tag))))
+            .filter(
+                tag ->
+                    SlotSet.even(0, SHARDS).contains(KeyPlacement.DEFAULT.slotOf(Draw.bytes(tag))))
             .findFirst()
             .orElseThrow();
   }

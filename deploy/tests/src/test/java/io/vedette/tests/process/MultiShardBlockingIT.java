@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import java.io.IOException;
 import java.net.Socket;
@@ -183,6 +184,6 @@ class MultiShardBlockingIT {
 
   private static int shardOf(String queue) {
     byte[] name = queue.getBytes(StandardCharsets.US_ASCII);
-    return Slots.slotOf(name, 0, name.length) * SHARDS / Slots.COUNT;
+    return KeyPlacement.DEFAULT.slotOf(name, 0, name.length) * SHARDS / Slots.COUNT;
   }
 }

@@ -3,7 +3,7 @@ package io.vedette.node.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.local.ProxyHarness;
-import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
@@ -92,7 +92,7 @@ final class SimShards {
 
   static int slotOf(String key) {
     byte[] bytes = key.getBytes(StandardCharsets.ISO_8859_1);
-    return Slots.slotOf(bytes, 0, bytes.length);
+    return KeyPlacement.DEFAULT.slotOf(bytes, 0, bytes.length);
   }
 
   // ---- what sentinels do

@@ -149,7 +149,7 @@ class ShardPersistenceTest {
     ShardRig.Connection client = rig.connect();
     client.send("SCRIPT LOAD 'return 1'");
     client.send("EVAL 'return 2' 0");
-    rig.replication.requests().setExportedSlots(() -> SlotSet.even(0, 2));
+    rig.replication.requests().setExportedSlots(_ -> SlotSet.even(0, 2));
     replconf(List.of("vedette-slots", "0-10", "capa", "eof"));
     rig.replication.requests().psync(SESSION, "host", ShardRig.unread(), "?", -1, rig.nowMs);
     long offset = rig.log.offset();
