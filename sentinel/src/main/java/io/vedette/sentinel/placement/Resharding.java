@@ -1,6 +1,7 @@
 package io.vedette.sentinel.placement;
 
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.resp.ErrorCode;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -109,9 +111,11 @@ public final class Resharding {
   }
 
   private Optional<SlotWeights> weights(Topology topology) {
-    return SlotWeights.of(
-        topology,
-        shard -> monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::weight));
+    return SlotWeights.of(topology, this::weightOf);
+  }
+
+  private Optional<CopyWeight> weightOf(Shard shard) {
+    return monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::weight);
   }
 
   /**
@@ -129,6 +133,14 @@ public final class Resharding {
     SlotPlan plan = new SlotPlan(next, weights, shards == SAME ? there : Math.min(shards, there));
     if (shards != SAME && plan.hasEmptyShard()) {
       plan = new SlotPlan(next, SlotWeights.EQUAL, Math.min(shards, there));
+    }
+    if (topology.placement().hasRules() && topology.shards().size() == 1) {
+      // A large group would have to move in one piece, to a master that has not compiled its
+      // scripts.
+      weightOf(topology.shards().getFirst())
+          .map(CopyWeight::dominantSlot)
+          .orElse(OptionalInt.empty())
+          .ifPresent(plan::keepOnFirstShard);
     }
     return shards == SAME && !plan.improvesBalanceEnough()
         ? topology

@@ -226,6 +226,15 @@ final class SlotPlan {
     return over;
   }
 
+  /**
+   * Lets the first shard trade its part for the one with this slot, which then does not migrate.
+   * The balance stays the same. Requires that the first shard owns all slots.
+   */
+  void keepOnFirstShard(int slot) {
+    SlotSet kept = moved.values().stream().reduce(slots[0], SlotSet::without);
+    moved.replaceAll((_, part) -> part.contains(slot) ? kept : part);
+  }
+
   /** Whether a shard that should own slots gets none, as when one slot has all the weight. */
   boolean hasEmptyShard() {
     return Arrays.stream(has, 0, shards).anyMatch(weight -> weight[Kind.SLOTS.ordinal()] == 0);

@@ -165,4 +165,20 @@ class SlotPlanTest {
     assertThat(next.shards()).noneMatch(shard -> shard.slots().isEmpty());
     assertThat(maximum(bytes, next, 1_000)).isLessThan(maximum(bytes, topology(1_000, 900), 1_000));
   }
+
+  @Test
+  void theFirstShardCanKeepADominantSlot() {
+    Topology topology = topology(3, 1);
+    Arrays.fill(commands, 1);
+    assertThat(told(topology.shards().getFirst()).orElseThrow().dominantSlot()).isEmpty();
+
+    commands[9_000] = 100_000;
+    SlotPlan plan = new SlotPlan(topology, SlotWeights.EQUAL, 3);
+    plan.keepOnFirstShard(
+        told(topology.shards().getFirst()).orElseThrow().dominantSlot().orElseThrow());
+
+    List<SlotSet> slots = moved(topology, plan.moves(7)).slots();
+    assertThat(slots.getFirst().contains(9_000)).isTrue();
+    assertThat(slots).allSatisfy(part -> assertThat(part.size()).isBetween(5_461, 5_462));
+  }
 }
