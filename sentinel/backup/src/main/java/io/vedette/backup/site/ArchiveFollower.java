@@ -180,6 +180,21 @@ final class ArchiveFollower {
     }
   }
 
+  /**
+   * Gives the standby the slots and rules of the cut that its data is at; returns false if it has
+   * them. An interrupted step leaves those of a later cut, under which a primary would delete keys.
+   */
+  boolean tryRevertLayout(Topology topology, ArchivedCut cut) {
+    List<SlotSet> slots = slotsOf(cut);
+    slots.addAll(Collections.nCopies(topology.shards().size() - slots.size(), SlotSet.NONE));
+    if (slots.equals(topology.slots()) && cut.placement().equals(topology.placement())) {
+      return false;
+    }
+    cluster.request(
+        new SiteChange(topology, topology.site(), slots, cut.placement(), topology.hasMoved()));
+    return true;
+  }
+
   /** Returns the slots of each shard. A shard that a cut leaves out has none. */
   private static List<SlotSet> slotsOf(ArchivedCut cut) {
     List<SlotSet> slots = new ArrayList<>();

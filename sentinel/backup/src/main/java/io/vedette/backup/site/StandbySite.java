@@ -280,6 +280,9 @@ final class StandbySite {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.STANDBY)));
       return;
     }
+    if (cut.isPresent() && follower.tryRevertLayout(topology, cut.get())) {
+      return;
+    }
     // A failover right after the promotion must not move one shard back.
     Optional<String> waiting =
         masters.keySet().stream().filter(shard -> !masters.get(shard).isDurable()).findFirst();

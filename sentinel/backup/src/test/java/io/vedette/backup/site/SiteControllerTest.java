@@ -329,4 +329,16 @@ class SiteControllerTest {
         .isEqualTo(SiteRole.PRIMARY);
     assertThat(cluster.topology.placement().hasRules()).isFalse();
   }
+
+  @Test
+  void aPartialPromotionKeepsTheRulesUnderWhichTheDataWasPlaced() throws IOException {
+    finishUpgrade();
+    followUntilThePrimarySetsRules();
+    assertThat(runSeconds(1)).isEqualTo(SiteRole.SYNCING);
+    isStorageDown = true;
+
+    assertThat(run(SiteRequest.Kind.PROMOTE_PARTIAL, SiteRequest.LATEST, 0))
+        .isEqualTo(SiteRole.PRIMARY);
+    assertThat(cluster.topology.placement().hasRules()).isFalse();
+  }
 }
