@@ -2,13 +2,16 @@ package io.vedette.cli.restore;
 
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.value.ModuleData;
+import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.runtime.config.ByteStrings;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.script.LibraryHeader;
+import io.vedette.store.snapshot.ShardOrigin;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -39,6 +42,9 @@ final class FileSurvey extends KeyVisitor {
   long longestStringBytes;
   long largestValueBytes;
   boolean hasMarker;
+
+  /** The placement rules that the file itself names. */
+  KeyPlacement recordedPlacement = KeyPlacement.DEFAULT;
 
   private final KeySelection selection;
   private final ModuleData modules;
@@ -117,6 +123,15 @@ final class FileSurvey extends KeyVisitor {
       writerMemoryBytes = Long.parseLong(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
       scripts.add(value);
+    } else if (name.equals(ShardOrigin.FIELD)) {
+      ShardOrigin.parse(ByteStrings.decode(value))
+          .ifPresent(origin -> recordedPlacement = origin.placement());
+    } else if (name.equals(CutFields.PLACEMENT)) {
+      try {
+        recordedPlacement = KeyPlacement.parse(ByteStrings.decode(value));
+      } catch (IllegalArgumentException e) {
+        throw new UnusableFileException(file.name() + " cannot be loaded: " + e.getMessage());
+      }
     }
   }
 

@@ -68,6 +68,10 @@ public record RdbSource(
     return new RdbSource(name, content, listed, kept, placement, true);
   }
 
+  RdbSource withPlacement(KeyPlacement other) {
+    return new RdbSource(name, content, listed, slots, other, skipsOtherSlots);
+  }
+
   /** Returns the slot that a key had in the database that wrote this file. */
   int slotOf(Slice key) {
     return placement.slotOf(key.bytes(), key.offset(), key.length());

@@ -51,8 +51,7 @@ final class RestorePlan {
       LongAdder progress,
       Consumer<String> log) {
     this.options = options;
-    this.surveys =
-        inParallel(files, file -> FileSurvey.of(file, targetPlacement, options, progress));
+    this.surveys = survey(files, targetPlacement, options, progress);
     for (FileSurvey survey : surveys) {
       if (survey.hasMarker && !options.has(RestoreOptions.Flag.ALLOW_PARTIAL)) {
         throw new UnusableFileException(
@@ -66,6 +65,27 @@ final class RestorePlan {
     if (options.pattern().isEmpty()) {
       surveys.forEach(survey -> collectCode(survey, log));
     }
+  }
+
+  /**
+   * Reads the files again if only their contents name the rules, which decide between duplicate
+   * keys.
+   */
+  private static List<FileSurvey> survey(
+      List<RdbSource> files, KeyPlacement target, RestoreOptions options, LongAdder progress) {
+    List<FileSurvey> surveys =
+        inParallel(files, file -> FileSurvey.of(file, target, options, progress));
+    List<KeyPlacement> recorded =
+        surveys.stream().map(survey -> survey.recordedPlacement).distinct().toList();
+    boolean isKnown =
+        files.stream().anyMatch(file -> file.placement().hasRules() || file.skipsOtherSlots());
+    if (isKnown || files.size() < 2 || recorded.size() > 1 || !recorded.getFirst().hasRules()) {
+      return surveys;
+    }
+    progress.reset();
+    return inParallel(
+        files,
+        file -> FileSurvey.of(file.withPlacement(recorded.getFirst()), target, options, progress));
   }
 
   private static void warnAbout(FileSurvey survey, Consumer<String> log) {

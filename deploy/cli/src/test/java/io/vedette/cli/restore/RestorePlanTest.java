@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cli.importer.SnapshotImport;
 import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.protocol.rdb.CutFields;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
@@ -28,7 +29,11 @@ class RestorePlanTest {
 
   /** Returns a file without a CRC. The tag {b} is in a low slot, and {a} is in a high one. */
   private static RdbSource file(String name, SlotSet slots, String... keys) {
-    StringBuilder rdb = new StringBuilder("REDIS0009");
+    return file("REDIS0009", name, slots, keys);
+  }
+
+  private static RdbSource file(String header, String name, SlotSet slots, String... keys) {
+    StringBuilder rdb = new StringBuilder(header);
     for (String key : keys) {
       rdb.append('\0').append((char) key.length()).append(key).append("\1v");
     }
@@ -173,5 +178,18 @@ class RestorePlanTest {
     assertThat(target.placementNotice(KeyPlacement.DEFAULT)).isEmpty();
     assertThat(target.placementNotice(KeyPlacement.parse("bull:*")).orElseThrow())
         .contains("rules bull:*, and the target has rq:");
+  }
+
+  @Test
+  void theRulesInsideTheFilesDecideWhichOneOwnsASlot() {
+    String header =
+        "REDIS0009\u00fa" + (char) CutFields.PLACEMENT.length() + CutFields.PLACEMENT + "\3rq:";
+    RestorePlan plan =
+        plan(
+            null,
+            file(header, "stale", SlotSet.NONE, "rq:1"),
+            file(header, "owner", SlotSet.NONE, "rq:1", "rq:2"));
+
+    assertThat(written(plan)).containsExactlyInAnyOrder("owner rq:1", "owner rq:2");
   }
 }
