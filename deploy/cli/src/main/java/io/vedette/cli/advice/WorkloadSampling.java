@@ -58,7 +58,7 @@ public final class WorkloadSampling {
     long deadlineMs = Timeout.nowMs() + timeoutMs;
     Map<Entry, Future<List<SampledCall>>> queries = new LinkedHashMap<>();
     for (Entry proxy : inventory.members(ProcessRole.PROXY)) {
-      if (proxy.condition() == ClusterInventory.Condition.RUNNING) {
+      if (proxy.condition() != ClusterInventory.Condition.ENDED) {
         queries.put(proxy, start(proxy.address(), WorkloadSampling::readCalls));
       } else {
         notes.accept("no samples from " + proxy.name() + ": it is down");

@@ -79,7 +79,7 @@ class ReshardCommandTest {
           """
           1, --shards 3,                             0, RESHARD 3
           1, --shards 3 --together b: --together a:, 0, PLACEMENT SET a: b:; RESHARD 3
-          3, --shards 1 --together a:,               0, RESHARD 1; PLACEMENT SET a:
+          3, --shards 1 --together a:,               0, PLACEMENT SET old:; RESHARD 1; PLACEMENT SET a:
           1, --together a:,                          0, PLACEMENT SET a:
           1, --clear-rules,                          0, PLACEMENT SET
           1, --shards 3 --together old:,             0, RESHARD 3

@@ -124,6 +124,8 @@ public final class ReshardClient {
       ClusterException.require(
           !placement.hasRules() || !servesClusterClients(layout.masters().getFirst()),
           "placement rules cannot be combined with 'cluster-clients yes': turn it off, or use hash tags");
+      // Setting the current rules changes nothing, but checks the permission.
+      submit(placementRequest(layout.placement()));
       resume(1);
       await(1);
     }
@@ -131,11 +133,22 @@ public final class ReshardClient {
     resume(shards);
   }
 
+  /**
+   * Begins resharding unless it is running or done. It does not restart one that is canceled
+   * meanwhile.
+   */
   private void resume(int shards) {
-    await(0);
-    if (layout().shards() != shards) {
+    if (!currentMoves().isEmpty()) {
+      await(shards);
+    } else if (layout().shards() != shards) {
       begin(shards);
     }
+  }
+
+  private static String[] placementRequest(KeyPlacement placement) {
+    List<String> command = new ArrayList<>(List.of("SENTINEL", "PLACEMENT", "SET"));
+    command.addAll(placement.rules());
+    return command.toArray(String[]::new);
   }
 
   private static void requireRulesAllowed(ShardLayout layout) {
@@ -163,11 +176,9 @@ public final class ReshardClient {
       return;
     }
     requireRulesAllowed(layout);
-    List<String> command = new ArrayList<>(List.of("SENTINEL", "PLACEMENT", "SET"));
-    command.addAll(placement.rules());
     long startMs = nowMs();
     while (true) {
-      submit(command.toArray(String[]::new));
+      submit(placementRequest(placement));
       if (Await.until(Duration.ofMillis(REPEAT_MS), () -> layout().placement().equals(placement))) {
         progress.accept("placement rules: " + (placement.hasRules() ? placement : "none"));
         return;

@@ -287,6 +287,7 @@ class ReshardIT {
     }
 
     reshard("--shards", "1", "--together", "jobs:*");
+    awaitShards(1);
     reshard("--shards", "2");
     awaitShards(2);
 

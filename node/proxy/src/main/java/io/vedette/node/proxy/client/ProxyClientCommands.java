@@ -59,7 +59,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
                 call.session().onPolicyChanged();
               });
       case "read-from" -> readFrom(call, me);
-      case "key-samples" -> registry.keySampler().report(call.out(), core.nowMs());
+      case "key-samples" -> reportKeySamples(call, me);
       case "no-touch" -> noTouch(call, me);
       case "unblock" -> unblock(call);
       case "pause" -> registry.pause().begin(call, core.nowMs());
@@ -224,5 +224,13 @@ public final class ProxyClientCommands implements ClientReplies.Port {
         "    Unblock the specified blocked client.",
         "UNPAUSE",
         "    Stop the current client pause, resuming traffic.");
+  }
+
+  private void reportKeySamples(LocalCall call, ProxyClientInfo me) {
+    if (me.account().user().readsAllData(call.spec(), call.batch(), call.command())) {
+      registry.keySampler().report(call.out(), core.nowMs());
+    } else {
+      call.error("NOPERM CLIENT KEY-SAMPLES requires read access to all keys and all databases");
+    }
   }
 }

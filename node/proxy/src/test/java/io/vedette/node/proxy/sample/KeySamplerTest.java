@@ -86,4 +86,14 @@ class KeySamplerTest {
     proxy.client().send("MULTI", "DEL a", "EXEC");
     assertThat(proxy.registry.crossShardTransactions().sum()).isEqualTo(2);
   }
+
+  @Test
+  void onlyAUserWhoMayReadAllKeysGetsTheSamples() {
+    assertThat(
+            proxy
+                .client()
+                .send("ACL SETUSER u on nopass +client ~app:*", "AUTH u x", "CLIENT KEY-SAMPLES")
+                .replies())
+        .contains("-NOPERM CLIENT KEY-SAMPLES requires read access");
+  }
 }
