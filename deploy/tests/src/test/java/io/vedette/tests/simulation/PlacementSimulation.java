@@ -76,6 +76,8 @@ final class PlacementSimulation {
   private final SimClients clients;
   private final History history;
   private final List<SimWorkload> workloads;
+  private final List<String> keys;
+  private final SimBackups backups;
   private final SimFaultInjector faults;
   private final SimFaultLog log;
   private final PlacementOperator operator;
@@ -98,6 +100,8 @@ final class PlacementSimulation {
             new SessionWorkload(scheduler, history, this::connect, keys("session", 4)),
             TransferWorkload.moves(scheduler, history, keys("ring", 5)),
             TransferWorkload.renames(scheduler, history, keys("name", 3)));
+    keys = workloads.stream().flatMap(it -> it.keys().stream()).toList();
+    backups = new SimBackups(cluster, clients, history, keys);
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
     faults = new SimFaultInjector(scenario, cluster, clients, probe, new Bystanders(cluster));
     log = faults.log();
@@ -166,6 +170,7 @@ final class PlacementSimulation {
       waiting.add(new WaitingClients(clients, proxy.address(), keys(proxy.host(), 1).getFirst()));
     }
     clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), workloads, 2);
+    backups.start();
     scheduler.runFor(200);
   }
 
@@ -217,6 +222,11 @@ final class PlacementSimulation {
   private void finish() {
     awaitHealthy(operator::isDone);
     scheduler.runFor(200);
+    int taken = backups.backups().size();
+    assertThat(scheduler.runUntil(() -> backups.backups().size() > taken, TIMEOUT_MS))
+        .as("a backup succeeds under the new rules")
+        .isTrue();
+    backups.stop();
     assertThat(clients.finish(TIMEOUT_MS)).as("every client gets its reply").isTrue();
     scheduler.runFor(QUIET_MS);
     awaitHealthy(operator::isDone);
@@ -251,11 +261,13 @@ final class PlacementSimulation {
 
   private void checkData() {
     waiting.forEach(it -> it.check(connect()));
-    List<String> keys = workloads.stream().flatMap(it -> it.keys().stream()).toList();
     FinalState state = new FinalState(cluster, clients, history, keys);
     state.checkTablesEmpty();
     Map<String, List<String>> lists = state.readLists();
     workloads.forEach(workload -> workload.check(lists, true));
+    for (Map<String, List<String>> backup : backups.backups()) {
+      workloads.forEach(workload -> workload.checkBackup(backup, true));
+    }
     state.checkKeysWritable();
     state.checkCopies(lists);
     assertThat(history.violations()).isEmpty();
