@@ -40,7 +40,8 @@ final class PlacementRule {
               + text
               + "': use a prefix such as 'rq:', or a prefix and a final * such as 'bull:*'. The"
               + " prefix cannot contain any of "
-              + RESERVED_CHARACTERS);
+              + RESERVED_CHARACTERS
+              + (text.contains(",") ? "; give each rule separately" : ""));
     }
   }
 

@@ -272,7 +272,7 @@ public final class Resharding {
    * Whether the target shard has as many members as the source, or the desired number if that is
    * lower, and most of them vote. Slots move only then.
    */
-  private boolean hasEnoughTargetVoters(Topology topology, SlotMove move) {
+  public boolean hasEnoughTargetVoters(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
     int wanted = Math.min(from.voters().members().size(), monitor.desiredState().replicas() + 1);

@@ -7,6 +7,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -339,12 +340,31 @@ public final class CoreViews implements SentinelViews {
 
   /** A migration starts only when enough copies of its target are running. */
   private String describeTargetProblems(SlotMove move) {
-    return topology().shard(move.to()).stream()
-        .flatMap(shard -> shard.copies().stream())
-        .flatMap(copy -> monitor.members().node(copy.node()).stream())
-        .map(Members.Member::announce)
-        .flatMap(node -> node.problem().map(it -> node.name() + ": " + it.reason()).stream())
-        .collect(Collectors.joining("; "));
+    String reported =
+        topology().shard(move.to()).stream()
+            .flatMap(shard -> shard.copies().stream())
+            .flatMap(copy -> monitor.members().node(copy.node()).stream())
+            .map(Members.Member::announce)
+            .flatMap(node -> node.problem().map(it -> node.name() + ": " + it.reason()).stream())
+            .collect(Collectors.joining("; "));
+    return reported.isEmpty() ? describeMissingNodes(move) : reported;
+  }
+
+  private String describeMissingNodes(SlotMove move) {
+    if (move.phase() != SlotMove.Phase.PLANNED
+        || reconciler.resharding().hasEnoughTargetVoters(topology(), move)) {
+      return "";
+    }
+    String nodes =
+        topology().shards().stream()
+            .filter(shard -> move.involvesShard(shard.name()))
+            .flatMap(shard -> shard.copies().stream())
+            .map(CopyLocation::node)
+            .filter(node -> monitor.members().node(node).filter(it -> it.isFresh(nowMs)).isEmpty())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return nodes.isEmpty() ? "" : move.to() + " needs more copies; unreachable: " + nodes;
   }
 
   @Override

@@ -56,7 +56,7 @@ public final class PlacementAdvice {
             calls.size()));
     double remaining = crossingShare(suggested);
     if (hasSuggestion()) {
-      lines.add("with these rules, " + percent(remaining) + " would: " + options(suggested));
+      lines.add("with other rules, " + percent(remaining) + " would: " + options(suggested));
     }
     if (remaining > 0) {
       lines.add(

@@ -38,6 +38,8 @@ final class ReshardCommand implements Callable<Integer> {
 
   private static final int DRY_RUN_TIMEOUT_MS = 30_000;
 
+  private static final int MIN_RELIABLE_SAMPLES = 100;
+
   /** The mutually exclusive options that select the operation. */
   private static final class Operation {
     @Option(names = "--shards", paramLabel = "N", description = "New number of shards.")
@@ -172,16 +174,18 @@ final class ReshardCommand implements Callable<Integer> {
     }
     var advice = new PlacementAdvice(calls.get(), shards, newPlacement.orElse(layout.placement()));
     advice.forecast().forEach(System.out::println);
+    if (isDryRun && calls.get().size() < MIN_RELIABLE_SAMPLES) {
+      System.out.println("the sample is small; repeat the dry run while the application is busy");
+    }
     if (advice.hasRules()) {
       sampling
           .fetchSizes(layout.masters())
           .flatMap(advice::sizeWarning)
           .ifPresent(System.out::println);
     }
-    boolean staysSharded = layout.shards() > 1 || !isDryRun && operation.shards != null;
-    if (advice.hasSuggestion() && staysSharded) {
+    if (advice.hasSuggestion() && newPlacement.isEmpty() && (layout.shards() > 1 || !isDryRun)) {
       System.out.println(
-          "to change the rules, pass them to 'vedette reshard --shards 1', then add shards again");
+          "to use those rules later, pass them to 'vedette reshard --shards 1', then add shards again");
     }
   }
 }

@@ -69,6 +69,6 @@ public record RestoreTarget(
         "note: the backup has the placement rules "
             + recorded
             + (copies.isEmpty() ? "" : ", and the target has " + own)
-            + "; a restore does not change the target's rules (see --together)");
+            + "; a restore does not change the target's rules (see 'vedette reshard --together')");
   }
 }

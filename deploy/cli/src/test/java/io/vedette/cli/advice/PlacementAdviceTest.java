@@ -58,7 +58,7 @@ class PlacementAdviceTest {
                 .forecast())
         .containsExactly(
             "on 2 shards, about 25% of the recent transactions and scripts would cross shards (sample size: 3)",
-            "with these rules, about 1% would: --together 'bull:*'",
+            "with other rules, about 1% would: --together 'bull:*'",
             "no suitable rule helps about 1%; use hash tags for keys such as bull:a:x and bull:b:x");
   }
 

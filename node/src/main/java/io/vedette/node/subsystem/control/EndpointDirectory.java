@@ -27,7 +27,8 @@ public final class EndpointDirectory {
 
   private static final String PLACEMENT_CONFLICT =
       "'cluster-clients yes' cannot be combined with placement rules, because Redis Cluster clients"
-          + " compute slots without them. Set it to 'no', or remove the rules with 'vedette reshard'";
+          + " compute slots without them. Set it to 'no', or remove the rules with 'vedette reshard"
+          + " --shards 1 --clear-rules'";
 
   private final String ownNode;
   private final ConfigSet config;
