@@ -269,7 +269,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   }
 
   /** Whether data was restored and the copy has not been given a role yet. */
-  boolean awaitsRole() {
+  public boolean awaitsRole() {
     return state.awaitsRole();
   }
 

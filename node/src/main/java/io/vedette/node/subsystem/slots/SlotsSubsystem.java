@@ -265,11 +265,15 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   /** Clears the copy of a removed shard, so that a later shard of that name starts empty. */
   private void rest() {
-    if (!replication.isReplica()) {
+    boolean ownsStreams = migrationState.topology().site().role().ownsStreams();
+    if (replication.awaitsRole()) {
+      // The loaded history may be another master's, so this copy must not append to it.
+      replication.discardData(!ownsStreams);
+    } else if (!replication.isReplica()) {
       ImportedKeys keys = new ImportedKeys(copy, replication);
       keys.execute(List.of(ascii("FLUSHALL")));
       keys.execute(List.of(ascii("FUNCTION"), ascii("FLUSH")));
-    } else if (!migrationState.topology().site().role().ownsStreams()) {
+    } else if (!ownsStreams) {
       // A relay cannot send the deletion to its replicas. A former primary may have unique writes.
       replication.discardData(true);
     }
