@@ -272,6 +272,12 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     begin();
   }
 
+  /** Called when a master loses its role without becoming a replica. Its offsets are void. */
+  public void onRoleLost() {
+    held.refuseAll(ConfirmErrors.DEMOTED);
+    isDemoting = true;
+  }
+
   /** Called on promotion. Data that only this copy has is not confirmed yet. */
   public void onAppointed() {
     isClusterReplica = false;

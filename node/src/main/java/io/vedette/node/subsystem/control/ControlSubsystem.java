@@ -359,10 +359,14 @@ public final class ControlSubsystem implements Subsystem {
         long epoch = control.epoch();
         long dataEpoch = replication.history().epoch();
         boolean wasRelay = replication.isRelay();
+        boolean wasMaster = control.role() == CopyRole.MASTER;
         // For its clients, a master that starts or stops relaying changes its role.
         boolean changed =
             control.onTopology(update.topology(), clock.leaseMs())
                 || wasRelay != replication.isRelay();
+        if (wasMaster && control.role() == CopyRole.NONE) {
+          confirm.onRoleLost();
+        }
         restarts.onTopology(update.topology());
         proxiesSendKeepalives |=
             update.topology().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_7);

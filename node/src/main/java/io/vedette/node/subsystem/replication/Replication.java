@@ -296,9 +296,9 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
    * @param mayBeUnique whether the shard's other copies may lack some of the data
    */
   public void discardData(boolean mayBeUnique) {
+    roles.onRemoved();
     replicaRole.discardData(mayBeUnique);
     state.setEpoch(0);
-    state.setAwaitsRole(false);
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 

@@ -156,6 +156,14 @@ public final class RoleTransitions {
     }
   }
 
+  /** Ends a master's waits and links, because its offsets are about to restart. */
+  void onRemoved() {
+    if (!state.isReplica()) {
+      waits.onDemoted();
+      replicas.closeAll();
+    }
+  }
+
   /** Returns the epoch information that is sent to replicas. */
   MasterEpoch masterEpoch() {
     return state.isReplica()

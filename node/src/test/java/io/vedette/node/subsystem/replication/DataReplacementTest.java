@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ReloadableFiles;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.SnapshotMemory;
@@ -122,6 +123,16 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
     runPreservationTasks();
     tick();
     assertThat(newFiles).hasSize(1);
+  }
+
+  @Test
+  void aCopyThatWasRemovedBeforeItHadARoleDeletesExpiredKeysAsAMaster() {
+    ShardRig restarted = new ShardRig(DebugAccess.NO);
+    restarted.replication.restore(RecoveredState.History.NONE, 1);
+    restarted.replication.discardData(false);
+    restarted.replication.becomeMaster(2);
+
+    assertThat(restarted.keyspace.expiryPolicy().mayDelete()).isTrue();
   }
 
   private void replaceData(Cause cause) {
