@@ -64,7 +64,14 @@ public final class AofAdapter implements AofDisk {
    * @param fileName the prefix of all file names
    */
   AofAdapter(Path directory, String fileName, ShardRuntime ports, BooleanSupplier feedsReplicas) {
-    this.disk = new TimedAofFiles(new AofFiles(directory, fileName), POLICY_OF_LOOP.get());
+    this(
+        new TimedAofFiles(new AofFiles(directory, fileName), POLICY_OF_LOOP.get()),
+        ports,
+        feedsReplicas);
+  }
+
+  AofAdapter(TimedAofFiles disk, ShardRuntime ports, BooleanSupplier feedsReplicas) {
+    this.disk = disk;
     this.feedsReplicas = feedsReplicas;
     this.afterOutput = AfterOutput.of(ports.loop());
     this.children = ports.children();
@@ -95,6 +102,11 @@ public final class AofAdapter implements AofDisk {
       return false;
     }
     if (feedsReplicas.getAsBoolean()) {
+      if (writes.actor == null) {
+        // A deferred write may need this actor, which can start only while the copy handles a
+        // message.
+        return false;
+      }
       // The replicas get the block first, so that all copies write it at the same time.
       afterOutput.execute(() -> writeDeferred(chain, write));
     } else {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofManifest;
 import java.io.IOException;
@@ -13,6 +15,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,5 +114,28 @@ class AofActorTest {
     cleanup.tell(file);
     await().atMost(TIMEOUT).until(() -> !Files.exists(file));
     assertThat(notEmpty).exists();
+  }
+
+  @Test
+  void aWriteIsDeferredOnlyIfItsFallbackNeedsNoNewActor() {
+    LoopWritePolicy policy = new LoopWritePolicy();
+    policy.onWritten(0, 0, 0);
+    TimedAofFiles disk = new TimedAofFiles(new AofFiles(directory, NAME), policy);
+    AofAnnotation.History head =
+        new AofAnnotation.History("a".repeat(40), 0, AofAnnotation.NO_ID, -1, 1, 0);
+    disk.run(1, new AofTask.Increment(AofManifest.empty().withNextIncrement(NAME), head, true));
+    AofTask.Write write = new AofTask.Write(null, -1, List.of(), 0, AofTask.Fsync.NONE);
+    disk.files().run(1, write);
+    assertThat(disk.isCheap(write)).isTrue();
+
+    try (ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor()) {
+      ShardRuntime runtime =
+          new ShardRuntime(new ChildActorsAdapter(() -> {}), loop, _ -> {}, null, null, null);
+      AofAdapter adapter = new AofAdapter(disk, runtime, () -> true);
+      assertThat(adapter.trySubmitToLoop(1, write)).isFalse();
+      adapter.submit(1, write);
+      assertThat(adapter.trySubmitToLoop(1, write)).isTrue();
+    }
+    disk.run(1, new AofTask.Close(0));
   }
 }
