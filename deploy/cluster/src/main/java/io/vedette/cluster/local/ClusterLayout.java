@@ -72,7 +72,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     }
     members.add(member(ports, ProcessRole.PROXY, "proxy-1", proxyPort, last.get("proxy-1")));
     ClusterOptions placed =
-        EventLoopPlacement.ofMachine().map(options::withDefault).orElse(options);
+        former.flatMap(PreviousCluster::cpuList).map(options::withDefault).orElse(options);
     // An existing cluster gets no replica port unasked, because release 0.7 rejects the directive.
     int replicaPort = former.map(PreviousCluster::replicaPort).orElse(0);
     if (former.isEmpty() || replicaPort != 0) {

@@ -119,11 +119,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void nodesAndProxyArePinnedToOneCpuOnATwoCpuMachine() {
-    assertThat(EventLoopPlacement.of("0-1")).contains(new Setting("server_cpulist", "0"));
-    assertThat(EventLoopPlacement.of("5,9")).contains(new Setting("server_cpulist", "5"));
-    assertThat(EventLoopPlacement.of("0")).isEmpty();
-    assertThat(EventLoopPlacement.of("0-3")).isEmpty();
+  void aCpuListAppliesToNodesAndProxy() {
     ClusterLayout layout = layout(withSettings().withDefault(PLACED));
     assertThat(configuration(layout, "node-1")).contains("server_cpulist 7");
     assertThat(configuration(layout, "proxy-1")).contains("server_cpulist 7");
