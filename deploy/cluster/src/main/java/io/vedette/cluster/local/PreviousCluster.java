@@ -222,7 +222,7 @@ public record PreviousCluster(
   /** The directory may have moved to a machine or container with other CPUs. */
   private static boolean hasUsableCpu(String list) {
     try {
-      return !list.isEmpty() && CpuAffinity.rejectionReason(CpuList.parse(list)) == null;
+      return CpuAffinity.rejectionReason(CpuList.parse(list)) == null;
     } catch (InvalidValueException _) {
       return false;
     }

@@ -213,6 +213,7 @@ class PreviousClusterTest {
     assertThat(cpuListAfter(pinnedTo("0-1023"))).contains("0-1023");
     assertThat(cpuListAfter(pinnedTo("1023"))).as("no such CPU").isEmpty();
     assertThat(cpuListAfter(pinnedTo("x"))).isEmpty();
+    assertThat(cpuListAfter(pinnedTo(""))).contains("");
   }
 
   private static Optional<PreviousCluster> pinnedTo(String cpuList) {
