@@ -182,7 +182,8 @@ run() {
       # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
       # Code that was discarded for an unexpected branch is compiled with all its branches, so that the next load keeps it.
-      jvm+=(-XX:PerMethodTrapLimit=1)
+      # That code is slightly slower, which shows in the pipelines of a standalone server.
+      [ "$role" = server ] || jvm+=(-XX:PerMethodTrapLimit=1)
       # A round of the warm-up is expensive in a cluster, so the command path must reach the C2 compiler after fewer calls.
       if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
         jvm+=(-XX:CompileCommand=quiet
