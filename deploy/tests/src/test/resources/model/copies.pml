@@ -59,7 +59,17 @@ inline replicate() {
 #define NEEDS_OWN_DISK(c) (VIEW(c).voters == ONLY(c) || VIEW(c).next == ONLY(c))
 #define FOLLOWS(c) \
   (HAS(intact, c) && dataEpoch[c] == dataEpoch[copy] && promised[c] == dataEpoch[c])
-#define CAN_WRITE(c) (writeEpoch == 0 && data[c] == INITIAL && SERVES(c))
+/* AckGate and CopyRoleController.onFence, for a write that was executed before the election */
+#if defined(WAITS_IGNORE_LEASE)
+#define MAY_ACKNOWLEDGE(c) true
+#elif defined(FENCE_KEEPS_LEASE)
+#define MAY_ACKNOWLEDGE(c) HAS_LEASE(c)
+#else
+#define MAY_ACKNOWLEDGE(c) (HAS_LEASE(c) && IS_UNFENCED(c))
+#endif
+#define HAS_WRITE_IN_FLIGHT(c) (isInterrupted && IS_MASTER(c))
+#define CAN_WRITE(c) (writeEpoch == 0 && data[c] == INITIAL \
+  && (SERVES(c) || HAS_WRITE_IN_FLIGHT(c) && MAY_ACKNOWLEDGE(c)))
 
 /* ReplicaQuorum.heldOffset */
 #define CONFIRMS(set) (HAS(set, copy) && ((set) & ~synced) == 0 \
@@ -68,7 +78,7 @@ inline replicate() {
 
 inline write() {
   chooseCopy(WHERE(CAN_WRITE));
-  synced = WHERE(FOLLOWS);
+  synced = WHERE(FOLLOWS) | ONLY(copy);
   if
   :: CHOOSE_SET(CONFIRMS)
   :: else -> goto done

@@ -6,7 +6,7 @@
  * any two sentinels may decide, any set of copies may answer a fence, and a topology reaches a node
  * late or never. A restart, a resync and a confirmed write are one step each. So is an election,
  * unless it is interrupted between its fence and its commit. The assertions are in judge() and
- * checkSafety().
+ * checkSafety(). During an interrupted election, the old master may have the write in flight.
  *
  * These events each use up one of the FAULTS:
  *   - a copy restarts after a shutdown or crash, after a power failure, or with an empty directory;
@@ -22,6 +22,9 @@
  *   NO_JOINT_STEP        the voters change in one commit
  *   NO_DISTRUST          replicas stay trusted after a recovery from the nodes
  *   VOTES_EXPIRE         voters resume their lease grants without a commit
+ *   FENCE_ALL_AT_ONCE    replicas are fenced before an isolated master has answered its fence
+ *   FENCE_KEEPS_LEASE    an isolated master keeps its lease at the fence
+ *   WAITS_IGNORE_LEASE   a master without a lease confirms the write in flight
  *
  * SORT_COPIES makes the search faster, but renumbers the copies between the steps of a trail.
  *
@@ -70,7 +73,8 @@ bool hasSentinelFailed;
 byte offered; /* the newest version that all nodes have reported to the empty sentinel */
 
 /* An interrupted failover, which any later leader may complete until something else commits. */
-bool isVoteUnsettled;
+bool isInterrupted;
+bool isVoteUnsettled; /* false if the master is only isolated from its replicas */
 byte successor; /* a set: the selected copy, until it restarts */
 
 /* A copy has no data, the initial data, or also the one write that the model follows. */
@@ -316,11 +320,19 @@ inline appoint() {
 /* Only a running master can write behind a fence, and only if a fault is left for a restart. */
 inline interruptFailover() {
   draft.isMasterRunning && verdict == TRUSTED_HALF && faults + 2 < FAULTS && journal[0] == newest;
+  isInterrupted = true;
+  if
+  :: isVoteUnsettled = true
+#ifdef FENCE_ALL_AT_ONCE
+  :: skip /* the isolated master gets its fence just before the commit */
+#else
+  :: chosen = chosen | ONLY(draft.master) /* FailoverStateMachine under ISOLATION */
+#endif
+  fi;
   d_step {
     printf("the leader is interrupted\n");
     fence();
     faults++;
-    isVoteUnsettled = true;
     successor = ONLY(copy);
     normalize()
   }
@@ -439,6 +451,7 @@ inline chooseBystander() {
 
 inline commit() {
   isVoteUnsettled = false;
+  isInterrupted = false;
   successor = 0;
   newest++;
   assert(newest + 1 < MAX_VERSIONS);
@@ -490,7 +503,7 @@ end:
           :: SERVES(draft.master) && VIEW(draft.master).epoch == draft.epoch -> changeVoters()
           :: elect()
           :: completeFailover()
-          :: isVoteUnsettled /* a commit that changes nothing */
+          :: isInterrupted /* a commit that changes nothing */
           fi
         :: recoverFromNodes()
         fi;

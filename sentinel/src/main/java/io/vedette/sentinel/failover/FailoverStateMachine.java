@@ -29,6 +29,10 @@ import java.util.stream.Stream;
  * the old master, so no copy can overtake the selected one. In a handover (planned switch), the old
  * master fences itself first and the successor catches up with it, so no write is lost.
  *
+ * <p>A replica forgets its fence when it restarts. Outside a handover, the replicas are therefore
+ * fenced only after the old master has stopped confirming writes: it is dead, its lease has
+ * expired, or it has answered its own fence.
+ *
  * <table>
  *   <caption>Transitions</caption>
  *   <tr><th>From</th><th>Event</th><th>To</th></tr>
@@ -158,8 +162,11 @@ public final class FailoverStateMachine {
     }
   }
 
-  /** Returns whether to fence this copy. Only the failed master process is left out. */
+  /** Returns whether to fence this copy now. The failed master process is left out. */
   private boolean shouldFence(CopyLocation copy) {
+    if (awaitsIsolatedMaster()) {
+      return copy.node().equals(shard.master());
+    }
     if (reason != Reason.FAILOVER || !copy.node().equals(shard.master())) {
       return true;
     }
@@ -167,6 +174,12 @@ public final class FailoverStateMachine {
         .copy(shard.name(), copy.node())
         .map(seen -> seen.isRestartedMaster(shard))
         .orElse(false);
+  }
+
+  private boolean awaitsIsolatedMaster() {
+    return reason == Reason.ISOLATION
+        && state instanceof Fencing fencing
+        && fencedMaster(fencing).isEmpty();
   }
 
   public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
@@ -183,7 +196,11 @@ public final class FailoverStateMachine {
     Map<String, FenceAck> answers = new HashMap<>(fencing.answers());
     answers.put(ack.node(), ack);
     long first = fencing.firstAnswerMs() < 0 ? nowMs : fencing.firstAnswerMs();
+    boolean awaitedMaster = awaitsIsolatedMaster();
     transitionTo(new Fencing(fencing.sinceMs(), fencing.sentMs(), first, answers), out);
+    if (awaitedMaster && !awaitsIsolatedMaster()) {
+      sendFences(out);
+    }
     decide(nowMs, out);
   }
 

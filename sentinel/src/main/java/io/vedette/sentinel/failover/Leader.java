@@ -249,7 +249,10 @@ public final class Leader {
       start(shard, Reason.HANDOVER, reconciler.successor(shard), nowMs, out);
     }
     for (Shard shard : plan.isolated()) {
-      start(shard, Reason.ISOLATION, Optional.empty(), nowMs, out);
+      // The answer to a slot handover's fence would look as if the master had given up its lease.
+      if (!isHandingOverSlots(shard)) {
+        start(shard, Reason.ISOLATION, Optional.empty(), nowMs, out);
+      }
     }
     for (FailoverStateMachine machine : machines.values()) {
       if (machine.isActive()) {

@@ -338,6 +338,7 @@ public final class SimCopy {
     if (fence.epoch() > promised) {
       promised = fence.epoch();
       if (!fence.handover()) {
+        lease.revoke();
         streamFloor = fence.epoch();
         cutLink();
       }

@@ -62,9 +62,11 @@ final @Tag("full") class FailoverModelTest {
     assertThat(searchWith(rule)).contains(SAFETY_VIOLATION);
   }
 
-  @Test
-  void aLeaseDuringAnInterruptedFailoverLosesAnAcknowledgedWrite() {
-    assertThat(search("-DCOPIES=3 -DFAULTS=3 -DSORT_COPIES -DVOTES_EXPIRE", SMALL_SEARCH))
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"VOTES_EXPIRE", "FENCE_ALL_AT_ONCE", "FENCE_KEEPS_LEASE", "WAITS_IGNORE_LEASE"})
+  void aMasterThatConfirmsDuringAnInterruptedElectionLosesTheWrite(String rule) {
+    assertThat(search("-DCOPIES=3 -DFAULTS=3 -DSORT_COPIES -D" + rule, SMALL_SEARCH))
         .contains(SAFETY_VIOLATION);
   }
 

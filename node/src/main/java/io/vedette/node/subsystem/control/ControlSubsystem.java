@@ -141,6 +141,7 @@ public final class ControlSubsystem implements Subsystem {
     copy.settings().subscribe(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
     copy.messages().register(CopyControlMessage.class, this::onMessage);
     copy.ticks().onSkip(() -> responder.republish(clock.leaseMs()));
+    replication.ackGate().requireLease(() -> control.mayAcknowledge(clock.leaseMs()));
     join(membership, access, shared);
   }
 
@@ -340,6 +341,7 @@ public final class ControlSubsystem implements Subsystem {
       case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
+        replication.waits().recheckLease(clock.monotonicMs());
         boolean includesWeight =
             HealthCheck.requestsWeight(check.seq()) || clock.monotonicMs() < reportWeightUntilMs;
         Optional<CopyWeight> weight = includesWeight ? slots.weight() : Optional.empty();
@@ -427,6 +429,9 @@ public final class ControlSubsystem implements Subsystem {
     }
     // A copy that has released its data reloads its files first, and answers a later fence.
     if (!replication.replicaRole().released().isReloadPending() && !awaitsMessages(fence)) {
+      if (control.isHandingOver()) {
+        replication.ackGate().onFenceAnswered();
+      }
       outbox.send(fence.from(), ack);
     }
     fenceListener.run();

@@ -37,7 +37,8 @@ import java.util.OptionalLong;
  *   <tr><td>any</td><td>topology appoints this process</td><td>MASTER, leased once granted</td></tr>
  *   <tr><td>any</td><td>topology names another master</td><td>REPLICA of that master</td></tr>
  *   <tr><td>any</td><td>topology names an earlier process of this node</td><td>NONE</td></tr>
- *   <tr><td>MASTER</td><td>fence with a later epoch</td><td>MASTER that accepts no writes</td></tr>
+ *   <tr><td>MASTER</td><td>fence with a later epoch</td><td>MASTER that accepts no writes, and
+ *       has no lease unless this is a handover</td></tr>
  *   <tr><td>REPLICA</td><td>fence with a later epoch</td><td>REPLICA, disconnected unless this
  *       is a handover</td></tr>
  * </table>
@@ -390,8 +391,13 @@ public final class CopyRoleController {
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
-      if (!(role instanceof Master) && role.epoch() < promisedEpoch && !fence.handover()) {
-        fencedLink.leaveMaster(retired ? Optional.empty() : fence.source(), knownShard);
+      if (role.epoch() < promisedEpoch && !fence.handover()) {
+        if (role instanceof Master) {
+          // The successor may lack the writes in flight.
+          lease.revoke();
+        } else {
+          fencedLink.leaveMaster(retired ? Optional.empty() : fence.source(), knownShard);
+        }
       }
     }
     return new FenceAck(

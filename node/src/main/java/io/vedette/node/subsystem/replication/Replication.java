@@ -5,7 +5,6 @@ import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.engine.wait.ReplicatedStream;
-import io.vedette.node.engine.wait.Waits;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.replication.common.LocalPersistence;
@@ -15,6 +14,7 @@ import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationSettings;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
+import io.vedette.node.subsystem.replication.master.AckGate;
 import io.vedette.node.subsystem.replication.master.ConnectedReplicas;
 import io.vedette.node.subsystem.replication.master.ManualFailover;
 import io.vedette.node.subsystem.replication.master.OffsetWaits;
@@ -52,6 +52,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
 
   // The master's side.
   private final ConnectedReplicas replicas;
+  private final AckGate ackGate;
   private final ReplicaQuorum quorum;
   private final ReplicaRequests requests;
   private final ShardPersistence persistence;
@@ -88,11 +89,13 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     LocalPersistence local = new LocalPersistence(state);
     this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
     this.guards = new ReplicationGuards(state, replicas.offsets());
-    this.quorum = new ReplicaQuorum(state, replicas);
+    this.ackGate = new AckGate(state, replicas);
+    this.quorum = new ReplicaQuorum(state, replicas, ackGate);
     this.requests = new ReplicaRequests(state, replicas, port, this::masterEpoch);
     this.persistence = new ShardPersistence(state, replicas, local);
-    ShardProgress progress = new ShardProgress(state, replicas.offsets(), quorum, persistence);
-    this.waits = new OffsetWaits(state, replicas, progress, port);
+    ShardProgress progress =
+        new ShardProgress(state, replicas.offsets(), quorum, persistence, ackGate);
+    this.waits = new OffsetWaits(state, replicas, progress, ackGate, port);
     this.failover = new ManualFailover(state, replicas, port, this);
     this.replicaRole =
         new ReplicaRole(state, port, replicas, failover, local, keyspace, executor, random);
@@ -189,8 +192,12 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   }
 
   @Override
-  public Waits waits() {
+  public OffsetWaits waits() {
     return waits;
+  }
+
+  public AckGate ackGate() {
+    return ackGate;
   }
 
   /** Applies the voters of a new topology, which may complete waits. */
@@ -332,7 +339,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
 
   private void onAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
     boolean isFirst = !replicas.hasAcknowledged(ack.sessionId());
-    if (!replicas.recordAck(ack, nowMs)) {
+    if (!replicas.recordAck(ack, ackGate, nowMs)) {
       return;
     }
     guards.countGoodReplicas(nowMs);

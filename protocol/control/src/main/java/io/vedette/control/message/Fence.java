@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param epoch the leader's epoch
  * @param handover true for a planned switch from a live master: replicas stay connected until the
  *     topology changes, and the master keeps streaming the writes that it has accepted. If false, a
- *     replica disconnects from its master before it replies.
+ *     replica disconnects from its master before it replies, and a master gives up its lease.
  * @param mayMoveSlots whether slots may change their owner behind this fence. The master then
  *     answers only when no transaction has locked their keys
  * @param source if present, that copy serves its data, and any other receiver catches up from it

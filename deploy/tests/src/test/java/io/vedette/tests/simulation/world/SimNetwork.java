@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -61,6 +62,7 @@ public final class SimNetwork {
   private final Set<SimSocket> open = new LinkedHashSet<>();
   private final Set<SimSocket> stalled = new LinkedHashSet<>();
   private BiConsumer<SimSocket, byte[]> readListener = (_, _) -> {};
+  private BiPredicate<SimProcess, ControlMessage> isDropped = (_, _) -> false;
   private int connections;
 
   public SimNetwork(Scheduler scheduler, int maxLatencyUs) {
@@ -111,7 +113,9 @@ public final class SimNetwork {
     scheduler.after(
         route.lastMessageDueUs - scheduler.nowUs(),
         () -> {
-          if (!route.isBlocked && target.incarnation() == receiver) {
+          if (!route.isBlocked
+              && target.incarnation() == receiver
+              && !isDropped.test(target, message)) {
             target.receive(message);
           }
         });
@@ -127,6 +131,11 @@ public final class SimNetwork {
   /** Blocks one direction between two machines. */
   public void block(SimProcess from, SimProcess to) {
     route(from, to).isBlocked = true;
+  }
+
+  /** Drops the control messages that pass a test of their receiver and content. */
+  public void dropMessages(BiPredicate<SimProcess, ControlMessage> selected) {
+    isDropped = selected;
   }
 
   /** Adds latency to one direction between two machines. */

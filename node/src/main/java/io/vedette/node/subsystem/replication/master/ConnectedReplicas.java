@@ -241,7 +241,7 @@ public final class ConnectedReplicas implements Downstream {
   }
 
   /** Records an acknowledgment. Returns false if its link is closed or belongs to a backup. */
-  public boolean recordAck(ReplicationMessage.ReplicaAck ack, long nowMs) {
+  public boolean recordAck(ReplicationMessage.ReplicaAck ack, AckGate gate, long nowMs) {
     ConnectedReplica member = members.get(ack.sessionId());
     if (member == null || member.progress.state() != ReplicaProgress.State.ONLINE) {
       return false;
@@ -250,6 +250,7 @@ public final class ConnectedReplicas implements Downstream {
     if (member.progress.isBackup()) {
       return false;
     }
+    gate.judge(member.progress);
     member.progress.acknowledged(ack, log.offset(), nowMs);
     return true;
   }

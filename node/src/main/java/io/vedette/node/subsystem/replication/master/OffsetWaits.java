@@ -28,6 +28,7 @@ public final class OffsetWaits implements Waits {
   private final ReplicationState state;
   private final ConnectedReplicas replicas;
   private final ShardProgress progress;
+  private final AckGate gate;
   private final ReplicationPort port;
   private final Map<Owner, Consumer<WaitResult>> receivers = new EnumMap<>(Owner.class);
   private final List<Runnable> ackListeners = new ArrayList<>();
@@ -49,10 +50,12 @@ public final class OffsetWaits implements Waits {
       ReplicationState state,
       ConnectedReplicas replicas,
       ShardProgress progress,
+      AckGate gate,
       ReplicationPort port) {
     this.state = state;
     this.replicas = replicas;
     this.progress = progress;
+    this.gate = gate;
     this.port = port;
     this.ackRequests =
         Arrays.stream(AckRequests.Kind.values())
@@ -160,6 +163,14 @@ public final class OffsetWaits implements Waits {
     }
   }
 
+  /** Evaluates the waits again if the lease has returned. */
+  public void recheckLease(long nowMs) {
+    if (gate.tryReopen()) {
+      recheck(nowMs);
+      ackListeners.forEach(Runnable::run);
+    }
+  }
+
   /** Ends the waits that are met or overdue. */
   public void recheck(long nowMs) {
     AwaitOffset unmet = null;
@@ -187,6 +198,7 @@ public final class OffsetWaits implements Waits {
 
   public void tick(long nowMs) {
     tickedAtMs = nowMs;
+    recheckLease(nowMs);
     for (AckRequests requests : ackRequests) {
       requests.tick(nowMs);
     }

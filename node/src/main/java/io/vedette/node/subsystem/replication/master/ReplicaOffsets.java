@@ -41,7 +41,7 @@ public final class ReplicaOffsets {
     int count = 0;
     for (ConnectedReplica member : members) {
       ReplicaProgress progress = member.progress;
-      if (progress.isReplicaOnline() && progress.appliedOffset() >= offset) {
+      if (progress.isReplicaOnline() && progress.heldOffset(false) >= offset) {
         count++;
       }
     }
@@ -80,7 +80,7 @@ public final class ReplicaOffsets {
     int count = 0;
     for (ConnectedReplica member : members) {
       ReplicaProgress progress = member.progress;
-      if (progress.isReplicaOnline() && progress.fsyncedOffset() >= offset) {
+      if (progress.isReplicaOnline() && progress.heldOffset(true) >= offset) {
         count++;
       }
     }

@@ -101,6 +101,11 @@ public final class ReplicaProgress {
   private String historyPath = "";
   private long appliedOffset;
   private long fsyncedOffset = UNKNOWN;
+
+  /** The offsets beyond which acknowledgments do not count; see {@link AckGate}. */
+  private long maxAppliedOffset = Long.MAX_VALUE;
+
+  private long maxFsyncedOffset = Long.MAX_VALUE;
   private long lastAckMs;
   private boolean acknowledged;
   private LogReader reader;
@@ -375,7 +380,15 @@ public final class ReplicaProgress {
     if (!isReplicaOnline()) {
       return UNKNOWN;
     }
-    return onDisk ? fsyncedOffset : appliedOffset;
+    return onDisk
+        ? Math.min(fsyncedOffset, maxFsyncedOffset)
+        : Math.min(appliedOffset, maxAppliedOffset);
+  }
+
+  /** While frozen, {@link #heldOffset} does not grow. */
+  void setFrozen(boolean isFrozen) {
+    maxAppliedOffset = isFrozen ? heldOffset(false) : Long.MAX_VALUE;
+    maxFsyncedOffset = isFrozen ? heldOffset(true) : Long.MAX_VALUE;
   }
 
   /** Whether it has sent an acknowledgement on this connection. */

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication.master;
 
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.wait.Quorum;
 import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
@@ -39,6 +40,7 @@ public final class ReplicaQuorum implements Quorum {
 
   private final ReplicationState state;
   private final ConnectedReplicas replicas;
+  private final AckGate gate;
   private Group current = new Group(0, _ -> true);
 
   /** The voters after the change in progress; the same as {@link #current} if there is none. */
@@ -50,9 +52,10 @@ public final class ReplicaQuorum implements Quorum {
   private boolean wasAwaited;
   private boolean wasNeeded;
 
-  public ReplicaQuorum(ReplicationState state, ConnectedReplicas replicas) {
+  public ReplicaQuorum(ReplicationState state, ConnectedReplicas replicas, AckGate gate) {
     this.state = state;
     this.replicas = replicas;
+    this.gate = gate;
   }
 
   /** Sets the voters to count. */
@@ -140,7 +143,7 @@ public final class ReplicaQuorum implements Quorum {
   @Override
   public long confirmedOffset(ConfirmPolicy policy) {
     long local = needsOwnDisk(policy) ? state.disk().durableOffset() : state.storedOffset();
-    return Math.min(local, heldOffset(policy));
+    return gate.tryPass() ? Math.min(local, heldOffset(policy)) : Durability.NOTHING;
   }
 
   /**

@@ -20,18 +20,22 @@ public final class ShardProgress {
   private final ReplicaOffsets replicas;
   private final ReplicaQuorum quorum;
   private final ShardPersistence persistence;
+  private final AckGate gate;
 
   public ShardProgress(
       ReplicationState state,
       ReplicaOffsets replicas,
       ReplicaQuorum quorum,
-      ShardPersistence persistence) {
+      ShardPersistence persistence,
+      AckGate gate) {
     this.state = state;
     this.replicas = replicas;
     this.quorum = quorum;
     this.persistence = persistence;
+    this.gate = gate;
   }
 
+  /** No condition becomes met while the {@link AckGate} is closed. */
   boolean isMet(OffsetCondition condition, long offset) {
     return switch (condition) {
       case Applied(int wanted) -> replicas.acknowledged(offset) >= wanted;
@@ -40,13 +44,15 @@ public final class ShardProgress {
       case Confirmed(ConfirmPolicy policy, boolean needsLocalFsync) ->
           quorum.confirmedOffset(policy) >= offset
               && (!needsLocalFsync || state.disk().durableOffset() >= offset);
-      case MajorityDurable() -> quorum.majorityDurableOffset() >= offset;
-      case Persisted persisted -> isPersisted(persisted, offset);
+      case MajorityDurable() -> quorum.majorityDurableOffset() >= offset && gate.tryPass();
+      case Persisted persisted -> isPersisted(persisted, offset) && gate.tryPass();
     };
   }
 
   private int localFsyncs(long offset) {
-    return state.disk().isEnabled() && state.disk().durableOffset() >= offset ? 1 : 0;
+    return state.disk().isEnabled() && state.disk().durableOffset() >= offset && gate.tryPass()
+        ? 1
+        : 0;
   }
 
   private boolean isPersisted(Persisted wanted, long offset) {
