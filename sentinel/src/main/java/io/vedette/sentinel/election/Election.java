@@ -419,14 +419,9 @@ public final class Election {
         .rejection(request.epoch(), request.from(), request.accepted())
         .or(
             () ->
-                request.shards().stream().anyMatch(shard -> isPromised(shard, nowMs))
+                request.shards().stream().anyMatch(shard -> monitor.isPromised(shard, nowMs))
                     ? Optional.of(VoteRejection.LEASE_PROMISED)
                     : Optional.empty());
-  }
-
-  private boolean isPromised(String name, long nowMs) {
-    Optional<Shard> shard = ledger.accepted().shard(name);
-    return shard.isPresent() && monitor.isPromised(shard.get(), nowMs);
   }
 
   private String idOf(RequestVote request) {

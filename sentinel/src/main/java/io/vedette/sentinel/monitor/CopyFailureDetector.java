@@ -65,6 +65,8 @@ public final class CopyFailureDetector {
   private long promptFsyncMs = Long.MIN_VALUE / 2;
   private boolean refused;
   private long refusedAtSeq;
+  private boolean isRefusalOutdated;
+  private long appointedAtSeq;
   private long downSinceMs = -1;
   private int eagerChecks = EAGER_CHECKS;
   private long masterSinceEpoch;
@@ -185,10 +187,15 @@ public final class CopyFailureDetector {
   }
 
   /** Records the epoch in which this copy is master, and returns whether it has changed. */
-  boolean isReappointed(long epoch) {
-    boolean isNew = epoch != masterSinceEpoch;
-    masterSinceEpoch = epoch;
-    return isNew;
+  boolean updateAppointment(Shard appointed) {
+    if (appointed.epoch() == masterSinceEpoch) {
+      return false;
+    }
+    masterSinceEpoch = appointed.epoch();
+    // A sentinel that was cut off has seen only the end of an earlier process.
+    isRefusalOutdated = report.isEmpty() || isRestartedMaster(appointed);
+    appointedAtSeq = seq;
+    return true;
   }
 
   void renewEagerChecks() {
@@ -336,6 +343,7 @@ public final class CopyFailureDetector {
    * the copy has been seen alive, because it may still be starting.
    */
   boolean onRefused() {
+    isRefusalOutdated = false;
     if (!seenAlive || refused) {
       return false;
     }
@@ -392,7 +400,8 @@ public final class CopyFailureDetector {
 
   /** Whether the process that was appointed as master is known to be dead. */
   public boolean isDeadMaster(Shard appointed) {
-    return refused || isRestartedMaster(appointed);
+    return refused && !isRefusalOutdated
+        || isRestartedMaster(appointed) && report.orElseThrow().seq() > appointedAtSeq;
   }
 
   /** Whether the master's node replies with a different incarnation than the appointed one. */

@@ -210,6 +210,15 @@ public final class HealthMonitor {
     return leaseGrants.blocksFailover(shard, isMasterDead(shard), nowMs);
   }
 
+  /** Like {@link #isPromised(Shard, long)}, but also for a shard of a lost journal. */
+  public boolean isPromised(String shard, long nowMs) {
+    return ledger
+        .accepted()
+        .shard(shard)
+        .map(known -> isPromised(known, nowMs))
+        .orElse(leaseGrants.hasUnknownGrants(nowMs));
+  }
+
   public FailoverVotes failoverVotes() {
     return failoverVotes;
   }
@@ -403,7 +412,7 @@ public final class HealthMonitor {
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     }
     if (place.node().equals(shard.master())
-        && (copy.isReappointed(shard.epoch())
+        && (copy.updateAppointment(shard)
             || failoverVotes.isSettledSince(shard.name(), followedEpoch))) {
       copy.renewEagerChecks();
       checks.send(shard, copy, nowMs, out);

@@ -57,7 +57,13 @@ public final class LeaseGrants {
     if (dead) {
       return false;
     }
-    return nowMs < startupUntilMs || nowMs < untilMs.getOrDefault(Master.of(shard), Long.MIN_VALUE);
+    return hasUnknownGrants(nowMs)
+        || nowMs < untilMs.getOrDefault(Master.of(shard), Long.MIN_VALUE);
+  }
+
+  /** Returns whether the grants of this sentinel's previous process may still be valid. */
+  boolean hasUnknownGrants(long nowMs) {
+    return nowMs < startupUntilMs;
   }
 
   /**

@@ -34,7 +34,7 @@ public final class Lease {
    */
   private static final int ADMISSION_MARGIN_PERCENT = 10;
 
-  private record Grant(long epoch, long untilMs) {}
+  private record Grant(long epoch, long echoMs, long untilMs) {}
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -96,10 +96,11 @@ public final class Lease {
     long until = echoMs + leaseMs - (long) leaseMs * DRIFT_PERCENT / 100;
     Grant held = grants.get(sentinel);
     if (held != null
-        && (held.epoch > grantEpoch || (held.epoch == grantEpoch && held.untilMs >= until))) {
+        && (held.epoch > grantEpoch || (held.epoch == grantEpoch && held.echoMs >= echoMs))) {
       return;
     }
-    grants.put(sentinel, new Grant(grantEpoch, until));
+    // A later grant may be shorter: a restarted sentinel honors only its new lease duration.
+    grants.put(sentinel, new Grant(grantEpoch, echoMs, until));
     admissionMarginMs = (long) leaseMs * ADMISSION_MARGIN_PERCENT / 100;
     if (grantEpoch == epoch) {
       untilMs = majorityUntilMs();

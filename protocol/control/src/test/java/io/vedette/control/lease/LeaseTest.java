@@ -58,6 +58,15 @@ class LeaseTest {
   }
 
   @Test
+  void aSentinelThatRestartsWithAShorterDurationShortensItsGrant() {
+    lease.appoint(7);
+    lease.onGrant(S1, 7, 100, 30_000, 110);
+    lease.onGrant(S2, 7, 100, 30_000, 110);
+    lease.onGrant(S2, 7, 2_000, 1_000, 2_010);
+    assertThat(lease.isHeld(3_000)).isFalse();
+  }
+
+  @Test
   void reorderedGrantsNeverShortenTheLease() {
     lease.appoint(7);
     lease.onGrant(S1, 7, 500, 1_000, 510);
