@@ -23,11 +23,14 @@ public record FeatureLevel(int number) {
    */
   public static final FeatureLevel RELEASE_0_8 = new FeatureLevel(3);
 
+  /** Members name their database when they connect to a shard copy ({@link DatabaseCheck}). */
+  public static final FeatureLevel RELEASE_0_9 = new FeatureLevel(4);
+
   /** The highest level that this release supports. */
-  public static final FeatureLevel SUPPORTED = RELEASE_0_8;
+  public static final FeatureLevel SUPPORTED = RELEASE_0_9;
 
   /** The highest level that the previous release supports. */
-  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_7;
+  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_8;
 
   public boolean isAtLeast(FeatureLevel other) {
     return number >= other.number;
@@ -56,6 +59,7 @@ public record FeatureLevel(int number) {
       case 1 -> "0.6";
       case 2 -> "0.7";
       case 3 -> "0.8";
+      case 4 -> "0.9";
       default -> "later than " + SUPPORTED.oldestRelease();
     };
   }

@@ -120,7 +120,7 @@ class EarlierFilesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b4d55876", "b5e60f3a3"})
+  @ValueSource(strings = {"b4d55876", "b5e60f3a3", "3c886bd94"})
   void aKilledClusterOfARecentReleaseKeepsItsData(String commit) throws IOException {
     withCluster(
         commit + "/cluster",

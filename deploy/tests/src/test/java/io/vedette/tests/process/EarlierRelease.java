@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Provides the launcher and jars of 0.7, the release from which a rolling upgrade must work. It is
+ * Provides the launcher and jars of 0.8, the release from which a rolling upgrade must work. It is
  * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
-  static final String VERSION = "0.7.0";
+  static final String VERSION = "0.8.0";
 
-  private static final String COMMIT = "b5e60f3a3e03f44cafb71d3cd1108b791ed4877f";
+  private static final String COMMIT = "3c886bd94e3eaa09d1df4e36ed600d475b5f575d";
 
   /** Another clone may have built the release while this one waited for the lock. */
   private static final String BUILD =

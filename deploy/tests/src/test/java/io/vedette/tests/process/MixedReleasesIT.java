@@ -54,9 +54,9 @@ class MixedReleasesIT {
       replace(sentinel(0), current);
       assertThat(upgrade("hold"))
           .contains(
-              "feature level 2, held until 'vedette upgrade finish'; a rollback to 0.7 is possible");
+              "feature level 3, held until 'vedette upgrade finish'; a rollback to 0.8 is possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":2,\"upgradeHeld\":true,\"rollbackPossible\":true");
+          .contains("\"featureLevel\":3,\"upgradeHeld\":true,\"rollbackPossible\":true");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
@@ -70,9 +70,9 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
-      assertThat(upgrade("finish")).contains("feature level 3;", "not possible");
+      assertThat(upgrade("finish")).contains("feature level 4;", "not possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":3,\"upgradeHeld\":false,\"rollbackPossible\":false");
+          .contains("\"featureLevel\":4,\"upgradeHeld\":false,\"rollbackPossible\":false");
       assertThat(upgrade("defaults")).contains("No default is missing");
       assertEarlierReleaseIsRefused();
       writer.interrupt();
@@ -121,8 +121,8 @@ class MixedReleasesIT {
         .untilAsserted(
             () -> {
               assertThat(sentinel(2).id().isAlive()).isFalse();
-              assertThat(log(sentinel)).content().contains("needs feature level 3");
-              assertThat(log(node)).content().contains("needs feature level 3");
+              assertThat(log(sentinel)).content().contains("needs feature level 4");
+              assertThat(log(node)).content().contains("needs feature level 4");
               assertThat(cluster.view().missing())
                   .anyMatch(
                       line ->

@@ -171,7 +171,7 @@ class RestoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b4d55876", "b5e60f3a3"})
+  @ValueSource(strings = {"b4d55876", "b5e60f3a3", "3c886bd94"})
   void restoresABackupOfARecentRelease(String commit) throws Exception {
     restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
