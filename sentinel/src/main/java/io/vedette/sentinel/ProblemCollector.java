@@ -2,7 +2,7 @@ package io.vedette.sentinel;
 
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
-import io.vedette.control.wire.PeerQueries;
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Endpoint;
@@ -29,14 +29,16 @@ final class ProblemCollector {
 
   private final SentinelControl control;
   private final SentinelConfig config;
+  private final ControlTransport wire;
   private final NodeStatsCache replies;
 
-  ProblemCollector(SentinelControl control, SentinelConfig config, PeerQueries queries) {
+  ProblemCollector(SentinelControl control, SentinelConfig config, ControlTransport wire) {
+    this.wire = wire;
     this.control = control;
     this.config = config;
     this.replies =
         new NodeStatsCache(
-            peer -> queries.ask(peer, ProblemQuery.SUBJECT, ""),
+            peer -> wire.queries().ask(peer, ProblemQuery.SUBJECT, ""),
             SentinelGuardian::monotonicMs,
             REPLY_TIMEOUT_MS);
   }
@@ -47,6 +49,7 @@ final class ProblemCollector {
         .thenApplyAsync(
             byPeer -> {
               List<Problem> reported = new ArrayList<>(ownProblems(views));
+              reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
               reported.sort(Comparator.comparing(Problem::subject));
               return ClusterDiagnosis.of(

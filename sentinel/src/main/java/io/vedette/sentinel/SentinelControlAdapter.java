@@ -80,7 +80,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     this.copiesPassword = copiesPassword;
     this.backups = backups;
     this.history = history;
-    this.problems = new ProblemCollector(this, config, wire.queries());
+    this.problems = new ProblemCollector(this, config, wire);
     wire.queries().answer(ProblemQuery.SUBJECT, _ -> encodeOwnProblems(config.name()));
   }
 

@@ -178,6 +178,7 @@ final class SentinelGuardian {
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     Consumer<Topology> topologies =
         topology -> {
+          wire.setDatabaseId(topology.databaseId());
           followGroup(topology);
           backups.onTopology(topology);
         };

@@ -133,6 +133,7 @@ public final class SentinelMain {
     SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
     defaultUser.follow(wire, config.sentinels());
     SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
+    wire.awaitDatabaseId();
     wire.listen(settings.get(SentinelSettings.BIND));
     wire.users()
         .join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));

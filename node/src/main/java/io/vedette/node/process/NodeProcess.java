@@ -123,6 +123,9 @@ public final class NodeProcess {
         ControlTransport.create(identity.control(), identity.incarnation(), peerAuthentication);
     new ConfiguredDefaultUser(false, AccessDirectives.users(config).defaultUser().user().rules())
         .registerQuery(controlTransport.queries());
+    StoredTopology stored =
+        new StoredTopology(identity, LwwStore.in(directory.path().resolve("topology")));
+    controlTransport.setDatabaseId(stored.ownerId());
     controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
     controlTransport
@@ -155,8 +158,7 @@ public final class NodeProcess {
     web.join(identity, sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
-    StoredTopology stored =
-        new StoredTopology(identity, LwwStore.in(directory.path().resolve("topology")));
+
     ActorSystem<Void> system =
         ActorSystem.create(
             guardian(
@@ -370,7 +372,10 @@ public final class NodeProcess {
                       membershipPolicy(identity, host.gracefulShutdown(), controlTransport),
                       stored,
                       directory,
-                      host.web()::onTopology),
+                      topology -> {
+                        controlTransport.setDatabaseId(topology.databaseId());
+                        host.web().onTopology(topology);
+                      }),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, NodeActor.receiver(node, outbox));

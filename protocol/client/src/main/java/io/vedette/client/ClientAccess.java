@@ -1,5 +1,6 @@
 package io.vedette.client;
 
+import io.vedette.protocol.topology.DatabaseCheck;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
@@ -9,8 +10,10 @@ import javax.net.ssl.SSLSocketFactory;
  *
  * @param logins tried in order until the server accepts one; empty for no authentication
  * @param encryption the TLS socket factory; empty for plaintext
+ * @param database the database to which a shard copy must belong
  */
-public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryption) {
+public record ClientAccess(
+    List<Login> logins, Optional<SSLSocketFactory> encryption, DatabaseCheck database) {
   /** No authentication and no TLS. */
   public static final ClientAccess OPEN = new ClientAccess(List.of(), Optional.empty());
 
@@ -23,6 +26,10 @@ public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryp
 
   public ClientAccess {
     logins = List.copyOf(logins);
+  }
+
+  public ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryption) {
+    this(logins, encryption, DatabaseCheck.NONE);
   }
 
   /**

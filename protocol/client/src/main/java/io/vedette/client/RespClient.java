@@ -97,6 +97,9 @@ public final class RespClient implements Closeable {
       throws IOException {
     RespClient client = connect(at, timeoutMs, access.encryption());
     try {
+      if (access.database().isRequired()) {
+        client.require(access.database().command());
+      }
       client.logIn(access.logins());
       return client;
     } catch (IOException e) {

@@ -18,8 +18,6 @@ public record TopologyStamp(long databaseId, TopologyVersion version) {
 
   /** Returns whether the two are known to be of different databases. */
   public boolean isForeignTo(TopologyStamp other) {
-    return databaseId != Topology.NO_ID
-        && other.databaseId != Topology.NO_ID
-        && databaseId != other.databaseId;
+    return DatabaseCheck.areDifferent(databaseId, other.databaseId);
   }
 }

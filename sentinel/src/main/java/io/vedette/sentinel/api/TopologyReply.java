@@ -7,6 +7,7 @@ import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.GroupView;
@@ -85,7 +86,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(13);
+    out.map(14);
     field("epoch", topology.version().epoch());
     field("revision", topology.version().revision());
     out.bulk("shards");
@@ -113,6 +114,7 @@ final class TopologyReply {
     out.bulk("upgrade");
     upgrade(topology.sentinels(), views.group());
     list("placement-rules", topology.placement().rules());
+    field("checked-database-id", DatabaseCheck.of(topology).databaseId());
   }
 
   private void upgrade(SentinelGroup group, GroupView report) {

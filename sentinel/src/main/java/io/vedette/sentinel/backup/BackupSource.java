@@ -13,6 +13,7 @@ import io.vedette.control.BackupQueries;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteState;
@@ -72,7 +73,8 @@ final class BackupSource implements BackupJob.Database {
   public ClientAccess access() {
     return new ClientAccess(
         ClientAccess.password(wire.loginPassword(authPass)).logins(),
-        Tls.ofProcess().clientSockets());
+        Tls.ofProcess().clientSockets(),
+        DatabaseCheck.of(topology));
   }
 
   @Override

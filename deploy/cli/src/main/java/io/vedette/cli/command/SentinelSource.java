@@ -6,6 +6,7 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.protocol.topology.DatabaseCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,15 +20,18 @@ final class SentinelSource implements SourceCluster {
 
   private final ClientAccess access;
   private final List<Address> sentinels;
+  private final DatabaseCheck database;
 
-  SentinelSource(ClusterInventory inventory) {
+  SentinelSource(ClusterInventory inventory) throws IOException {
     this.access = inventory.access();
     this.sentinels = new ArrayList<>(inventory.sentinels());
+    Reply id = ask("SENTINEL", "TOPOLOGY").fields().get("checked-database-id");
+    this.database = id == null ? DatabaseCheck.NONE : new DatabaseCheck(Long.parseLong(id.text()));
   }
 
   @Override
   public ClientAccess access() {
-    return access;
+    return new ClientAccess(access.logins(), access.encryption(), database);
   }
 
   @Override

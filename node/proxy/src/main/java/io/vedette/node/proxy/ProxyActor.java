@@ -129,6 +129,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     // sentinels resend the topology.
     port.onTopology(published);
     topology = published;
+    wire.setDatabaseId(published.databaseId());
     config.sentinels().follow(published);
     LOG.info("Received topology {} with {} shards", published.version(), published.shards().size());
     announce();

@@ -29,6 +29,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.replication.common.ReplicationListener;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteRole;
@@ -76,6 +77,7 @@ public final class ControlSubsystem implements Subsystem {
   private final HeartbeatResponder responder;
   private final CopyRoleController control;
   private final DownReports down = new DownReports();
+  private final DatabaseGuard database = new DatabaseGuard();
 
   private SlotMigrationControl slots = SlotMigrationControl.NONE;
   private Consumer<Published> listener = published -> {};
@@ -180,6 +182,7 @@ public final class ControlSubsystem implements Subsystem {
     ProxyHandlers.register(
         copy.commands(), control, replication, waits, subscribers, silentProxies, clock);
     ProxyWaits.register(copy, replication);
+    copy.commands().register("vedette|database", database::check);
     confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(
         () -> {
@@ -324,8 +327,12 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Handles a message from a sentinel or another node. */
   private void on(ToMember message) {
-    if (message instanceof TopologyUpdate update && !topologyGuard.test(update.topology())) {
-      return;
+    if (message instanceof TopologyUpdate(_, Topology topology)) {
+      database.onTopology(topology);
+      replication.settings().database = DatabaseCheck.of(topology);
+      if (!topologyGuard.test(topology)) {
+        return;
+      }
     }
     if (isDataInconsistent() && !(message instanceof HealthCheck)) {
       // Defer a topology and ignore a fence. The reply to a fence would misreport the data now, and

@@ -4,6 +4,7 @@ import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.LwwStore;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyStamp;
 import java.util.Base64;
@@ -59,6 +60,11 @@ public final class StoredTopology {
     return newest.stamp();
   }
 
+  /** Returns the ID of the database whose copies this node has, or {@link Topology#NO_ID}. */
+  public long ownerId() {
+    return newest.shardsOn(node.name()).isEmpty() ? Topology.NO_ID : newest.databaseId();
+  }
+
   /** Returns the reply to a sentinel that is behind. */
   public TopologyUpdate newest() {
     return new TopologyUpdate(node.control(), newest);
@@ -69,8 +75,7 @@ public final class StoredTopology {
     if (offered.isNone() || stamp().supersedes(offered.stamp())) {
       return Verdict.OUTDATED;
     }
-    boolean isForeign = stamp().isForeignTo(offered.stamp());
-    if (isForeign && !newest.shardsOn(node.name()).isEmpty()) {
+    if (DatabaseCheck.areDifferent(ownerId(), offered.databaseId())) {
       return Verdict.FOREIGN;
     }
     // A topology with a database ID replaces one that predates IDs, regardless of version.

@@ -13,6 +13,7 @@ import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
+import io.vedette.node.subsystem.replication.common.HandshakeSettings;
 import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.transaction.common.OperationRunner;
 import io.vedette.node.subsystem.transaction.common.ProxyResults;
@@ -138,7 +139,7 @@ public final class TransactionSubsystem implements Subsystem {
             connector,
             // Without a lease, this copy may be cut off from the sentinels and their reports.
             peer -> copy.state().mayAcknowledge() && isMasterUp.test(peer),
-            () -> login(replication),
+            () -> handshake(replication).identification(),
             copy.clock()::monotonicMs,
             this::schedule,
             this::onUnreachable);
@@ -189,12 +190,12 @@ public final class TransactionSubsystem implements Subsystem {
       ShardCopyContext copy, MasterLink.Sockets sockets, Replication replication) {
     return new PeerConnectorAdapter(
         sockets,
-        () -> login(replication),
+        () -> handshake(replication).login(),
         () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
   }
 
-  private static byte[] login(Replication replication) {
-    return replication.settings().handshake(replication.runId(), 0, Optional.empty(), "").login();
+  private static HandshakeSettings handshake(Replication replication) {
+    return replication.settings().handshake(replication.runId(), 0, Optional.empty(), "");
   }
 
   @Override

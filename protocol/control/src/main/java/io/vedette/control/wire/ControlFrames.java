@@ -7,6 +7,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -14,8 +15,9 @@ import java.nio.charset.StandardCharsets;
  * without TLS, with a preface. Frames follow. Each frame has a four-byte length, a one-byte kind,
  * and the fields of that kind.
  *
- * <p>The connecting side first sends a greeting, and the accepting side replies with its own.
- * Readers ignore unknown frame kinds and trailing bytes, so later versions can add both.
+ * <p>The connecting side first sends a greeting, and the accepting side replies with its own. The
+ * connecting side repeats its greeting when it has learned its database ID. Readers ignore unknown
+ * frame kinds and trailing bytes, so later versions can add both.
  */
 final class ControlFrames {
   /** The first bytes of a control connection without TLS. */
@@ -70,7 +72,11 @@ final class ControlFrames {
    * @param control its control address
    * @param incarnation a random number that changes when the process restarts
    */
-  record Greeting(int version, Endpoint control, long incarnation) {
+  record Greeting(int version, Endpoint control, long incarnation, long databaseId) {
+    Greeting inDatabaseOf(Greeting later) {
+      return new Greeting(version, control, incarnation, later.databaseId);
+    }
+
     static Greeting of(byte[] frame) {
       WireReader in = new WireReader(frame);
       if (in.readByte() != GREETING) {
@@ -78,7 +84,10 @@ final class ControlFrames {
       }
       try {
         return new Greeting(
-            in.readByte(), new Endpoint(in.readString(), in.readInt()), in.readFixedLong());
+            in.readByte(),
+            new Endpoint(in.readString(), in.readInt()),
+            in.readFixedLong(),
+            in.hasMore() ? in.readFixedLong() : Topology.NO_ID);
       } catch (IllegalArgumentException e) {
         throw new MalformedMessageException(e.getMessage());
       }
@@ -93,6 +102,7 @@ final class ControlFrames {
     out.writeString(self.control().host());
     out.writeLong(self.control().port());
     out.writeFixedLong(self.incarnation());
+    out.writeFixedLong(self.database().id());
     return out.toByteArray();
   }
 

@@ -305,6 +305,13 @@ final class ControlPort {
       }
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
+      if (kind == ControlFrames.GREETING) {
+        peer = peer.inDatabaseOf(ControlFrames.Greeting.of(frame));
+      }
+      if (!tryAdmit()) {
+        channel.close();
+        return;
+      }
       // An inquiry does not replace the peer's connection, because a process may have several
       // inquiries open at once.
       if (!isConfirmed && kind != ControlFrames.INQUIRY) {
@@ -379,7 +386,16 @@ final class ControlPort {
       markAuthenticated(channel);
       unauthenticated.markAuthenticated(channel);
       write(channel, ControlFrames.greeting(identity));
-      listener.onGreeting(peer.control(), peer.incarnation());
+      // A refused peer closes the connection when it has read the reason in this greeting.
+      if (tryAdmit()) {
+        listener.onGreeting(peer.control(), peer.incarnation());
+      }
+    }
+
+    private boolean tryAdmit() {
+      return identity
+          .database()
+          .tryAdmit(peer.control(), peer.databaseId(), PeerConnection.nowMs());
     }
 
     /**

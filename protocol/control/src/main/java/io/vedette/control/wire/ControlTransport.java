@@ -6,6 +6,7 @@ import io.netty.channel.EventLoopGroup;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.process.PeriodicTask;
 import io.vedette.transport.BindAddress;
@@ -55,6 +56,7 @@ public final class ControlTransport implements AutoCloseable {
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
   private long lastTickMs;
   private boolean isSettled;
+  private volatile boolean awaitsDatabaseId;
   private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
   private volatile Consumer<Endpoint> connectionListener = _ -> {};
 
@@ -81,6 +83,10 @@ public final class ControlTransport implements AutoCloseable {
 
               @Override
               public void onPeerFrame(int kind, Endpoint peer, WireReader in) {
+                if (awaitsDatabaseId
+                    && (kind == ControlFrames.USERS || kind == ControlFrames.SETTINGS)) {
+                  return;
+                }
                 switch (kind) {
                   case ControlFrames.USERS -> users.onFrame(peer, in);
                   case ControlFrames.SETTINGS -> settings.onFrame(peer, in);
@@ -190,6 +196,29 @@ public final class ControlTransport implements AutoCloseable {
     }
   }
 
+  /** Exchanges no users or settings until {@link #setDatabaseId}. Senders repeat them. */
+  public void awaitDatabaseId() {
+    awaitsDatabaseId = true;
+  }
+
+  /** Refuses the members of other databases from now on, unless the ID is {@code NO_ID}. */
+  public void setDatabaseId(long id) {
+    if (awaitsDatabaseId || id != self.database().id()) {
+      self.database().setId(id);
+      loop.execute(
+          () -> {
+            peers.announceDatabase();
+            awaitsDatabaseId = false;
+            retryReplication();
+          });
+    }
+  }
+
+  /** Returns a problem for each member of another database that was refused recently. */
+  public List<Problem> foreignPeerProblems() {
+    return self.database().problems(PeerConnection.nowMs());
+  }
+
   /** Returns the control address of this process. */
   public Endpoint control() {
     return self.control();
@@ -213,7 +242,7 @@ public final class ControlTransport implements AutoCloseable {
   private void sendReplicationFrame(Endpoint to, byte[] frame) {
     if (takeover.hasYielded()) {
       sendOrConnect(self.control(), frame);
-    } else if (takeover.isInPlace() && !to.equals(self.control())) {
+    } else if (takeover.isInPlace() && !to.equals(self.control()) && !awaitsDatabaseId) {
       sendOrConnect(to, frame);
     }
   }

@@ -11,6 +11,7 @@ import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -47,6 +48,7 @@ final class PeerConnection {
   private record Waiting(Runnable write, long staleAtMs) {}
 
   private final Endpoint peer;
+  private final ProcessIdentity self;
   private final EventLoop loop;
   private final Runnable onOpen;
   private final LongSupplier lastReceivedMs;
@@ -77,6 +79,7 @@ final class PeerConnection {
       Runnable onOpen,
       LongSupplier lastReceivedMs) {
     this.peer = peer;
+    this.self = self;
     this.loop = loop;
     this.onOpen = onOpen;
     this.lastReceivedMs = lastReceivedMs;
@@ -216,6 +219,13 @@ final class PeerConnection {
     }
   }
 
+  /** Repeats the greeting, because the first may have preceded this process's topology. */
+  void announceDatabase() {
+    if (isOpen() && self.database().id() != Topology.NO_ID) {
+      FrameHandler.write(channel, ControlFrames.greeting(self));
+    }
+  }
+
   /** Reports that the peer has connected to this process's control port. */
   void onPeerGreeting(long peerIncarnation) {
     if (isOpen() && peerIncarnation != incarnation) {
@@ -258,6 +268,11 @@ final class PeerConnection {
 
     @Override
     public void onOpen(Channel opened, ControlFrames.Greeting greeting) {
+      if (!self.database().tryAdmit(peer, greeting.databaseId(), nowMs())) {
+        dialer.close();
+        onClosed(new IOException("the peer belongs to another database"));
+        return;
+      }
       if (FrameHandler.isEncrypted(opened) && !greeting.control().equals(peer)) {
         dialer.close();
         onClosed(new IOException("the peer identifies itself as " + greeting.control()));
@@ -271,6 +286,7 @@ final class PeerConnection {
       state.onOpen(nowMs());
       // The first frame makes the peer close this process's previous connection.
       FrameHandler.write(opened, ControlFrames.ping());
+      announceDatabase();
       writeWaiting();
       onOpen.run();
     }

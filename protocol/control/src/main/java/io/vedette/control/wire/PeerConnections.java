@@ -41,6 +41,10 @@ final class PeerConnections {
     return openPeers.size() == peers.size();
   }
 
+  void announceDatabase() {
+    peers.values().forEach(PeerConnection::announceDatabase);
+  }
+
   void closeAll() {
     peers.values().forEach(PeerConnection::close);
     peers.clear();

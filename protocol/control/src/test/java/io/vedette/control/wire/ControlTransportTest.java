@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.DownVote;
+import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlDirectives.Openness;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +26,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the replication of users between transports, over loopback connections. */
 class ControlTransportTest {
@@ -76,6 +80,41 @@ class ControlTransportTest {
         awaitUsers(first, Map.of("anna", "deleted"));
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMemberOfAnotherDatabaseIsRefusedAndReported(boolean connectsWithoutId) throws Exception {
+    Queue<ControlMessage> received = new ConcurrentLinkedQueue<>();
+    Endpoint nodeAddress = freeAddress();
+    try (ControlTransport sentinel = startSentinel();
+        ControlTransport node = start(nodeAddress, List.of())) {
+      node.receive(Role.NODE, received::add);
+      if (connectsWithoutId) {
+        await().until(() -> sendFence(sentinel, nodeAddress, 1), _ -> !received.isEmpty());
+      }
+      node.setDatabaseId(1);
+      sentinel.setDatabaseId(3);
+      sentinel.users().publish("anna", "on");
+
+      Fence foreign =
+          await()
+              .until(
+                  () -> sendFence(sentinel, nodeAddress, 2),
+                  _ -> !sentinel.foreignPeerProblems().isEmpty());
+
+      assertThat(sentinel.foreignPeerProblems())
+          .extracting(Problem::subject)
+          .containsExactly(nodeAddress.toString());
+      assertThat(received).doesNotContain(foreign);
+      assertThat(node.users().texts()).isEmpty();
+    }
+  }
+
+  private static Fence sendFence(ControlTransport sentinel, Endpoint node, long epoch) {
+    Fence fence = new Fence(sentinel.control(), "shard-0", epoch, false);
+    sentinel.send(Role.NODE, node, fence);
+    return fence;
   }
 
   @Test

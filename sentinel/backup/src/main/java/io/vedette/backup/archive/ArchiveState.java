@@ -11,12 +11,13 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** What the threads of a running {@link Archiver} share. Thread-safe. */
 final class ArchiveState {
   final ArchiveFiles files;
   final ArchiveHealth health;
-  final ClientAccess access;
+  final Supplier<ClientAccess> access;
   final Map<String, ShardFollower> followers = new ConcurrentHashMap<>();
 
   /** Gets a permit when a shard may need a new base snapshot. */
@@ -28,7 +29,8 @@ final class ArchiveState {
   private volatile List<BaseSnapshot> bases;
 
   /** Reads the branches and bases that are stored. */
-  ArchiveState(ArchiveFiles files, ArchiveHealth health, ClientAccess access, ArchivePace pace)
+  ArchiveState(
+      ArchiveFiles files, ArchiveHealth health, Supplier<ClientAccess> access, ArchivePace pace)
       throws IOException {
     this.pace = pace;
     this.files = files;

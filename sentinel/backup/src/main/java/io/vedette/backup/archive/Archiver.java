@@ -99,7 +99,7 @@ public final class Archiver {
       while (true) {
         try {
           Optional<ArchivedCut> last = files.lastCut();
-          ArchiveState state = new ArchiveState(files, health, cluster.access(), pace);
+          ArchiveState state = new ArchiveState(files, health, cluster::access, pace);
           health.onSuccess(READING);
           archive(state, last);
         } catch (IOException | RuntimeException e) {

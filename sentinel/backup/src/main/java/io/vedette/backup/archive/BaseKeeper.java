@@ -68,7 +68,7 @@ final class BaseKeeper {
         List.of(new BackupWriter.Source(shard, BackupFile.NONE, master));
     BackupFile file;
     try {
-      file = writer.writeEach(source, state.access, KeyPlacement.DEFAULT).files().getFirst();
+      file = writer.writeEach(source, state.access.get(), KeyPlacement.DEFAULT).files().getFirst();
       if (!file.replicationId().equals(stream.history())) {
         // The stream after a replica's snapshot does not begin with SELECT.
         throw new IOException(master + " is no longer the master of " + shard);

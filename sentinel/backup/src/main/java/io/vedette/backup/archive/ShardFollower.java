@@ -140,7 +140,7 @@ final class ShardFollower implements Runnable {
     // The master should not keep its stream for an archiver that cannot store it.
     store();
     Target wanted = target;
-    try (ReplicaConnection master = new ReplicaConnection(wanted.master, state.access)) {
+    try (ReplicaConnection master = new ReplicaConnection(wanted.master, state.access.get())) {
       connection = master;
       if (!wanted.position.history().equals(target.position.history()) || !sync(master, wanted)) {
         return;

@@ -144,7 +144,8 @@ class ArchiverTest {
                 .observedBy(
                     (operation, _, _) -> uploads.addAndGet(operation.equals("put") ? 1 : 0)));
     ArchiveState state =
-        new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
+        new ArchiveState(
+            files, new ArchiveHealth(_ -> {}), () -> ClientAccess.OPEN, new ArchivePace());
     ShardFollower follower = new ShardFollower("a", state);
     follower.resume(
         new ArchivedShard("a", NEW_ID, "0-99", false, 0, false, KeyPlacement.DEFAULT), 5);

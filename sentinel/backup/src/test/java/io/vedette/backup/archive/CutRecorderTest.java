@@ -25,7 +25,8 @@ class CutRecorderTest {
   void theCutsThatWaitForALaggingStreamCoverTheWholeLag() throws IOException {
     ArchiveFiles files = new ArchiveFiles(new MapStorage());
     ArchiveState state =
-        new ArchiveState(files, new ArchiveHealth(_ -> {}), ClientAccess.OPEN, new ArchivePace());
+        new ArchiveState(
+            files, new ArchiveHealth(_ -> {}), () -> ClientAccess.OPEN, new ArchivePace());
     CutRecorder recorder = new CutRecorder(state, Optional.empty());
     List<ShardPosition> shards =
         Collections.nCopies(
@@ -49,7 +50,8 @@ class CutRecorderTest {
   /** Returns a recorder that takes over after a cut at one second. */
   private CutRecorder resumedRecorder(BackupStorage storage) throws IOException {
     resumed =
-        new ArchiveState(new ArchiveFiles(storage), health, ClientAccess.OPEN, new ArchivePace());
+        new ArchiveState(
+            new ArchiveFiles(storage), health, () -> ClientAccess.OPEN, new ArchivePace());
     ArchivedShard shard =
         new ArchivedShard("a", "id", "0-1", false, 0, false, KeyPlacement.DEFAULT);
     ShardFollower follower = new ShardFollower("a", resumed);

@@ -95,6 +95,10 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     }
   }
 
+  Topology topology() {
+    return core.topology();
+  }
+
   @Override
   protected void onStart() {
     ProxyConfig config =

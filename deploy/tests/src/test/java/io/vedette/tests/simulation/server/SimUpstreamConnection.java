@@ -43,7 +43,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   @Override
   public void onOpen() {
     ReplyBuffer lines = new ReplyBuffer();
-    handshakeReplies = handshake.write(lines, firstTarget, execContext);
+    handshakeReplies = handshake.write(lines, firstTarget, execContext, proxy.topology());
     greet(lines);
   }
 

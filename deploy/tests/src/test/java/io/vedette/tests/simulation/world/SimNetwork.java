@@ -59,6 +59,7 @@ public final class SimNetwork {
   private final Map<String, SimProcess> processes = new HashMap<>();
   private final Map<Ends, Route> routes = new HashMap<>();
   private final Map<Endpoint, Function<SimSocket, SimSocket.Handler>> listeners = new HashMap<>();
+  private final Map<Endpoint, Endpoint> reusedAddresses = new HashMap<>();
   private final Set<SimSocket> open = new LinkedHashSet<>();
   private final Set<SimSocket> stalled = new LinkedHashSet<>();
   private BiConsumer<SimSocket, byte[]> readListener = (_, _) -> {};
@@ -97,7 +98,8 @@ public final class SimNetwork {
   }
 
   /** Starts to connect. Bytes that are sent before the connection is open are queued. */
-  public SimSocket connect(SimProcess from, Endpoint to, SimSocket.Handler handler) {
+  public SimSocket connect(SimProcess from, Endpoint address, SimSocket.Handler handler) {
+    Endpoint to = reusedAddresses.getOrDefault(address, address);
     SimSocket socket =
         SimSocket.connect(from, processes.get(to.host()), to, ++connections, handler);
     scheduler.after(CONNECT_TIMEOUT_US, socket::failIfConnecting);
@@ -136,6 +138,11 @@ public final class SimNetwork {
   /** Drops the control messages that pass a test of their receiver and content. */
   public void dropMessages(BiPredicate<SimProcess, ControlMessage> selected) {
     isDropped = selected;
+  }
+
+  /** Makes new connections to an address reach another port. */
+  public void reuseAddress(Endpoint address, Endpoint newOwner) {
+    reusedAddresses.put(address, newOwner);
   }
 
   /** Adds latency to one direction between two machines. */

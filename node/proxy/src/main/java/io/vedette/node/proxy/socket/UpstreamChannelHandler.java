@@ -92,7 +92,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
       return;
     }
     ReplyBuffer lines = loop.core().request();
-    handshakeReplies = loop.handshake().write(lines, target, upstream);
+    handshakeReplies = loop.handshake().write(lines, target, upstream, loop.core().topology());
     greet(lines);
   }
 

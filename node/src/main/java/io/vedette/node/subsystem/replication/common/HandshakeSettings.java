@@ -2,7 +2,10 @@ package io.vedette.node.subsystem.replication.common;
 
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.topology.DatabaseCheck;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The values that a replica sends to its master in the handshake.
@@ -26,7 +29,8 @@ public record HandshakeSettings(
     String node,
     long knownEpoch,
     Optional<Replconf.Slots> slots,
-    String historyPath) {
+    String historyPath,
+    DatabaseCheck database) {
 
   /** Returns the AUTH command; empty if there is no password. */
   public byte[] login() {
@@ -38,9 +42,24 @@ public record HandshakeSettings(
         : CommandText.of("AUTH", user, password);
   }
 
+  /** Returns the commands that identify the database and the user. Each has one reply. */
+  public List<byte[]> identification() {
+    byte[] check = database.isRequired() ? CommandText.of(database.command()) : new byte[0];
+    return Stream.of(check, login()).filter(command -> command.length > 0).toList();
+  }
+
   public HandshakeSettings withoutNode() {
     return new HandshakeSettings(
-        user, password, listeningPort, announcedHost, runId, "", knownEpoch, slots, historyPath);
+        user,
+        password,
+        listeningPort,
+        announcedHost,
+        runId,
+        "",
+        knownEpoch,
+        slots,
+        historyPath,
+        database);
   }
 
   /** Omits the password, to keep it out of logs. */

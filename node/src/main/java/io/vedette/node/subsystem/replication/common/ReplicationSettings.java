@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication.common;
 
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.store.client.OutputBufferLimit;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,9 @@ public final class ReplicationSettings {
 
   /** The name of this copy's node; empty outside a cluster. */
   public String node = "";
+
+  /** The database to which the master must belong. */
+  public DatabaseCheck database = DatabaseCheck.NONE;
 
   /** {@code replica-announce-port}; 0 for the port that is listened on. */
   public int announcePort;
@@ -104,6 +108,7 @@ public final class ReplicationSettings {
         node,
         knownEpoch,
         slots,
-        historyPath);
+        historyPath,
+        database);
   }
 }

@@ -21,9 +21,9 @@ import java.util.Optional;
  * start of the stream or snapshot.
  *
  * <pre>
- * PONG --reply--> AUTH --accepted--> PORT -> HOST -> CAPABILITIES -> VERSION -> HISTORY
+ * PONG --reply--> DATABASE -> AUTH -> PORT -> HOST -> CAPABILITIES -> VERSION -> HISTORY
  *                                                            -> UPSTREAM -> EPOCH -> PSYNC
- *                (AUTH, HOST, VERSION, HISTORY and EPOCH only if there is a value to send)
+ *      (DATABASE, AUTH, HOST, VERSION, HISTORY and EPOCH only if there is a value to send)
  * PSYNC --CONTINUE--> DONE            PSYNC --FULLRESYNC--> PAYLOAD --length or mark--> DONE
  * any --error--> DONE with {@link Effect.Failed}
  * </pre>
@@ -54,6 +54,7 @@ public final class MasterHandshake {
 
   private enum Step implements ProtocolState<Step> {
     PONG,
+    DATABASE,
     AUTH,
     PORT,
     HOST,
@@ -138,6 +139,10 @@ public final class MasterHandshake {
     }
     return switch (step) {
       case PONG -> onPong(line);
+      case DATABASE ->
+          line.startsWith("-")
+              ? failed("Refusing this master: " + line)
+              : next(stepAfterDatabase());
       case AUTH -> onAuth(line);
       case PORT -> next(settings.announcedHost().isEmpty() ? Step.CAPABILITIES : Step.HOST);
       case HOST -> next(Step.CAPABILITIES);
@@ -165,7 +170,7 @@ public final class MasterHandshake {
       return failed("Error reply to PING from master: " + line);
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(settings.login());
+    settings.identification().forEach(out::writeBytes);
     String port = Integer.toString(settings.listeningPort());
     out.writeBytes(CommandText.of("REPLCONF", "listening-port", port));
     if (!settings.announcedHost().isEmpty()) {
@@ -183,7 +188,7 @@ public final class MasterHandshake {
       String epoch = Long.toString(settings.knownEpoch());
       out.writeBytes(CommandText.of("REPLCONF", Replconf.EPOCH_OPTION, epoch));
     }
-    transitionTo(settings.password().isEmpty() ? Step.PORT : Step.AUTH);
+    transitionTo(settings.database().isRequired() ? Step.DATABASE : stepAfterDatabase());
     return List.of(new Effect.Send(out.toByteArray()));
   }
 
@@ -207,6 +212,10 @@ public final class MasterHandshake {
   /** Whether the master may be Valkey. A copy that has an epoch follows only Vedette masters. */
   private boolean mayBeValkeyMaster() {
     return settings.knownEpoch() == 0;
+  }
+
+  private Step stepAfterDatabase() {
+    return settings.password().isEmpty() ? Step.PORT : Step.AUTH;
   }
 
   private Step stepAfterVersion() {

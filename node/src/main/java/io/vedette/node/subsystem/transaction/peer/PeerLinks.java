@@ -71,7 +71,7 @@ public final class PeerLinks {
   private final String self;
   private final PeerConnector connector;
   private final Predicate<Shard> isMasterUp;
-  private final Supplier<byte[]> login;
+  private final Supplier<List<byte[]>> login;
   private final LongSupplier nowMs;
   private final Runnable flushWanted;
   private final Consumer<String> failed;
@@ -82,7 +82,7 @@ public final class PeerLinks {
   /**
    * Creates the links of one shard.
    *
-   * @param login supplies the AUTH command, or no bytes
+   * @param login supplies the commands that open a connection
    * @param flushWanted asks for a call of {@link #flush}
    * @param failed gets the name of a shard to which messages may have been lost
    */
@@ -90,7 +90,7 @@ public final class PeerLinks {
       String self,
       PeerConnector connector,
       Predicate<Shard> isMasterUp,
-      Supplier<byte[]> login,
+      Supplier<List<byte[]>> login,
       LongSupplier nowMs,
       Runnable flushWanted,
       Consumer<String> failed) {
@@ -300,10 +300,9 @@ public final class PeerLinks {
       }
       connection = connector.connect(endpoint, new Events(generation));
       beginSilence();
-      byte[] auth = login.get();
-      if (auth.length > 0) {
+      for (byte[] command : login.get()) {
         awaitedReplies++;
-        connection.send(auth);
+        connection.send(command);
       }
       sendHello();
     }

@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.replication.common.HandshakeSettings;
 import io.vedette.node.subsystem.replication.replica.MasterHandshake.Effect;
 import io.vedette.protocol.psync.MasterEpoch;
 import io.vedette.protocol.psync.PayloadHeader;
+import io.vedette.protocol.topology.DatabaseCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,16 @@ class MasterHandshakeTest {
   private static MasterHandshake handshake(String password, long epoch, boolean takeOver) {
     return new MasterHandshake(
         new HandshakeSettings(
-            "", password, 6380, "", "run-1", "", epoch, Optional.empty(), ID + ":10"),
+            "",
+            password,
+            6380,
+            "",
+            "run-1",
+            "",
+            epoch,
+            Optional.empty(),
+            ID + ":10",
+            DatabaseCheck.NONE),
         ID,
         11,
         takeOver);

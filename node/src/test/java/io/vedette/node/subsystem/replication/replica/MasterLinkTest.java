@@ -17,6 +17,7 @@ import io.vedette.node.subsystem.replication.common.HandshakeSettings;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
@@ -145,7 +146,8 @@ class MasterLinkTest {
   private ActorRef<MasterLink.Message> start(
       Endpoint master, String password, Supplier<MasterInput.SnapshotTarget> targets) {
     HandshakeSettings settings =
-        new HandshakeSettings("", password, 1, "", "run", "", 0, Optional.empty(), "");
+        new HandshakeSettings(
+            "", password, 1, "", "run", "", 0, Optional.empty(), "", DatabaseCheck.NONE);
     return kit.spawn(
         MasterLink.create(
             new MasterLink.Environment(

@@ -3,13 +3,16 @@ package io.vedette.node.proxy.upstream.link;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseCheck;
+import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Writes the handshake of a connection to a shard: the password, the RESP version, and the shard
- * and epoch whose master the proxy expects. Every command of the handshake must succeed.
+ * Writes the handshake of a connection to a shard: the database, the password, the RESP version,
+ * and the shard and epoch whose master the proxy expects. Every command of the handshake must
+ * succeed.
  */
 public final class UpstreamHandshake {
   private final String proxyName;
@@ -28,8 +31,11 @@ public final class UpstreamHandshake {
   }
 
   /** Writes the handshake for a new connection; returns the number of commands. */
-  public int write(ReplyBuffer out, ShardTarget target, SocketOwner owner) {
-    return login(out, owner) + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
+  public int write(ReplyBuffer out, ShardTarget target, SocketOwner owner, Topology topology) {
+    DatabaseCheck database = DatabaseCheck.of(topology);
+    return (database.isRequired() ? line(out, database.command()) : 0)
+        + login(out, owner)
+        + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
   }
 
   /** Returns the login for a multiplexed connection; empty if the shards do not support one. */

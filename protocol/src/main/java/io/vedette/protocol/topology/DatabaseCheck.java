@@ -1,0 +1,31 @@
+package io.vedette.protocol.topology;
+
+/**
+ * Names the database that a member expects at a shard copy's address. Addresses are reused, and two
+ * databases can share their name and secret. A copy of another database answers {@code VEDETTE
+ * DATABASE <id>} with an error and closes the connection, so it executes no pipelined command.
+ */
+public record DatabaseCheck(long databaseId) {
+  /** Accepts any server, and sends nothing. */
+  public static final DatabaseCheck NONE = new DatabaseCheck(Topology.NO_ID);
+
+  /** Returns {@link #NONE} while the database may have copies that lack the command. */
+  public static DatabaseCheck of(Topology topology) {
+    return topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)
+        ? new DatabaseCheck(topology.databaseId())
+        : NONE;
+  }
+
+  public boolean isRequired() {
+    return databaseId != Topology.NO_ID;
+  }
+
+  public String[] command() {
+    return new String[] {"VEDETTE", "DATABASE", Long.toString(databaseId)};
+  }
+
+  /** Returns whether both IDs are known and differ. */
+  public static boolean areDifferent(long oneId, long otherId) {
+    return oneId != Topology.NO_ID && otherId != Topology.NO_ID && oneId != otherId;
+  }
+}
