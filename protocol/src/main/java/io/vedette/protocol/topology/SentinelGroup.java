@@ -26,6 +26,7 @@ public record SentinelGroup(
   public static final String REDIS_VERSION = "redis-version";
 
   private static final String FEATURE_LEVEL = "feature-level";
+  private static final String LAYOUT_PENDING = "layout-pending";
   private static final String REBALANCING_HELD = "rebalancing-held";
   private static final String UPGRADE_HELD = "upgrade-held";
   private static final String UPGRADE_HOLDS = "upgrade-holds";
@@ -117,6 +118,15 @@ public record SentinelGroup(
     return isNone() || isHeld == isRebalancingHeld()
         ? this
         : withSetting(REBALANCING_HELD, isHeld ? 1 : 0);
+  }
+
+  /** Returns whether a standby has taken slots or rules whose keys may not have moved yet. */
+  public boolean isLayoutPending() {
+    return settings.getOrDefault(LAYOUT_PENDING, 0) != 0;
+  }
+
+  public SentinelGroup withLayoutPending(boolean isPending) {
+    return isPending == isLayoutPending() ? this : withSetting(LAYOUT_PENDING, isPending ? 1 : 0);
   }
 
   public SentinelGroup withSetting(String name, int value) {

@@ -28,6 +28,20 @@ public record SiteChange(
     return new SiteChange(base, site, base.slots(), base.placement(), false);
   }
 
+  /**
+   * Returns {@link SentinelGroup#isLayoutPending} after this change. A standby takes a cut's layout
+   * before its data. A promotion changes the layout only to that of the data.
+   */
+  public boolean isLayoutPending() {
+    boolean wasPending = base.sentinels().isLayoutPending();
+    boolean keepsLayout = slots.equals(base.slots()) && placement.equals(base.placement());
+    return switch (site.role()) {
+      case SYNCING -> wasPending || !keepsLayout;
+      case PROMOTING -> wasPending && keepsLayout;
+      default -> false;
+    };
+  }
+
   /** Whether the site, the placement and all masters are still those that the decision has seen. */
   public boolean appliesTo(Topology current) {
     return current.site().equals(base.site())

@@ -2,11 +2,13 @@ package io.vedette.protocol.topology;
 
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +32,7 @@ public record SiteHealth(
   public static final SiteHealth UNKNOWN = ofPrimary(0, List.of());
 
   /** A standby's lag in its last report, and the age of that report. */
-  public record Standby(String id, long lagMs, long reportAgeMs) {
+  public record Standby(String id, long lagMs, long reportAgeMs, boolean supportsRules) {
     public String summary() {
       return String.format(
           Locale.ROOT, "%s, lag %.1f s, reported %d s ago", id, lagMs / 1e3, reportAgeMs / 1000);
@@ -43,6 +45,7 @@ public record SiteHealth(
 
   /** Reads INFO fields. Release 0.6 has none of its own, so the closest ones replace them. */
   static SiteHealth parse(Map<String, String> fields) {
+    List<String> withRules = List.of(fields.getOrDefault("site_standbys_for_rules", "").split(" "));
     return new SiteHealth(
         Long.parseLong(fields.getOrDefault("site_restorable_ms", fields.get("site_archive_ms"))),
         Long.parseLong(fields.getOrDefault("site_writable_term", fields.get("site_term"))),
@@ -52,7 +55,13 @@ public record SiteHealth(
         Stream.of(fields.getOrDefault("site_standbys", "").split(" "))
             .filter(text -> !text.isEmpty())
             .map(text -> text.split("/"))
-            .map(parts -> new Standby(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[2])))
+            .map(
+                parts ->
+                    new Standby(
+                        parts[0],
+                        Long.parseLong(parts[1]),
+                        Long.parseLong(parts[2]),
+                        withRules.contains(parts[0])))
             .toList());
   }
 
@@ -68,7 +77,29 @@ public record SiteHealth(
         standbys.stream()
             .map(it -> it.id + "/" + it.lagMs + "/" + it.reportAgeMs)
             .collect(Collectors.joining(" ")));
+    fields.put(
+        "site_standbys_for_rules",
+        standbys.stream()
+            .filter(Standby::supportsRules)
+            .map(Standby::id)
+            .collect(Collectors.joining(" ")));
     return fields;
+  }
+
+  /** Returns why a primary must not get its first placement rules. */
+  public Optional<Refusal> rulesRefusal() {
+    return standbys.stream()
+        .filter(it -> !it.supportsRules)
+        .findFirst()
+        .map(
+            it ->
+                Refusal.error(
+                    "placement rules could stall standby "
+                        + it.id
+                        + ": upgrade it to release 0.9, and run 'vedette upgrade finish' there."
+                        + " If it no longer exists, delete sites/report-"
+                        + it.id
+                        + "-* from the backup destination"));
   }
 
   /** Returns the reasons why the site is not ready. */

@@ -22,7 +22,8 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   public static final Refusal USAGE =
       Refusal.of(
           ErrorCode.ERR,
-          "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL or REJOIN, the current"
+          "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL, PROMOTE-MISSING-KEYS or"
+              + " REJOIN, the current"
               + " site_term, and optionally two Unix times in milliseconds; use 'vedette standby'");
 
   /** What the operator asks for. */
@@ -31,6 +32,8 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
     PROMOTE,
     /** A promotion that also accepts shards which are not at one cut. */
     PROMOTE_PARTIAL,
+    /** A partial promotion that also gives up the keys of a half-applied reshard. */
+    PROMOTE_MISSING_KEYS,
     REJOIN
   }
 
@@ -64,7 +67,11 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   }
 
   public boolean isForced() {
-    return kind == Kind.PROMOTE || kind == Kind.PROMOTE_PARTIAL;
+    return kind == Kind.PROMOTE || allowsPartial();
+  }
+
+  public boolean allowsPartial() {
+    return kind == Kind.PROMOTE_PARTIAL || kind == Kind.PROMOTE_MISSING_KEYS;
   }
 
   /** Returns why a site cannot carry out the request; null if it can. */

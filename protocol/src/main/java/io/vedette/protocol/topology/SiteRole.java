@@ -15,7 +15,7 @@ import java.util.Locale;
  * PRIMARY, DRAINING, HANDING_OVER --another site was promoted--> FENCED --rejoin--> SYNCING
  * STANDBY --snapshot or other slots needed--> SYNCING --all shards at a cut--> STANDBY
  * STANDBY, SYNCING --promotion--> PROMOTING --a majority has one cut--> PRIMARY
- * PROMOTING --shards not at one cut--> STANDBY
+ * PROMOTING --shards not at one cut--> STANDBY, SYNCING
  * FENCED, HANDING_OVER --forced promotion--> PRIMARY
  * </pre>
  *
@@ -73,7 +73,7 @@ public enum SiteRole implements ProtocolState<SiteRole> {
       case HANDING_OVER -> next == PRIMARY || next == STANDBY || next == FENCED;
       case FENCED -> next == PRIMARY || next == SYNCING;
       case SYNCING, STANDBY -> next.isFollowing() || next == PROMOTING;
-      case PROMOTING -> next == PRIMARY || next == STANDBY;
+      case PROMOTING -> next == PRIMARY || next.isFollowing();
     };
   }
 }

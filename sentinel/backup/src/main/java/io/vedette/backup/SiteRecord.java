@@ -26,7 +26,9 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
     /** The site is the primary of term 0. Release 0.6 ignores this kind and the next. */
     ORIGIN,
     /** A primary has read a {@link StandbyReport} of the site. */
-    SEEN
+    SEEN,
+    /** The site can follow placement rules. Releases before 0.9 do not write this. */
+    RULES
   }
 
   /** The primary before the first promotion, if no record names it. */
@@ -36,7 +38,8 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
 
   private static final Pattern NAME =
       Pattern.compile(
-          "(primary|switchover|standby|origin|seen)-(\\d{1,18})-(\\p{XDigit}{1,16})-(\\d{1,18})");
+          "(primary|switchover|standby|origin|seen|rules)"
+              + "-(\\d{1,18})-(\\p{XDigit}{1,16})-(\\d{1,18})");
   private static final int HEX = 16;
 
   static Optional<SiteRecord> parse(String name) {

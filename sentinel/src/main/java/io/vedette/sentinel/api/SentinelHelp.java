@@ -59,7 +59,8 @@ final class SentinelHelp {
         "    Show the database-wide settings that have been set.",
         "SPREAD",
         "    Place shard copies on newly joined nodes immediately.",
-        "STANDBY SWITCHOVER | PROMOTE | PROMOTE-PARTIAL | REJOIN <term> [<until-ms> [<min-ms>]]",
+        "STANDBY SWITCHOVER | PROMOTE | PROMOTE-PARTIAL | PROMOTE-MISSING-KEYS | REJOIN"
+            + " <term> [<until-ms> [<min-ms>]]",
         "    Change the role of this site. Use 'vedette standby', which shows the risks.",
         "STAY <node>",
         "    Cancel LEAVE, so that the node keeps its shard copies.",

@@ -74,6 +74,7 @@ public final class SiteChanges {
         base.with(List.of())
             .withShards(shards)
             .withSite(change.site())
+            .withSentinels(base.sentinels().withLayoutPending(change.isLayoutPending()))
             .withPlacement(change.placement());
     boolean hasMoved = change.hidesOtherSlots() || !base.moves().isEmpty();
     boolean isHandover =

@@ -137,6 +137,18 @@ final class StandbyCommand implements Runnable {
             "Proceed even if the shards cannot reach one cut. This can tear transactions.")
     private boolean allowsPartial;
 
+    @Option(
+        names = "--allow-missing-keys",
+        description = "Like --allow-partial, but also lose the keys of a half-applied reshard.")
+    private boolean allowsMissingKeys;
+
+    private SiteRequest.Kind kind() {
+      if (allowsMissingKeys) {
+        return SiteRequest.Kind.PROMOTE_MISSING_KEYS;
+      }
+      return allowsPartial ? SiteRequest.Kind.PROMOTE_PARTIAL : SiteRequest.Kind.PROMOTE;
+    }
+
     @Override
     public Integer call() throws IOException {
       long untilMs = RecoveryTime.parse(until, ZoneId.systemDefault()).orElse(SiteRequest.LATEST);
@@ -148,11 +160,10 @@ final class StandbyCommand implements Runnable {
       }
       // The standby has advanced while the operator was reading.
       requirePromotable(target.status(), untilMs);
-      SiteRequest.Kind kind =
-          allowsPartial ? SiteRequest.Kind.PROMOTE_PARTIAL : SiteRequest.Kind.PROMOTE;
+
       reportPromoted(
           target.run(
-              new SiteRequest(kind, status.term(), untilMs, keptMs(status, untilMs)),
+              new SiteRequest(kind(), status.term(), untilMs, keptMs(status, untilMs)),
               SiteRole.PRIMARY,
               "every shard needs a master; --allow-partial does not wait for the rest of the archive"));
       System.out.println("When the other site is back, run 'vedette standby rejoin' there.");

@@ -13,6 +13,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,6 +125,15 @@ public final class ReshardClient {
       ClusterException.require(
           !placement.hasRules() || !servesClusterClients(layout.masters().getFirst()),
           "placement rules cannot be combined with 'cluster-clients yes': turn it off, or use hash tags");
+      if (!layout.placement().hasRules()) {
+        SiteStatus.parse(sentinels.call("INFO", "sentinel").text())
+            .health()
+            .rulesRefusal()
+            .ifPresent(
+                refusal -> {
+                  throw new ClusterException(refusal.reason());
+                });
+      }
       // Setting the current rules changes nothing, but checks the permission.
       submit(placementRequest(layout.placement()));
       resume(1);

@@ -25,6 +25,12 @@ final class PrimarySite {
   /** A standby that is silent for this long was probably removed. */
   private static final long MAX_REPORT_AGE_MS = 86_400_000;
 
+  /**
+   * This many renewals after a cut prove that the standby has applied it. The first two listings
+   * can show renewals from before the cut, and the third one from a round that began before it.
+   */
+  private static final int PROVING_RENEWALS = 4;
+
   private final SwitchoverRequests requests = new SwitchoverRequests();
   private final SiteCluster cluster;
   private final SiteDestination destination;
@@ -34,10 +40,13 @@ final class PrimarySite {
   private List<Long> roleEpochs = List.of();
 
   private long roleSinceMs;
+  private int renewalsSinceCut;
   private long claimedTerm = -1;
 
   /** The newest report of each other site. */
   private volatile List<StandbyReport> reports = List.of();
+
+  private volatile SiteRecords listing = new SiteRecords(List.of(), List.of());
 
   PrimarySite(SiteCluster cluster, SiteDestination destination, ArchiveTail archive) {
     this.cluster = cluster;
@@ -49,6 +58,7 @@ final class PrimarySite {
   boolean step(Topology topology, SiteRecords records) throws IOException {
     SiteState site = topology.site();
     SiteRecord primary = records.primary();
+    listing = records;
     if (records.isShared() && !destination.isMember(records)) {
       onDestinationFailed(topology);
       return false;
@@ -125,7 +135,10 @@ final class PrimarySite {
         .map(
             it ->
                 new SiteHealth.Standby(
-                    Long.toHexString(it.siteId()), it.lagMs(), Math.max(0, nowMs - it.timeMs())))
+                    Long.toHexString(it.siteId()),
+                    it.lagMs(),
+                    Math.max(0, nowMs - it.timeMs()),
+                    listing.has(SiteRecord.Kind.RULES, it.siteId())))
         .toList();
   }
 
@@ -162,8 +175,13 @@ final class PrimarySite {
     if (!requests.isWaiting(site.peerId())) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.PRIMARY)));
     } else if (checkCutInRole(topology) && requests.acknowledged().contains(site.peerId())) {
-      cluster.request(
-          SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.peerId())));
+      // A successor that stalls at the placement rules would leave no primary.
+      boolean mayStall =
+          topology.placement().hasRules() && !listing.has(SiteRecord.Kind.RULES, site.peerId());
+      if (!mayStall || ++renewalsSinceCut >= PROVING_RENEWALS) {
+        cluster.request(
+            SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.peerId())));
+      }
     }
   }
 
@@ -173,6 +191,7 @@ final class PrimarySite {
       new SiteMasters(cluster, topology).read();
       roleEpochs = topology.epochs();
       roleSinceMs = cluster.nowMs();
+      renewalsSinceCut = 0;
     }
     return cluster.archivedUntilMs() > roleSinceMs;
   }

@@ -4,6 +4,7 @@ import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
@@ -115,46 +116,52 @@ final class StandbySite {
     boolean isWaiting = allowsPartial(forced) && topology.epochs().equals(epochs);
     epochs = topology.epochs();
     stalledSinceMs = isWaiting ? Math.min(stalledSinceMs, cluster.nowMs()) : NEVER;
-    if (cluster.nowMs() - stalledSinceMs > MAX_STALL_MS) {
-      return giveUpArchive(topology, "the shards make no progress");
+    boolean isStalled = cluster.nowMs() - stalledSinceMs > MAX_STALL_MS;
+    if (isStalled && refusal(topology, forced.orElseThrow()).isEmpty()) {
+      return giveUpArchive(topology, forced.orElseThrow(), "the shards make no progress");
     }
     try {
       boolean isBusy = follow(topology, request, delayMs);
       failingSinceMs = NEVER;
       return isBusy;
     } catch (ShardUnavailableException | TakeoverRefusedException e) {
+      if (isStalled) {
+        return giveUpArchive(topology, forced.orElseThrow(), e.getMessage());
+      }
       throw e;
     } catch (IOException e) {
       failingSinceMs = Math.min(failingSinceMs, cluster.nowMs());
       if (forced.isEmpty() || cluster.nowMs() - failingSinceMs < MAX_DESTINATION_WAIT_MS) {
         throw e;
       }
-      Optional<String> refusal = refusal(topology, forced.get());
-      if (refusal.isPresent()) {
-        throw new TakeoverRefusedException(refusal.get() + " (" + e.getMessage() + ")");
-      }
-      return giveUpArchive(topology, e.getMessage());
+      return giveUpArchive(topology, forced.get(), e.getMessage());
     }
   }
 
   private Optional<String> refusal(Topology topology, SiteRequest request) {
     Optional<ArchivedCut> cut =
         follower.cut().filter(_ -> topology.site().role() != SiteRole.SYNCING);
-    return TakeoverCheck.refusal(request, follower.masters(), cut, failingSinceMs == NEVER);
+    return TakeoverCheck.missingKeys(request, topology, follower.cut().isPresent())
+        .or(() -> TakeoverCheck.refusal(request, follower.masters(), cut, failingSinceMs == NEVER));
   }
 
   private boolean isBeyond(SiteRequest forced) {
     return follower.cut().filter(cut -> cut.timeMs() > forced.untilMs()).isPresent();
   }
 
-  private boolean giveUpArchive(Topology topology, String reason) {
+  private boolean giveUpArchive(Topology topology, SiteRequest request, String reason)
+      throws TakeoverRefusedException {
+    Optional<String> refusal = refusal(topology, request);
+    if (refusal.isPresent()) {
+      throw new TakeoverRefusedException(refusal.get() + " (" + reason + ")");
+    }
     log.accept("Promoting without the rest of the archive: " + reason);
     cluster.request(SiteChange.of(topology, topology.site().in(SiteRole.PROMOTING)));
     return true;
   }
 
   private static boolean allowsPartial(Optional<SiteRequest> forced) {
-    return forced.filter(it -> it.kind() == SiteRequest.Kind.PROMOTE_PARTIAL).isPresent();
+    return forced.filter(SiteRequest::allowsPartial).isPresent();
   }
 
   /** Whether the destination names this site as the primary of a new term. */
@@ -208,6 +215,9 @@ final class StandbySite {
     }
     cluster.keepDestination();
     destination.mark(SiteRecord.Kind.STANDBY, topology.databaseId(), records);
+    if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_8)) {
+      destination.mark(SiteRecord.Kind.RULES, topology.databaseId(), records);
+    }
     failingSinceMs = NEVER;
     // Once this site is named, the primary has stepped down, and a refusal would leave none.
     Optional<String> refusal = request.filter(_ -> !isNamed).flatMap(it -> refusal(topology, it));
@@ -277,7 +287,8 @@ final class StandbySite {
         forced.filter(it -> !isBeyond(it) && refusal(topology, it).isEmpty()).isPresent()
             || isNamed(topology) && cut.filter(it -> it.timeMs() >= primary.timeMs()).isPresent();
     if (!isWanted) {
-      cluster.request(SiteChange.of(topology, site.in(SiteRole.STANDBY)));
+      SiteRole next = topology.sentinels().isLayoutPending() ? SiteRole.SYNCING : SiteRole.STANDBY;
+      cluster.request(SiteChange.of(topology, site.in(next)));
       return;
     }
     if (cut.isPresent() && follower.tryRevertLayout(topology, cut.get())) {

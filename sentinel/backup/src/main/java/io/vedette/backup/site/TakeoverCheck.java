@@ -3,6 +3,7 @@ package io.vedette.backup.site;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.RecoveryCatalog;
 import io.vedette.protocol.topology.SiteRequest;
+import io.vedette.protocol.topology.Topology;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +49,24 @@ final class TakeoverCheck {
               : Optional.of(
                   "the shards are not known to be at one cut; --allow-partial promotes them as"
                       + " they are, and can tear transactions");
-      case PROMOTE_PARTIAL, REJOIN -> Optional.empty();
+      case PROMOTE_PARTIAL, PROMOTE_MISSING_KEYS, REJOIN -> Optional.empty();
     };
+  }
+
+  /**
+   * Returns why a promotion would lose keys that were written long ago. If the data is at a known
+   * cut, the promotion restores that cut's layout instead.
+   */
+  static Optional<String> missingKeys(SiteRequest request, Topology topology, boolean isAtCut) {
+    return request.isForced()
+            && request.kind() != SiteRequest.Kind.PROMOTE_MISSING_KEYS
+            && topology.sentinels().isLayoutPending()
+            && !isAtCut
+        ? Optional.of(
+            "a reshard is half applied, so a promotion would lose the keys that move; repair"
+                + " the destination or the shard so that the standby can finish it, or restore a"
+                + " backup into a new cluster; --allow-missing-keys promotes without those keys")
+        : Optional.empty();
   }
 
   private static Optional<String> unexpectedLoss(

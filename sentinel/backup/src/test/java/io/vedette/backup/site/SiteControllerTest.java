@@ -11,6 +11,7 @@ import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.MapStorage;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -27,9 +28,13 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of role that cannot finish normally. {@code StandbySimTest} covers those that can. */
 class SiteControllerTest {
@@ -39,16 +44,19 @@ class SiteControllerTest {
   private final MapStorage storage = new MapStorage();
   private final OneShard cluster = new OneShard();
   private boolean isStorageDown;
-  private final SiteController controller =
-      new SiteController(
-          cluster,
-          storage.observedBy(
-              (_, _, _) -> {
-                if (isStorageDown) {
-                  throw new IOException("down");
-                }
-              }),
-          _ -> {});
+  private SiteController controller = newController();
+
+  private SiteController newController() {
+    return new SiteController(
+        cluster,
+        storage.observedBy(
+            (_, _, _) -> {
+              if (isStorageDown) {
+                throw new IOException("down");
+              }
+            }),
+        _ -> {});
+  }
 
   /** A standby whose master is at offset 10, and rejects every feed. */
   private static final class OneShard implements SiteCluster {
@@ -80,7 +88,11 @@ class SiteControllerTest {
 
     @Override
     public void request(SiteChange change) {
-      topology = topology.withSite(change.site()).withPlacement(change.placement());
+      topology =
+          topology
+              .withSite(change.site())
+              .withPlacement(change.placement())
+              .withSentinels(topology.sentinels().withLayoutPending(change.isLayoutPending()));
     }
 
     @Override
@@ -274,7 +286,7 @@ class SiteControllerTest {
     receiveReport();
     runSeconds(1);
     assertThat(status().health().standbys())
-        .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000));
+        .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000, false));
     assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8)).isTrue();
   }
 
@@ -328,6 +340,58 @@ class SiteControllerTest {
     assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS))
         .isEqualTo(SiteRole.PRIMARY);
     assertThat(cluster.topology.placement().hasRules()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHalfAppliedLayoutIsPromotedOnlyIfTheOperatorGivesUpItsKeys(boolean losesStorage)
+      throws IOException {
+    finishUpgrade();
+    ArchiveFixture.write(storage, HISTORY, KeyPlacement.parse("rq:"), CUT_MS, 10, 20);
+    assertThat(runSeconds(2)).isEqualTo(SiteRole.SYNCING);
+    isStorageDown = losesStorage;
+    controller = newController();
+
+    assertThat(run(SiteRequest.Kind.PROMOTE_PARTIAL, SiteRequest.LATEST, 0))
+        .isEqualTo(SiteRole.SYNCING);
+    assertThat(status().error()).contains("half applied", "--allow-missing-keys");
+    assertThat(run(SiteRequest.Kind.PROMOTE_MISSING_KEYS, SiteRequest.LATEST, 0))
+        .isEqualTo(SiteRole.PRIMARY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, PRIMARY", "6, HANDING_OVER"})
+  void aPrimaryWithRulesStepsDownOnlyAfterTheStandbyHasAppliedThem(int renewals, SiteRole expected)
+      throws IOException {
+    becomePrimary();
+    cluster.topology = cluster.topology.withPlacement(KeyPlacement.parse("rq:"));
+    receiveReport();
+    receiveRequest();
+    runSeconds(1);
+    for (int i = 0; i < renewals; i++) {
+      receiveRequest();
+      runSeconds(1);
+    }
+    assertThat(runSeconds(15)).isEqualTo(expected);
+  }
+
+  @Test
+  void aPrimaryGetsRulesOnlyAfterItsStandbyIsUpgraded() throws IOException {
+    archive(10);
+    runSeconds(1);
+    assertThat(rulesRefusalOfPrimary().orElseThrow().reason()).contains("standby 7");
+    finishUpgrade();
+    runSeconds(1);
+    assertThat(rulesRefusalOfPrimary()).isEmpty();
+  }
+
+  private Optional<Refusal> rulesRefusalOfPrimary() throws IOException {
+    OneShard site = new OneShard();
+    site.topology = site.topology.withDatabaseId(9).withSite(SiteState.INITIAL);
+    new OwnerFile(storage).add(site.sentinelIds());
+    SiteController primary = new SiteController(site, storage, _ -> {});
+    primary.runRound();
+    return primary.status().health().rulesRefusal();
   }
 
   @Test
