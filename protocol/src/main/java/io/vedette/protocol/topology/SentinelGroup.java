@@ -25,6 +25,11 @@ public record SentinelGroup(
   /** The setting that holds the default {@link RedisVersion#number} of the database. */
   public static final String REDIS_VERSION = "redis-version";
 
+  /**
+   * The setting under which a shard answers MOVED to other shards' keys before any slot has moved.
+   */
+  public static final String REDIRECT_FOREIGN_KEYS = "redirect-foreign-keys";
+
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String LAYOUT_PENDING = "layout-pending";
   private static final String REBALANCING_HELD = "rebalancing-held";

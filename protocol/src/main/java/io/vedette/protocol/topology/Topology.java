@@ -197,6 +197,13 @@ public record Topology(
         version, newShards, moves, handovers, databaseId, sentinels, site, placement);
   }
 
+  /** Whether a direct client can create a key on a shard that does not own its slot. */
+  public boolean acceptsForeignKeys() {
+    return shards.size() > 1
+        && !hasMoved()
+        && !sentinels.settings().containsKey(SentinelGroup.REDIRECT_FOREIGN_KEYS);
+  }
+
   public Topology withDatabaseId(long id) {
     return new Topology(version, shards, moves, handovers, id, sentinels, site, placement);
   }

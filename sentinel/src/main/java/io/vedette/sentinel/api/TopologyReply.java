@@ -112,13 +112,14 @@ final class TopologyReply {
     out.bulk("sentinels");
     group(views.group());
     out.bulk("upgrade");
-    upgrade(topology.sentinels(), views.group());
+    upgrade(topology, views.group());
     list("placement-rules", topology.placement().rules());
     field("checked-database-id", DatabaseCheck.of(topology).databaseId());
   }
 
-  private void upgrade(SentinelGroup group, GroupView report) {
-    out.map(6);
+  private void upgrade(Topology topology, GroupView report) {
+    SentinelGroup group = topology.sentinels();
+    out.map(7);
     field("feature-level", group.featureLevel().number());
     field("supported-level", FeatureLevel.SUPPORTED.number());
     field("held", group.isUpgradeHeld() ? 1 : 0);
@@ -128,6 +129,7 @@ final class TopologyReply {
     out.bulk("missing-defaults");
     out.map(defaults.size());
     defaults.forEach((directive, value) -> field(directive, value));
+    field("accepts-foreign-keys", topology.acceptsForeignKeys() ? 1 : 0);
   }
 
   private void group(GroupView report) {

@@ -34,9 +34,15 @@ final class UpgradeChanges {
     // A rollback must find the settings that it had, so the defaults wait for the end of the
     // upgrade.
     Optional<Refusal> refusal =
-        step == UpgradeStep.DEFAULTS
-            ? group.featureLevel().require(FeatureLevel.RELEASE_0_7, "a change of the defaults")
-            : Optional.empty();
+        switch (step) {
+          case DEFAULTS ->
+              group.featureLevel().require(FeatureLevel.RELEASE_0_7, "a change of the defaults");
+          case REDIRECTS ->
+              group
+                  .featureLevel()
+                  .require(FeatureLevel.RELEASE_0_9, SentinelGroup.REDIRECT_FOREIGN_KEYS);
+          case HOLD, FINISH -> Optional.empty();
+        };
     if (refusal.isEmpty()) {
       requested = Optional.of(step);
       requestedMs = monitor.journalLatency().requestClockMs(nowMs);
@@ -59,7 +65,7 @@ final class UpgradeChanges {
                     && !step.applyTo(group).equals(group));
     // A newer hold completes a HOLD, and overrides a FINISH.
     if (group.upgradeHolds() != holdsAtRequest) {
-      requested = requested.filter(step -> step == UpgradeStep.DEFAULTS);
+      requested = requested.filter(step -> step != UpgradeStep.HOLD && step != UpgradeStep.FINISH);
     }
   }
 

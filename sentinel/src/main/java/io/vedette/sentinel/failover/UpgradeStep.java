@@ -10,13 +10,16 @@ public enum UpgradeStep {
   /** Allows a raise of the feature level. */
   FINISH,
   /** Adds the sentinels' defaults of a new database, where no value is set. */
-  DEFAULTS;
+  DEFAULTS,
+  /** Makes the shards redirect the keys that they do not own. It deletes and hides no key. */
+  REDIRECTS;
 
   SentinelGroup applyTo(SentinelGroup group) {
     return switch (this) {
       case HOLD -> group.withUpgradeHeld(true);
       case FINISH -> group.withUpgradeHeld(false);
       case DEFAULTS -> AgreedSetting.withDefaults(group);
+      case REDIRECTS -> group.withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1);
     };
   }
 }

@@ -13,6 +13,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.UpgradeClient;
 import io.vedette.cluster.view.UpgradeView;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,15 @@ final class UpgradeCommand implements Runnable {
   private static UpgradeClient client(ClusterInventory inventory) {
     return new UpgradeClient(
         inventory, Timeout.atMost(Duration.ofMillis(TIMEOUT_MS)), System.out::println);
+  }
+
+  private static void requireLevel(UpgradeView view, FeatureLevel level, String change) {
+    view.level()
+        .require(level, change)
+        .ifPresent(
+            refusal -> {
+              throw new ClusterException(refusal.reason());
+            });
   }
 
   @Command(
@@ -105,7 +115,10 @@ final class UpgradeCommand implements Runnable {
                 "no failover loses an acknowledged write; writes wait for the replicas"),
             Map.entry(
                 "majority-election-after-milliseconds",
-                "after a crash of most copies, a shard stops waiting for the absent ones"));
+                "after a crash of most copies, a shard stops waiting for the absent ones"),
+            Map.entry(
+                SentinelGroup.REDIRECT_FOREIGN_KEYS,
+                "a shard's own port answers MOVED to the keys of other shards"));
 
     @Parameters(paramLabel = "DIRECTIVE", description = "Only these directives (default: all).")
     private List<String> directives = List.of();
@@ -139,6 +152,9 @@ final class UpgradeCommand implements Runnable {
             missing.put(safe.directive(), safe.value());
           }
         }
+        if (view.acceptsForeignKeys()) {
+          missing.put(SentinelGroup.REDIRECT_FOREIGN_KEYS, "yes");
+        }
         missing.keySet().retainAll(directives.isEmpty() ? known : directives);
         List<List<String>> rows =
             new ArrayList<>(List.of(List.of("DIRECTIVE", "DEFAULT", "EFFECT")));
@@ -161,15 +177,14 @@ final class UpgradeCommand implements Runnable {
                       : ""));
           return 0;
         }
-        view.level()
-            .require(FeatureLevel.RELEASE_0_7, "a change of the defaults")
-            .ifPresent(
-                refusal -> {
-                  throw new ClusterException(refusal.reason());
-                });
+        requireLevel(view, FeatureLevel.RELEASE_0_7, "a change of the defaults");
         for (String directive : known.stream().filter(missing::containsKey).toList()) {
           if (view.missingDefaults().containsKey(directive)) {
             sentinels.addDefaults();
+          } else if (directive.equals(SentinelGroup.REDIRECT_FOREIGN_KEYS)) {
+            requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
+            MisplacedKeys.requireNone(ClusterView.look(inventory), System.out::println);
+            sentinels.redirectForeignKeys();
           } else {
             proxy.require("CONFIG", "SET", directive, missing.get(directive));
           }

@@ -73,6 +73,11 @@ public final class UpgradeClient {
     commit("DEFAULTS", it -> it.missingDefaults().isEmpty());
   }
 
+  /** Makes the shards redirect the keys that they do not own. */
+  public void redirectForeignKeys() {
+    commit("REDIRECTS", it -> !it.acceptsForeignKeys());
+  }
+
   private UpgradeView commit(String step, Predicate<UpgradeView> isDone) {
     view();
     sentinels.commit(

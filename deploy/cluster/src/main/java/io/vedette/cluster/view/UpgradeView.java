@@ -22,7 +22,8 @@ public record UpgradeView(
     boolean isHeld,
     int holds,
     List<String> waitingFor,
-    Map<String, String> missingDefaults) {
+    Map<String, String> missingDefaults,
+    boolean acceptsForeignKeys) {
 
   private static final List<String> NO_UPGRADED_SENTINEL =
       List.of("no sentinel that responds is upgraded");
@@ -45,7 +46,8 @@ public record UpgradeView(
             fields.get("held").equals(new Reply.Number(1)),
             Integer.parseInt(fields.get("holds").text()),
             fields.get("waiting-for").items().stream().map(Reply::text).toList(),
-            defaults));
+            defaults,
+            new Reply.Number(1).equals(fields.get("accepts-foreign-keys"))));
   }
 
   /** Returns the state according to the newest topology; empty if no sentinel has one. */
@@ -63,7 +65,8 @@ public record UpgradeView(
                             false,
                             0,
                             NO_UPGRADED_SENTINEL,
-                            Map.of())));
+                            Map.of(),
+                            false)));
   }
 
   /** Returns whether the previous release can run at this level. */

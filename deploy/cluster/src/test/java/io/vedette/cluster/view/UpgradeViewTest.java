@@ -13,7 +13,13 @@ class UpgradeViewTest {
     List<String> waitingFor = List.of("no sentinel that responds is upgraded");
     UpgradeView view =
         new UpgradeView(
-            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, 0, waitingFor, Map.of());
+            FeatureLevel.RELEASE_0_6,
+            FeatureLevel.SUPPORTED,
+            false,
+            0,
+            waitingFor,
+            Map.of(),
+            false);
     assertThat(view.summary()).doesNotContain("upgrade hold");
   }
 
@@ -21,7 +27,7 @@ class UpgradeViewTest {
   void aRollbackNeedsAHold() {
     UpgradeView view =
         new UpgradeView(
-            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, 0, List.of(), Map.of());
+            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, 0, List.of(), Map.of(), false);
     assertThat(view.summary())
         .isEqualTo("feature level 1; a rollback to 0.6 needs 'vedette upgrade hold' first");
   }
@@ -29,7 +35,7 @@ class UpgradeViewTest {
   @Test
   void aLevelAboveThatOfThePreviousReleasePreventsARollback() {
     FeatureLevel next = new FeatureLevel(FeatureLevel.PREVIOUS_RELEASE.number() + 1);
-    UpgradeView view = new UpgradeView(next, next, false, 0, List.of(), Map.of());
+    UpgradeView view = new UpgradeView(next, next, false, 0, List.of(), Map.of(), false);
     assertThat(view.isRollbackPossible()).isFalse();
     assertThat(view.summary()).endsWith("is not possible");
   }

@@ -101,7 +101,7 @@ class EarlierFilesIT {
         });
   }
 
-  private static void assertDefaultsAreApplied(Path dir, Address proxy) throws IOException {
+  private static ClusterInventory awaitUpgrade(Path dir) throws IOException {
     ClusterInventory inventory = ClusterStateFile.load(dir).orElseThrow().inventory();
     await()
         .atMost(WAIT_TIMEOUT)
@@ -111,6 +111,32 @@ class EarlierFilesIT {
                     .upgrade()
                     .filter(it -> !it.isRaisePending())
                     .isPresent());
+    return inventory;
+  }
+
+  /** Key a belongs to the last shard. */
+  private static void assertRedirectsAreAdoptedWithoutMisplacedKeys(Path dir) throws IOException {
+    Address first = ClusterView.look(awaitUpgrade(dir)).shards().getFirst().master().address();
+    assertThat(Servers.call(first, "SET", "{a}misplaced", "kept").text()).isEqualTo("OK");
+    ExternalProgram.Output refused =
+        Launcher.ofCheckout()
+            .run(WAIT_TIMEOUT, List.of("upgrade", "defaults", "--yes", "--dir", dir.toString()));
+    assertThat(refused.status()).isOne();
+    assertThat(refused.text()).contains("{a}misplaced");
+    assertThat(Servers.call(first, "GETDEL", "{a}misplaced").text()).isEqualTo("kept");
+
+    assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
+        .contains("applied: redirect-foreign-keys");
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () ->
+                Servers.call(first, "GET", "a") instanceof Reply.Failure(String message)
+                    && message.startsWith("MOVED"));
+  }
+
+  private static void assertDefaultsAreApplied(Path dir, Address proxy) throws IOException {
+    ClusterInventory inventory = awaitUpgrade(dir);
     assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
         .contains(
             "applied: confirm-writes in-sync", "applied: majority-election-after-milliseconds");
@@ -124,7 +150,10 @@ class EarlierFilesIT {
   void aKilledClusterOfARecentReleaseKeepsItsData(String commit) throws IOException {
     withCluster(
         commit + "/cluster",
-        (_, proxy) -> {
+        (dir, proxy) -> {
+          if (commit.equals("b5e60f3a3")) {
+            assertRedirectsAreAdoptedWithoutMisplacedKeys(dir);
+          }
           assertThat(Servers.call(proxy, "DBSIZE")).isEqualTo(new Reply.Number(506));
           assertThat(Servers.call(proxy, "MGET", "a", "b", "{a}n", "{b}n", "late").items())
               .extracting(Reply::text)

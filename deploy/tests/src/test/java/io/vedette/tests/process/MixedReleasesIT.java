@@ -73,7 +73,7 @@ class MixedReleasesIT {
       assertThat(upgrade("finish")).contains("feature level 4;", "not possible");
       assertThat(statusJson())
           .contains("\"featureLevel\":4,\"upgradeHeld\":false,\"rollbackPossible\":false");
-      assertThat(upgrade("defaults")).contains("No default is missing");
+      assertThat(upgrade("defaults")).contains("redirect-foreign-keys", "Nothing was changed");
       assertEarlierReleaseIsRefused();
       writer.interrupt();
       writer.join();

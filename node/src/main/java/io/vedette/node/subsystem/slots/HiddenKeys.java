@@ -138,7 +138,7 @@ final class HiddenKeys {
     mayHaveStaleKeys |= wasReplica && (current != exchanges || !replication.isReplica());
     exchanges = current;
     wasReplica = replication.isReplica();
-    // Until slots have moved, direct clients may store any key on any shard.
+    // Until slots have moved, the keys of other shards are those that direct clients have stored.
     if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
       mayHaveMisplacedKeys |= mayHaveStaleKeys;
       mayHaveStaleKeys = false;

@@ -62,7 +62,7 @@ public final class SlotMigrationState {
 
   /** Whether commands on other shards' keys are refused. */
   boolean isGuarded() {
-    return topology.hasMoved() && topology.shards().size() > 1 || !hidden.isEmpty();
+    return topology.shards().size() > 1 && !topology.acceptsForeignKeys() || !hidden.isEmpty();
   }
 
   /** Returns the migration that is copying slots to this shard, if any. */

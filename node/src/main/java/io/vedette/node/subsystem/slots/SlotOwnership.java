@@ -12,14 +12,21 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
+import io.vedette.store.keyspace.Database;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks which slots this shard owns and redirects directly connected clients for other slots. When
  * a slot moves away, it notifies the clients that block on, watch or cache its keys.
  */
 final class SlotOwnership implements SlotGuard {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long LOG_INTERVAL_MS = 600_000;
+
   private final ShardCopyContext copy;
+  private final String databaseName;
   private final PubSub pubSub;
   private final Consumer<SlotGuard> slotsLeft;
   private final SlotMigrationState moving;
@@ -32,12 +39,16 @@ final class SlotOwnership implements SlotGuard {
   /** Null unless Redis Cluster clients are enabled. */
   private ClusterRedirection redirection;
 
+  private long nextLogMs = Long.MIN_VALUE;
+
   SlotOwnership(
       ShardCopyContext copy,
+      String databaseName,
       SlotMigrationState moving,
       PubSub pubSub,
       Consumer<SlotGuard> slotsLeft) {
     this.copy = copy;
+    this.databaseName = databaseName;
     this.pubSub = pubSub;
     this.slotsLeft = slotsLeft;
     this.moving = moving;
@@ -84,27 +95,47 @@ final class SlotOwnership implements SlotGuard {
       return redirection.refusal(spec, session, batch, command);
     }
     Transaction transaction = session.transaction();
-    Refusal refusal = moved(spec, batch, command);
+    // Until slots move, a key that was misplaced earlier stays within reach of its clients.
+    Database misplaced =
+        moving.topology().hasMoved() ? null : copy.keyspace().database(session.db());
+    Refusal refusal = moved(spec, batch, command, misplaced);
     if (transaction != null && spec.name().equals(Transaction.EXEC)) {
       // Slots may have moved since the transaction's commands were queued.
       CommandBatch queued = transaction.commands();
       for (int i = 0; i < transaction.size() && refusal == null; i++) {
-        refusal = moved(transaction.spec(i), queued, i);
+        refusal = moved(transaction.spec(i), queued, i, misplaced);
       }
+    }
+    if (refusal != null && copy.clock().monotonicMs() >= nextLogMs) {
+      nextLogMs = copy.clock().monotonicMs() + LOG_INTERVAL_MS;
+      LOG.warn(
+          "A direct client got '{}' for a key of another shard. To reach all keys, connect to a"
+              + " proxy, or ask the sentinels for the master name '{}'",
+          refusal.reply(),
+          databaseName);
     }
     return refusal;
   }
 
   @Override
   public Refusal moved(CommandSpec spec, CommandBatch batch, int command) {
+    return moved(spec, batch, command, null);
+  }
+
+  /** Makes an exception for the keys that {@code misplaced} has, unless that is null. */
+  private Refusal moved(CommandSpec spec, CommandBatch batch, int command, Database misplaced) {
     // Channels hash to slots too, but any shard accepts Pub/Sub commands.
     if (spec.keySpecs().isEmpty() || spec.has(CommandFlag.PUBSUB)) {
       return null;
     }
     for (int key : spec.keysIn(batch, command, 0)) {
-      int slot =
-          placement.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key));
-      if (!own.contains(slot)) {
+      int offset = batch.offset(command, key);
+      int length = batch.length(command, key);
+      int slot = placement.slotOf(batch.bytes(), offset, length);
+      if (!own.contains(slot)
+          && (misplaced == null
+              || moving.hidden().contains(slot)
+              || !misplaced.isStored(batch.bytes(), offset, length))) {
         return moving
             .topology()
             .shardOfSlot(slot)

@@ -104,7 +104,9 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.membership = membership;
     this.migrationState = new SlotMigrationState(membership.shard());
     this.replication = replication;
-    this.own = new SlotOwnership(copy, migrationState, pubSub, commandPath::onSlotsLeft);
+    this.own =
+        new SlotOwnership(
+            copy, membership.node().database(), migrationState, pubSub, commandPath::onSlotsLeft);
     this.hidden = new HiddenKeys(copy, migrationState, replication, commandPath::isScriptPaused);
     this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);

@@ -24,12 +24,19 @@ class ForeignKeyLogTest {
   }
 
   private String logOfTicks() {
+    return logOf(
+        () -> {
+          rig.hidden.tick();
+          rig.hidden.tick();
+        });
+  }
+
+  private static String logOf(Runnable action) {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     PrintStream original = System.out;
     System.setOut(new PrintStream(log, true, StandardCharsets.UTF_8));
     try {
-      rig.hidden.tick();
-      rig.hidden.tick();
+      action.run();
     } finally {
       System.setOut(original);
     }
@@ -42,6 +49,24 @@ class ForeignKeyLogTest {
     assertThat(logOfTicks())
         .containsOnlyOnce("shard-0 holds 2 keys in slots that other shards own");
     assertThat(client.send("DBSIZE")).isEqualTo(":3");
+  }
+
+  @Test
+  void redirectsRefuseNewForeignKeysAndKeepTheOldOnes() {
+    rig.neverMoved();
+    rig.adoptRedirects();
+    logOfTicks();
+    rig.passMs(1_000);
+
+    String log =
+        logOf(
+            () -> {
+              assertThat(client.send("SET " + in(2) + " 1")).startsWith("-MOVED");
+              assertThat(client.send("GET " + in(2))).startsWith("-MOVED");
+            });
+
+    assertThat(log).containsOnlyOnce("master name 'db'");
+    assertThat(client.send("DEL " + in(0) + " " + in(1) + " " + out(0))).isEqualTo(":3");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
@@ -34,7 +35,7 @@ final class MigratingKeysRig {
   final ShardRig shard = new ShardRig(DebugAccess.YES);
   final SlotMigrationState moving = new SlotMigrationState("shard-0");
   final SlotOwnership own =
-      new SlotOwnership(shard.copy, moving, shard.pubSub, shard.blocking::onSlotsLeft);
+      new SlotOwnership(shard.copy, "db", moving, shard.pubSub, shard.blocking::onSlotsLeft);
   final HiddenKeys hidden =
       new HiddenKeys(shard.copy, moving, shard.replication, shard::isScriptPaused);
   final ConfigSet nodeConfig = new ConfigSet(Directives.of(ClusterDirectives.dependent()));
@@ -108,6 +109,12 @@ final class MigratingKeysRig {
   /** The moving slots have always belonged to the other shard. */
   void neverMoved() {
     topology(false, "shard-0", "shard-1", null, false);
+  }
+
+  /** The operator adopts {@code redirect-foreign-keys}. */
+  void adoptRedirects() {
+    SentinelGroup group = topology.sentinels().withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1);
+    holds(topology.withSentinels(group).at(new TopologyVersion(++epoch, 1)));
   }
 
   private void topology(boolean hasThem, String from, String to, Phase phase, boolean hasMoved) {

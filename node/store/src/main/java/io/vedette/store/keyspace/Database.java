@@ -155,6 +155,12 @@ public final class Database {
     return entry;
   }
 
+  /** Returns whether the key is stored, even if it has expired or is hidden. Has no side effect. */
+  public boolean isStored(byte[] key, int offset, int length) {
+    long hash = table.hash(key, offset, length);
+    return table.segmentOf(hash).find(hash, key, offset, length) >= 0;
+  }
+
   /** Returns a live key's entry, or null. Its only side effect is lazy expiry. */
   public Object peek(byte[] key, int offset, int length) {
     return lookUp(key, offset, length, 0);

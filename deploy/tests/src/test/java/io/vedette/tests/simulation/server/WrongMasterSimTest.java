@@ -21,9 +21,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Gives the address of a master to the master of another database with the same name. */
+/** Checks that a master takes no data that is meant for another database or shard. */
 @ExtendWith(QuietServerLogs.class)
-class ReusedAddressSimTest {
+class WrongMasterSimTest {
   private static final long TIMEOUT_MS = 30_000;
   private static final List<String> DIRECTIVES =
       List.of("save", "", "protected-mode", "no", "lost-writes-max-bytes", "0");
@@ -33,7 +33,7 @@ class ReusedAddressSimTest {
   private final SimProcess host = new SimProcess(network, "clients");
 
   @Test
-  void replicasProxiesCoordinatorsAndImportersAreRefused() {
+  void anotherDatabaseAtAReusedAddressRefusesAllMembers() {
     host.start();
     SimCluster own = start(false);
     SimCluster other = start(true);
@@ -76,6 +76,20 @@ class ReusedAddressSimTest {
         .allMatch(
             text ->
                 text.lines().allMatch(line -> "+PONG".startsWith(line) || line.startsWith("-")));
+  }
+
+  @Test
+  void aShardOfANewDatabaseRedirectsTheKeysOfOtherShards() {
+    host.start();
+    SimCluster cluster = start(false);
+    SimRespConnection direct =
+        new SimRespConnection(host, cluster.shardOf("b").masterCopy().endpoint());
+
+    assertThat(
+            direct.call(List.of(command("SET a 1"), command("SET b 1")), TIMEOUT_MS).orElseThrow())
+        .containsExactly(
+            new Reply.Failure("MOVED 15495 " + cluster.shardOf("a").masterCopy().endpoint()),
+            new Reply.Text("OK"));
   }
 
   /** The hosts of a standby have other names, so both clusters fit into one network. */

@@ -1,0 +1,94 @@
+package io.vedette.cli.command;
+
+import io.vedette.cli.importer.connection.Latin1;
+import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ShardView;
+import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.SentinelGroup;
+import io.vedette.protocol.topology.SlotSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Scans a master for keys that direct clients have stored outside the shard's slots. */
+final class MisplacedKeys {
+  private static final int TIMEOUT_MS = 30_000;
+  private static final int PROGRESS_KEYS = 1_000_000;
+  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):");
+
+  private final ShardView shard;
+  private final KeyPlacement placement;
+  private final Consumer<String> progress;
+  private long scanned;
+  private long misplaced;
+  private String example = "";
+
+  private MisplacedKeys(ShardView shard, KeyPlacement placement, Consumer<String> progress) {
+    this.shard = shard;
+    this.placement = placement;
+    this.progress = progress;
+  }
+
+  /** Throws if a shard has such keys, because their clients would get errors after the adoption. */
+  static void requireNone(ClusterView view, Consumer<String> progress) {
+    ClusterException.require(!view.shards().isEmpty(), "no sentinel reports the shards");
+    List<String> findings =
+        view.shards().stream()
+            .flatMap(
+                shard ->
+                    new MisplacedKeys(shard, view.placement(), progress)
+                        .find(view.inventory().access()).stream())
+            .toList();
+    ClusterException.require(
+        findings.isEmpty(),
+        SentinelGroup.REDIRECT_FOREIGN_KEYS
+            + " was not applied, because shards hold keys of other shards:\n"
+            + String.join("\n", findings)
+            + "\nConnect their clients to a proxy. Then DUMP each key at the address above, RESTORE it"
+            + " through a proxy, and DEL it at the address above.");
+  }
+
+  private Optional<String> find(ClientAccess access) {
+    String name = shard.name() + " at " + shard.master().address();
+    progress.accept("checking the keys of " + name);
+    try (RespClient master =
+        RespClient.connect(shard.master().address(), TIMEOUT_MS, access).withBytes()) {
+      Matcher databases = DATABASE.matcher(master.require("INFO", "keyspace").text());
+      while (databases.find()) {
+        scan(master, databases.group(1));
+      }
+    } catch (IOException e) {
+      throw new ClusterException("cannot check the keys of " + name + ": " + e.getMessage());
+    }
+    return misplaced == 0
+        ? Optional.empty()
+        : Optional.of("  " + name + " has " + misplaced + ", such as " + example);
+  }
+
+  private void scan(RespClient master, String database) throws IOException {
+    SlotSet slots = SlotSet.parse(shard.slots());
+    master.require("SELECT", database);
+    String cursor = "0";
+    do {
+      List<Reply> page = master.require("SCAN", cursor, "COUNT", "1000").items();
+      cursor = page.getFirst().text();
+      for (Reply key : page.getLast().items()) {
+        if (!slots.contains(placement.slotOf(key.text().getBytes(StandardCharsets.ISO_8859_1)))
+            && misplaced++ == 0) {
+          example = Latin1.quoted(key.text()) + " in database " + database;
+        }
+        if (++scanned % PROGRESS_KEYS == 0) {
+          progress.accept("checked " + scanned + " keys of " + shard.name());
+        }
+      }
+    } while (!cursor.equals("0"));
+  }
+}
