@@ -14,6 +14,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
@@ -123,9 +124,18 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
+  public void queryCopy(
+      Endpoint copy,
+      DatabaseCheck database,
+      int protocol,
+      byte[] command,
+      Consumer<byte[]> answer) {
     ByteArrayOutputStream commands = new ByteArrayOutputStream();
     int repliesBefore = 0;
+    if (database.isRequired()) {
+      commands.writeBytes(CommandText.of(database.command()));
+      repliesBefore++;
+    }
     String password = wire.loginPassword(copiesPassword);
     if (!password.isEmpty()) {
       commands.writeBytes(CommandText.of("AUTH", password));

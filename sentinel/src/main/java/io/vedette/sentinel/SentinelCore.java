@@ -22,6 +22,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverResult;
+import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
@@ -102,7 +103,9 @@ public final class SentinelCore {
     ledger = new VoteLedger(recovered);
     tilt = new Tilt(Math.max(config.downAfterMs(), MIN_TILT_MS), nowMs);
     tickScheduler = new TickScheduler(config.checkIntervalMs(), nowMs);
-    LeaseGrants promises = new LeaseGrants(nowMs, config.downAfterMs());
+    // The previous process may have granted longer leases than this one is configured to.
+    int agreedLeaseMs = AgreedSetting.DOWN_AFTER_MS.in(ledger.committed().sentinels(), config);
+    LeaseGrants promises = new LeaseGrants(nowMs, Math.max(agreedLeaseMs, config.downAfterMs()));
     monitor = new HealthMonitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, random);
     acceptor = new TopologyAcceptor(config, ledger, monitor, promises);

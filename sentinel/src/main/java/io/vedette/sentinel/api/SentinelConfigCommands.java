@@ -5,12 +5,13 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SettingOverrides;
-import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.backup.BackupConfig;
+import io.vedette.sentinel.view.SentinelViews;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -193,12 +194,14 @@ final class SentinelConfigCommands {
     int protocol = session.protocol();
     byte[] request = CommandText.ofUtf8(command);
     control.query(
-        views -> views.topology().shards().stream().findFirst().map(Shard::masterCopy),
-        master -> {
-          Optional<Endpoint> endpoint = master.map(copy -> copy.endpoint());
+        SentinelViews::topology,
+        topology -> {
+          Optional<Endpoint> endpoint =
+              topology.shards().stream().findFirst().map(it -> it.masterCopy().endpoint());
           if (endpoint.isPresent()) {
             control.queryCopy(
                 endpoint.get(),
+                DatabaseCheck.of(topology),
                 protocol,
                 request,
                 reply -> session.wire.answer(answer.apply(reply)));

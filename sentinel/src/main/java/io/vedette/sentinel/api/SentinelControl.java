@@ -3,6 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
@@ -82,7 +83,8 @@ public interface SentinelControl {
    * @param protocol the RESP version of the reply
    * @param answer receives the reply, or an error that explains why there is none
    */
-  void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer);
+  void queryCopy(
+      Endpoint copy, DatabaseCheck database, int protocol, byte[] command, Consumer<byte[]> answer);
 
   /** Sends a database-wide setting to all processes. */
   void broadcastSetting(String directive, String value);

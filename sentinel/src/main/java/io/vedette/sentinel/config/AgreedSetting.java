@@ -19,7 +19,7 @@ public enum AgreedSetting {
       "unclean-election-after-milliseconds", SentinelConfig::uncleanElectionAfterMs),
   MAJORITY_ELECTION_AFTER_MS(
       "majority-election-after-milliseconds", SentinelConfig::majorityElectionAfterMs),
-  /** Only checked for mismatches, because a sentinel's lease grants depend on its startup value. */
+  /** A sentinel grants leases by its own value, and honors this one after a restart. */
   DOWN_AFTER_MS("down-after-milliseconds", SentinelConfig::downAfterMs),
   /** Only checked for mismatches, because it affects only the local sentinel. */
   FAILOVER_TIMEOUT_MS("failover-timeout", SentinelConfig::failoverTimeoutMs);

@@ -10,6 +10,7 @@ import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -144,7 +145,12 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
+  public void queryCopy(
+      Endpoint copy,
+      DatabaseCheck database,
+      int protocol,
+      byte[] command,
+      Consumer<byte[]> answer) {
     asked = copy + " " + new String(command, StandardCharsets.UTF_8).replaceAll("\\s+", " ");
     thread.execute(() -> answer.accept(copyReply.getBytes(StandardCharsets.UTF_8)));
   }

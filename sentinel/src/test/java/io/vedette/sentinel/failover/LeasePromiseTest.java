@@ -10,11 +10,13 @@ import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -72,6 +74,23 @@ class LeasePromiseTest {
     election.onRequestVote(request, Optional.empty(), CONFIG.downAfterMs(), out);
 
     assertThat(sent(Vote.class)).extracting(Vote::granted).containsExactly(false, true);
+  }
+
+  @Test
+  void aSentinelThatRestartsWithAShorterTimeoutHonorsItsLongerGrants() {
+    SentinelGroup group = SentinelGroup.NONE.withSetting("down-after-milliseconds", 3_000);
+    ledger.accept(
+        new Topology(new TopologyVersion(1, 1), List.of(SOURCE, shard(1))).withSentinels(group));
+    ledger.commit(ledger.accepted());
+    SentinelCore core = new SentinelCore(CONFIG, new SplittableRandom(1), ledger.state(), 0);
+    for (long nowMs = 0; nowMs < 2_000; nowMs += 100) {
+      core.tick(nowMs);
+    }
+    RequestVote request = new RequestVote(PEER, 2, new TopologyVersion(1, 1), List.of("shard-0"));
+
+    core.onMessage(request, 2_000).forEach(out::add);
+
+    assertThat(sent(Vote.class)).extracting(Vote::granted).containsExactly(false);
   }
 
   @Test

@@ -119,7 +119,9 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   }
 
   private void onTopology(Topology published) {
-    if (!published.version().isNewerThan(topology.version()) || isWaitingForUsers()) {
+    if (!published.version().isNewerThan(topology.version())
+        || published.stamp().isForeignTo(topology.stamp())
+        || isWaitingForUsers()) {
       return;
     }
     if (topology.isNone()) {

@@ -95,7 +95,7 @@ final class SlotOwnership implements SlotGuard {
       return redirection.refusal(spec, session, batch, command);
     }
     Transaction transaction = session.transaction();
-    // Until slots move, a key that was misplaced earlier stays within reach of its clients.
+    // Until slots move, a key that was misplaced earlier remains accessible to its clients.
     Database misplaced =
         moving.topology().hasMoved() ? null : copy.keyspace().database(session.db());
     Refusal refusal = moved(spec, batch, command, misplaced);

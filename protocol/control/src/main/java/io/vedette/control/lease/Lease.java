@@ -75,7 +75,7 @@ public final class Lease {
     untilMs = majorityUntilMs();
   }
 
-  /** Drops the lease because the copy is no longer the master. */
+  /** Drops the lease until the next appointment. */
   public void revoke() {
     epoch = -1;
     untilMs = NEVER;

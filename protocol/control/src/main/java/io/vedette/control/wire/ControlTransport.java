@@ -101,7 +101,9 @@ public final class ControlTransport implements AutoCloseable {
 
               @Override
               public void onMessage(Role to, ControlMessage message) {
-                deliver(to, message);
+                if (!awaitsDatabaseId) {
+                  deliver(to, message);
+                }
               }
 
               @Override
@@ -196,7 +198,10 @@ public final class ControlTransport implements AutoCloseable {
     }
   }
 
-  /** Exchanges no users or settings until {@link #setDatabaseId}. Senders repeat them. */
+  /**
+   * Accepts no messages, and exchanges no users or settings, until {@link #setDatabaseId}. Senders
+   * repeat them.
+   */
   public void awaitDatabaseId() {
     awaitsDatabaseId = true;
   }

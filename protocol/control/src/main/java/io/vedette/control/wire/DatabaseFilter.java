@@ -59,7 +59,7 @@ final class DatabaseFilter {
     return ProblemCode.PROCESS_REFUSED.of(
         peer.toString(),
         "the process at " + peer + " belongs to another database of the same name",
-        "give each database its own addresses and control secret; to move a process to another"
-            + " database, restart it with an empty directory");
+        "give each database its own addresses and control secret; if a process has the wrong"
+            + " database's directory, stop it and move that directory away; restart a proxy");
   }
 }

@@ -63,7 +63,7 @@ final class TakeoverCheck {
             && topology.sentinels().isLayoutPending()
             && !isAtCut
         ? Optional.of(
-            "a reshard is half applied, so a promotion would lose the keys that move; repair"
+            "a reshard or the first sync is half applied, so a promotion would lose keys; repair"
                 + " the destination or the shard so that the standby can finish it, or restore a"
                 + " backup into a new cluster; --allow-missing-keys promotes without those keys")
         : Optional.empty();
