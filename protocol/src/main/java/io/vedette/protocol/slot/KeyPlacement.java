@@ -94,6 +94,16 @@ public final class KeyPlacement {
     return rules.length > 0;
   }
 
+  /** Whether a rule matches the start of a key. */
+  public boolean hasRuleFor(byte[] data, int offset, int length) {
+    for (PlacementRule rule : rules) {
+      if (rule.match(data, offset, offset + length) != PlacementRule.NO_MATCH) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public int slotOf(byte[] key) {
     return slotOf(key, 0, key.length);
   }

@@ -3,9 +3,11 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.ChannelKeys;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotSet;
@@ -67,6 +69,34 @@ class MessageForwardingSimTest {
     sim.call(client, COUNT + "1 " + KEY);
     assertThat(received()).containsExactly("m1", "m2");
 
+    assertThat(sim.peerRequests).isZero();
+  }
+
+  @Test
+  void aPipelineOnOneShardNeedsNoTwoPhaseCommit() {
+    FakeClient client = start(new Random(1));
+    String script = COUNT + "1 " + KEY;
+    sim.call(client, script);
+
+    sim.call(client, script, "MULTI", "INCR " + KEY, "PUBLISH news m3", "EXEC", script, script);
+
+    assertThat(received()).containsExactly("m1", "m2", "m3", "m4", "m5");
+    assertThat(sim.peerRequests).isZero();
+  }
+
+  @Test
+  void pipelinedScriptsStayOnTheShardsOfTheirRules() {
+    start(new Random(1));
+    // Each rule matches a whole key, so the shards find the same slots without the rules.
+    ProxyHarness proxy = new ProxyHarness();
+    proxy.topology(sim.topology.withPlacement(KeyPlacement.of(List.of(KEY, OTHER_KEY))));
+    sim.proxies.set(0, proxy);
+    FakeClient client = proxy.client();
+    sim.call(client, COUNT + "1 " + KEY);
+
+    sim.call(client, COUNT + "1 " + KEY, COUNT + "1 " + OTHER_KEY, COUNT + "1 " + KEY);
+
+    assertThat(received()).containsExactly("m1", "m2", "m1", "m3");
     assertThat(sim.peerRequests).isZero();
   }
 

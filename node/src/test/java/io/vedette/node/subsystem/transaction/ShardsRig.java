@@ -37,6 +37,8 @@ public final class ShardsRig {
   public final List<ShardRig> shards = new ArrayList<>();
   public final List<ProxyHarness> proxies = new ArrayList<>();
 
+  final Topology topology;
+
   /** The shards that receive nothing from other shards for now. */
   public final Set<Integer> deaf = new HashSet<>();
 
@@ -52,7 +54,6 @@ public final class ShardsRig {
   private final List<PeerWire> peerWires = new ArrayList<>();
   private long steps;
   private final Random random;
-  private final Topology topology;
   private final Map<FakeLink, Wire> wires = new IdentityHashMap<>();
 
   /** A connection and its data in flight. */

@@ -88,6 +88,11 @@ public final class ProxyTransaction {
     return open;
   }
 
+  /** Returns the shard of the queued commands, in the form of {@link SlotRouting}. */
+  public int shard() {
+    return shard;
+  }
+
   /** Whether the client watches keys of this shard, and of no other. */
   public boolean watchesOnlyAt(int index) {
     UpstreamConnection only = watches.only();

@@ -68,19 +68,32 @@ final class PipelineRules {
   }
 
   /**
-   * Whether another transaction or script follows soon. Each one that publishes waits for the
-   * previous ones on other shards, so a pipeline of them is faster as one cross-shard transaction.
+   * Whether another transaction or script follows soon, and the pipeline changes its shard. Each
+   * one that publishes waits for the previous writes on other shards, so such a pipeline is faster
+   * as one cross-shard transaction. On a single shard, no command waits.
+   *
+   * @param shard the shard of the keys so far, or {@link SlotRouting#ANY_SHARD}
    */
-  static boolean startsTransactionRun(CommandBatch batch, int command) {
+  static boolean startsCrossShardRun(ProxyCore core, CommandBatch batch, int command, int shard) {
+    int firstShard = shard;
+    boolean hasTransaction = false;
+    boolean changesShard = false;
     int last = Math.min(batch.size() - 1, command + MAX_PLAIN_RUN);
-    for (int i = command + 1; i <= last; i++) {
-      if (CommandTable.standard().find(batch.bytes(), batch.offset(i, 0), batch.length(i, 0))
-              instanceof CommandSpec next
-          && (next.name().equals("multi") || next.runsScript() && !next.name().equals("exec"))) {
-        return true;
+    for (int i = command + 1; i <= last && !(hasTransaction && changesShard); i++) {
+      CommandSpec next =
+          CommandTable.standard().find(batch.bytes(), batch.offset(i, 0), batch.length(i, 0));
+      if (next == null || !next.accepts(batch.argumentCount(i))) {
+        continue;
+      }
+      hasTransaction |=
+          next.name().equals("multi") || next.runsScript() && !next.name().equals("exec");
+      if (!next.keySpecs().isEmpty()) {
+        int nextShard = CommandShard.of(core.routing(), batch, i, next);
+        firstShard = firstShard == SlotRouting.ANY_SHARD ? nextShard : firstShard;
+        changesShard |= nextShard != firstShard;
       }
     }
-    return false;
+    return hasTransaction && changesShard;
   }
 
   boolean mayJoinGroup(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {

@@ -14,6 +14,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.slot.KeyPlacement;
 import java.util.Arrays;
 
 /** Finds the scope of a script call, and fetches the source of an unknown digest from a shard. */
@@ -49,9 +50,21 @@ final class ScriptLookup {
     }
     boolean sharesCommit =
         scope != ScriptScope.DECLARED_KEYS
-            && PipelineRules.startsTransactionRun(batch, command)
-            && core.scripts().isForwarding(spec, batch, command, core.nowMs());
+            && command + 1 < batch.size()
+            && core.scripts().isForwarding(spec, batch, command, core.nowMs())
+            && !isPlacedByRule(core, batch, command, spec)
+            && PipelineRules.startsCrossShardRun(core, batch, command, shard);
     return sharesCommit ? ScriptScope.CROSS_SHARD : scope;
+  }
+
+  /** The purpose of a placement rule is to spare its scripts a cross-shard transaction. */
+  private static boolean isPlacedByRule(
+      ProxyCore core, CommandBatch batch, int command, CommandSpec spec) {
+    int[] keys = spec.keysIn(batch, command, 0);
+    KeyPlacement placement = core.routing().topology().placement();
+    return keys.length > 0
+        && placement.hasRuleFor(
+            batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0]));
   }
 
   /** Returns the proof on which an FCALL can rely; otherwise null. */

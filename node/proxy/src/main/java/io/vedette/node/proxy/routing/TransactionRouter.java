@@ -155,7 +155,7 @@ final class TransactionRouter {
       // A shard that refuses to forward the message would also end the watches.
       if (core.routing().mayForward(spec, batch, command)
           && !session.info().isWatching()
-          && !PipelineRules.startsTransactionRun(batch, command)) {
+          && !PipelineRules.startsCrossShardRun(core, batch, command, transaction.shard())) {
         shard = SlotRouting.ANY_SHARD;
       }
     } else if (spec.runsScript()) {
