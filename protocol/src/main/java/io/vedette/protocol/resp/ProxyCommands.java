@@ -112,6 +112,10 @@ package io.vedette.protocol.resp;
  * RESERVE <id> <timeout ms> <key>...}, which is answered like {@code VEDETTE WAIT} when the keys
  * are free. The proxy resends the command, followed by {@code VEDETTE RELEASE <id>}.
  *
+ * <p><b>Forwarded messages.</b> After {@code VEDETTE PAUSE-FORWARDING <id> <timeout ms>}, the
+ * master keeps the messages of all later transactions and scripts in its outbox. The pause ends
+ * with {@code VEDETTE RESUME-FORWARDING <id>}, the timeout or the connection.
+ *
  * <p><b>Exactly-once writes.</b> The push frame {@code >2 $12 exactly-once :<0|1>} reports the
  * {@code exactly-once} setting: before the reply to {@code VEDETTE CONFIRM} if it is on, and when
  * it changes. Before the first write on a socket, the proxy sends {@code VEDETTE RESUME <sequence
@@ -302,6 +306,12 @@ public final class ProxyCommands {
 
   /** Subcommand that ends a reservation. */
   public static final String RELEASE = "RELEASE";
+
+  /** Subcommand that keeps later Pub/Sub messages in the master's outbox. */
+  public static final String PAUSE_FORWARDING = "PAUSE-FORWARDING";
+
+  /** Subcommand that ends a {@link #PAUSE_FORWARDING}. */
+  public static final String RESUME_FORWARDING = "RESUME-FORWARDING";
 
   /**
    * Error prefix of a command whose keys are locked. The {@linkplain UndeclaredKeysError keys}

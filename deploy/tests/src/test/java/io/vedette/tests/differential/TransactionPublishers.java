@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Publishes increasing numbers from transactions and scripts through all proxies, and checks their
@@ -23,11 +27,21 @@ final class TransactionPublishers {
   private static final String COUNT =
       "EVAL local~n=redis.call('incr',KEYS[1]);redis.call('publish',ARGV[1],n);return~n ";
   private static final int PERIOD_MS = 40;
+  private static final String POOL = PREFIX + "pool";
+
+  /** After this time, a proxy answers a transaction even if its message is not published. */
+  private static final int MAX_HOLD_MS = 250;
+
+  private record Message(String channel, long number) {}
+
+  private record Call(Client client, Message message, long sentAtMs, long answeredAtMs) {}
 
   private final Scheduler scheduler;
   private final Map<String, List<Long>> acknowledged = new TreeMap<>();
   private final Map<String, List<Long>> received = new TreeMap<>();
   private final List<Client> clients = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>();
+  private final Map<Message, Long> receivedAtMs = new HashMap<>();
   private boolean isRunning = true;
   private long turn;
 
@@ -72,12 +86,11 @@ final class TransactionPublishers {
 
   /** Each message is sent after the previous reply, as by one thread with a connection pool. */
   private void takeTurn(Client client, String key) {
-    String channel = PREFIX + "pool";
-    String publish = "PUBLISH " + channel + " " + ++turn;
+    String publish = "PUBLISH " + POOL + " " + ++turn;
     if (scheduler.random().nextInt(3) == 0) {
-      client.send(channel, turn, publish);
+      client.send(POOL, turn, publish);
     } else {
-      client.send(channel, turn, "MULTI", "INCR {" + key + "}turns", publish, "EXEC");
+      client.send(POOL, turn, "MULTI", "INCR {" + key + "}turns", publish, "EXEC");
     }
   }
 
@@ -87,6 +100,7 @@ final class TransactionPublishers {
 
   void onMessage(String channel, String payload) {
     received.computeIfAbsent(channel, _ -> new ArrayList<>()).add(Long.parseLong(payload));
+    receivedAtMs.put(new Message(channel, Long.parseLong(payload)), scheduler.nowMs());
   }
 
   void check() {
@@ -99,11 +113,32 @@ final class TransactionPublishers {
               .as("missing on " + channel)
               .isEmpty();
           // A command that was answered with an error may have published its message.
-          assertThat(got.stream().filter(wanted::contains))
-              .as(channel)
-              .isSorted()
-              .doesNotHaveDuplicates();
+          assertThat(got.stream().filter(wanted::contains)).as(channel).doesNotHaveDuplicates();
+          assertInOrder(channel, call -> !channel.equals(POOL) || !mayBeOverdue(call));
         });
+    clients.forEach(client -> assertInOrder(POOL, call -> call.client == client));
+  }
+
+  private void assertInOrder(String channel, Predicate<Call> isSelected) {
+    Set<Long> numbers =
+        calls.stream()
+            .filter(call -> call.message.channel.equals(channel) && isSelected.test(call))
+            .map(call -> call.message.number)
+            .collect(Collectors.toSet());
+    assertThat(received.get(channel).stream().filter(numbers::contains)).as(channel).isSorted();
+  }
+
+  /** Whether some message was late during a call, which suspends the order across connections. */
+  private boolean mayBeOverdue(Call call) {
+    return calls.stream()
+        .anyMatch(
+            other -> {
+              long dueMs = other.sentAtMs + MAX_HOLD_MS;
+              long endMs =
+                  Math.max(
+                      other.answeredAtMs, receivedAtMs.getOrDefault(other.message, Long.MAX_VALUE));
+              return dueMs <= Math.min(endMs, call.answeredAtMs) && call.sentAtMs <= endMs;
+            });
   }
 
   private final class Client {
@@ -123,12 +158,13 @@ final class TransactionPublishers {
      */
     void send(String channel, long number, String... commands) {
       missingReplies = commands.length;
+      long sentAtMs = scheduler.nowMs();
       connection.setListener(
           reply -> {
             if (--missingReplies == 0 && !reply.isError()) {
-              acknowledged
-                  .computeIfAbsent(channel, _ -> new ArrayList<>())
-                  .add(number == 0 ? Long.parseLong(reply.text()) : number);
+              long sent = number == 0 ? Long.parseLong(reply.text()) : number;
+              acknowledged.computeIfAbsent(channel, _ -> new ArrayList<>()).add(sent);
+              calls.add(new Call(this, new Message(channel, sent), sentAtMs, scheduler.nowMs()));
             }
           });
       List.of(commands).forEach(connection::send);

@@ -170,7 +170,9 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|peer", input::handle)
         .register("vedette|locks", KeyReservations::announce)
         .register("vedette|reserve", reservations::reserve)
-        .register("vedette|release", reservations::release);
+        .register("vedette|release", reservations::release)
+        .register("vedette|pause-forwarding", forwarder::pause)
+        .register("vedette|resume-forwarding", forwarder::resume);
 
     copy.messages().register(ProcessQueue.class, _ -> process());
     copy.messages()
@@ -183,6 +185,7 @@ public final class TransactionSubsystem implements Subsystem {
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
     copy.clients().onLeave(reservations::onClosed);
+    copy.clients().onLeave(forwarder::onClosed);
   }
 
   /** Returns the connector that reaches the masters of other shards over the network. */

@@ -134,13 +134,13 @@ class MessageForwardingSimTest {
     FakeClient client = start(new Random(1));
     sim.deaf.add(CHANNEL_SHARD);
     client.send(COUNT + "1 " + KEY);
-    sim.settle();
+    sim.runUntil(() -> !sim.shards.get(NAMES.indexOf(KEY)).pubSub.outbox().isEmpty());
 
     FakeClient other = sim.proxies.getFirst().client();
     assertThat(sim.call(other, "INCR " + KEY, "RENAME " + KEY + " " + OTHER_KEY))
         .isEqualTo(":2|+OK");
     assertThat(client.replies()).isEmpty();
-    sim.proxies.getFirst().advance(60_000);
+    sim.proxies.getFirst().advance(250);
     assertThat(client.replies()).isEqualTo("$-1");
 
     sim.deaf.clear();

@@ -27,6 +27,11 @@ final class MisroutedCommandRouter implements CommandRouting {
   }
 
   @Override
+  public int sharedChannelShard() {
+    return core.routing().sharedChannelShard();
+  }
+
+  @Override
   public boolean leadsToKeys(Carrier carrier, CommandBatch request) {
     int owner = shardOf(request);
     int index = owner == NO_KEYS ? carrier.shard().index() : owner;

@@ -85,6 +85,7 @@ public final class ProxyCore implements UpstreamContext {
   private final KnownScripts scripts = new KnownScripts();
   private ShardResolver shardResolver;
   private CrossShardExecutor across;
+  private boolean isChannelShardOverdue;
 
   private List<UpstreamConnection> dirty = new ArrayList<>();
   private List<UpstreamConnection> flushing = new ArrayList<>();
@@ -213,6 +214,16 @@ public final class ProxyCore implements UpstreamContext {
 
   public CrossShardExecutor across() {
     return across;
+  }
+
+  @Override
+  public boolean isChannelShardOverdue() {
+    return isChannelShardOverdue;
+  }
+
+  @Override
+  public void setChannelShardOverdue(boolean isOverdue) {
+    isChannelShardOverdue = isOverdue;
   }
 
   @Override

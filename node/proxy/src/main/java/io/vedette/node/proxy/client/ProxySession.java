@@ -353,9 +353,12 @@ public final class ProxySession implements SessionReads.Client {
         && output.replyMode() == ReplyMode.ON;
   }
 
-  /** Returns whether the client has no open transaction, watched keys or blocked command. */
+  /**
+   * Returns whether the client has no open transaction, watched keys, blocked command or overdue
+   * message.
+   */
   public boolean isQuiescent() {
-    return blockedCommands == 0 && transaction.isIdle();
+    return blockedCommands == 0 && transaction.isIdle() && !queue.messageGates().hasClosedGate();
   }
 
   /** Starts no more commands, and closes the connection after all replies have been sent. */

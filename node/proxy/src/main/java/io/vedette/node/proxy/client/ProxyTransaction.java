@@ -279,7 +279,7 @@ public final class ProxyTransaction {
       return false;
     } else if (watches.isEmpty() && count == 0) {
       execWithoutShards();
-    } else if (!isCrossShard && !maySend() || !acquirePublishPermits()) {
+    } else if (!isCrossShard && !maySend() || !acquirePublishPermits(isCrossShard)) {
       return false;
     } else if (isCrossShard) {
       if (deferred != null) {
@@ -370,9 +370,10 @@ public final class ProxyTransaction {
     return writes ? CommandEffect.WRITE : CommandEffect.READ;
   }
 
-  private boolean acquirePublishPermits() {
+  private boolean acquirePublishPermits(boolean isCrossShard) {
     for (int i = channelShards.nextSetBit(0); i >= 0; i = channelShards.nextSetBit(i + 1)) {
-      if (i < core.routing().shards() && !core.publishOrder().mayPublish(session, i)) {
+      boolean isForwarded = !isCrossShard && i != onlyShard();
+      if (i < core.routing().shards() && !core.publishOrder().mayPublish(session, i, isForwarded)) {
         return false;
       }
     }

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.client.ProxyCore.Shell;
+import io.vedette.node.proxy.upstream.queue.MessageGate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,6 +29,15 @@ public final class PublishOrder {
    * permission lasts for the client's current batch.
    */
   public boolean mayPublish(ProxySession session, int shard) {
+    return mayPublish(session, shard, false);
+  }
+
+  /**
+   * Whether a client may start a transaction that publishes on a shard.
+   *
+   * @param isForwarded whether it runs on another shard, which can commit it and keep the message
+   */
+  boolean mayPublish(ProxySession session, int shard, boolean isForwarded) {
     if (session.input.hasPublishPermit(shard)) {
       return true;
     }
@@ -36,7 +46,8 @@ public final class PublishOrder {
       return true;
     }
     session.input.awaitPublishPermit();
-    roundOf(shard).clients.add(session);
+    Round round = roundOf(shard);
+    (isForwarded ? round.writers : round.clients).add(session);
     shell.scheduleFlush();
     return false;
   }
@@ -73,6 +84,10 @@ public final class PublishOrder {
     private final int shard;
     private final List<ProxySession> clients = new ArrayList<>(1);
     private final List<Runnable> tasks = new ArrayList<>(0);
+
+    /** The clients whose messages another shard forwards. They wait only for a short time. */
+    private final List<ProxySession> writers = new ArrayList<>(0);
+
     private int missing;
 
     Round(int shard) {
@@ -90,11 +105,32 @@ public final class PublishOrder {
       } else {
         shell.afterInput(here -> here.onceSubscribed(shard, this::settled));
       }
+      if (missing > 0 && !writers.isEmpty()) {
+        if (core.isChannelShardOverdue()) {
+          releaseWriters();
+        } else {
+          Runnable cancelTimer = core.after(MessageGate.MAX_WRITE_DELAY_MS, this::releaseWriters);
+          tasks.add(cancelTimer);
+        }
+      }
+    }
+
+    /** Lets the transactions commit, while their messages still wait for the subscriptions. */
+    private void releaseWriters() {
+      core.setChannelShardOverdue(true);
+      MessageGate confirmed = new MessageGate();
+      tasks.add(confirmed::open);
+      for (ProxySession writer : writers) {
+        writer.queue().messageGates().followSubscriptions(confirmed);
+        writer.input.grantPublishPermit(shard);
+      }
+      writers.clear();
     }
 
     private void settled() {
       if (--missing == 0) {
         clients.forEach(client -> client.input.grantPublishPermit(shard));
+        writers.forEach(writer -> writer.input.grantPublishPermit(shard));
         tasks.forEach(Runnable::run);
       }
     }

@@ -93,7 +93,8 @@ final class PipelineRules {
         changesShard |= nextShard != firstShard;
       }
     }
-    return hasTransaction && changesShard;
+    // A cross-shard transaction would wait for the channels' shard.
+    return hasTransaction && changesShard && !core.isChannelShardOverdue();
   }
 
   boolean mayJoinGroup(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {

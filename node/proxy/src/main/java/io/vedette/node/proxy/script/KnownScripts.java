@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.script;
 
+import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
@@ -98,6 +99,20 @@ public final class KnownScripts {
     return access == ScriptAccess.ANY
         ? ScriptScope.UNPROVEN
         : ScriptScope.DECLARED_KEYS_AND_CHANNELS;
+  }
+
+  /** Whether one of these commands publishes, or calls a script that might. */
+  public boolean mayPublish(CommandBatch batch, long nowMs) {
+    for (int i = 0; i < batch.size(); i++) {
+      CommandSpec spec = specAt(batch, i, 0);
+      if (spec.has(CommandFlag.PUBLISHES)
+          || spec.isInternal()
+          || spec.runsScript()
+              && scopeOf(spec, batch, i, null, nowMs) != ScriptScope.DECLARED_KEYS) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the caller must now fetch the source of this call for {@link #learn}. */

@@ -7,6 +7,7 @@ import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.queue.ClientGates;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
@@ -184,6 +185,11 @@ final class ForwardedTransaction {
   }
 
   private void submit() {
+    ClientGates gates = session.queue().messageGates();
+    if (gates.hasClosedGate() && core.scripts().mayPublish(parsed, core.nowMs())) {
+      gates.afterNextGate(this::submit);
+      return;
+    }
     transitionTo(State.SUBMITTED);
     coordinator = shardOfFirstKey();
     PendingCommand part = part(Kind.TRANSACTION);

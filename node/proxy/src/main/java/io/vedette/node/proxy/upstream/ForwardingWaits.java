@@ -1,26 +1,46 @@
 package io.vedette.node.proxy.upstream;
 
 import io.vedette.node.proxy.upstream.codec.ShardError;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.MessageGate;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ForwardingPush;
+import io.vedette.protocol.resp.ProxyCommands;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Holds the replies of transactions and scripts until the channels' shard has published their
  * messages, so that no message which is sent after the reply overtakes them. Waiting here instead
- * of on the master keeps the connection free for other clients. Confined to its event loop.
+ * of on the master keeps the connection free for other clients.
+ *
+ * <p>A reply waits at most {@link MessageGate#MAX_WRITE_DELAY_MS}, and not at all while that shard
+ * is overdue. A {@link MessageGate} then keeps the order of the client's own messages. Confined to
+ * its event loop.
  */
 final class ForwardingWaits {
   private record HeldReply(PendingCommand command, byte[] reply, long number, long sinceMs) {}
 
+  private record OverdueMessage(MessageGate gate, long number, long sinceMs) {}
+
   private final UpstreamContext core;
+  private final Carrier carrier;
   private final ArrayDeque<HeldReply> held = new ArrayDeque<>();
+  private final ArrayDeque<OverdueMessage> overdue = new ArrayDeque<>();
+
+  /** The gates for which this socket has paused the master's forwarding. */
+  private final Set<MessageGate> pauses = new HashSet<>();
+
   private long queuedNumber = ForwardingPush.NO_MESSAGE;
   private long publishedNumber = ForwardingPush.NO_MESSAGE;
 
-  ForwardingWaits(UpstreamContext core) {
+  ForwardingWaits(UpstreamContext core, Carrier carrier) {
     this.core = core;
+    this.carrier = carrier;
   }
 
   /** Handles a {@link ForwardingPush}; returns false for any other frame. */
@@ -29,6 +49,9 @@ final class ForwardingWaits {
     long published = ForwardingPush.PUBLISHED.numberIn(bytes, from, to);
     queuedNumber = Math.max(queuedNumber, queued);
     publishedNumber = Math.max(publishedNumber, published);
+    if (published != ForwardingPush.NO_MESSAGE) {
+      core.setChannelShardOverdue(false);
+    }
     releaseDue();
     return Math.max(queued, published) != ForwardingPush.NO_MESSAGE;
   }
@@ -57,21 +80,69 @@ final class ForwardingWaits {
   }
 
   boolean isEmpty() {
-    return held.isEmpty();
+    return held.isEmpty() && overdue.isEmpty();
   }
 
   /** A timeout releases the true reply too, because the writes are committed. */
   void releaseDue() {
-    while (held.peek() instanceof HeldReply first
+    while (overdue.peek() instanceof OverdueMessage first
         && (first.number <= publishedNumber
             || core.bufferLimit().remainingMs(first.sinceMs, core.nowMs()) <= 0)) {
+      overdue.remove().gate.open();
+    }
+    while (held.peek() instanceof HeldReply first) {
+      if (first.number > publishedNumber) {
+        if (!core.isChannelShardOverdue()
+            && core.nowMs() - first.sinceMs < MessageGate.MAX_WRITE_DELAY_MS) {
+          return;
+        }
+        markOverdue(first);
+      }
       releaseFirst();
     }
+  }
+
+  private void markOverdue(HeldReply reply) {
+    core.setChannelShardOverdue(true);
+    MessageGate gate = new MessageGate();
+    overdue.add(new OverdueMessage(gate, reply.number, reply.sinceMs));
+    reply.command.queue().messageGates().followMessage(gate, carrier);
+  }
+
+  /** A master of release 0.8 answers both requests with an error, and forwards without a pause. */
+  void pauseUntil(MessageGate gate) {
+    if (!pauses.add(gate)) {
+      return;
+    }
+    String id = Long.toString(core.nextWaitId());
+    String timeoutMs = Long.toString(core.bufferLimit().timeoutMs());
+    carrier.addInternal(
+        Kind.UNBLOCK,
+        CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.PAUSE_FORWARDING, id, timeoutMs));
+    gate.afterOpen(
+        () -> {
+          pauses.remove(gate);
+          if (!carrier.isRetired()) {
+            carrier.addInternal(
+                Kind.UNBLOCK,
+                CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.RESUME_FORWARDING, id));
+          }
+        });
+  }
+
+  /** Called when the connection drops its own requests, whether or not it has sent them. */
+  void forgetPauses() {
+    pauses.clear();
   }
 
   void onSocketLost() {
     queuedNumber = ForwardingPush.NO_MESSAGE;
     publishedNumber = ForwardingPush.NO_MESSAGE;
+    // The report that would end this state may be lost with the socket.
+    core.setChannelShardOverdue(false);
+    while (!overdue.isEmpty()) {
+      overdue.remove().gate.open();
+    }
     while (!held.isEmpty()) {
       releaseFirst();
     }

@@ -9,6 +9,7 @@ import io.vedette.node.proxy.upstream.once.WriteNumbering;
 import io.vedette.node.proxy.upstream.queue.Carrier;
 import io.vedette.node.proxy.upstream.queue.CommandFailure;
 import io.vedette.node.proxy.upstream.queue.CommandQueue;
+import io.vedette.node.proxy.upstream.queue.MessageGate;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.Requester;
@@ -234,6 +235,11 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   @Override
   public void addInternal(Kind kind, byte[] request) {
     pipeline.addInternal(kind, request);
+  }
+
+  @Override
+  public void pauseForwardingUntil(MessageGate gate) {
+    pipeline.forwarding().pauseUntil(gate);
   }
 
   /** Records that the master will track keys on this connection for client-side caching. */

@@ -16,6 +16,11 @@ public interface UpstreamContext extends SubscriptionContext, QueueContext {
 
   KnownScripts scripts();
 
+  /** Whether no forwarded message has been published since a write stopped waiting for one. */
+  boolean isChannelShardOverdue();
+
+  void setChannelShardOverdue(boolean isOverdue);
+
   /** Whether a connection for one client leaves enough file descriptors for the cluster. */
   boolean hasRoomForConnection();
 

@@ -81,7 +81,7 @@ final class UpstreamPipeline {
     this.upstream = upstream;
     this.waits = waits;
     this.numbering = numbering;
-    this.forwarding = new ForwardingWaits(core);
+    this.forwarding = new ForwardingWaits(core, upstream);
     this.resolver = new InDoubtResolver(core, upstream, numbering);
     this.bufferQuota = new FailoverBufferQuota(core.bufferLimit());
   }
@@ -410,6 +410,7 @@ final class UpstreamPipeline {
     queue.removeIf(0, command -> !reportLostSocket(command));
     resolver.onSocketLost(queue);
     window.onDisconnected();
+    forwarding.forgetPauses();
     boolean hadTrackedKeys = hasTrackedKeys;
     if (wasEstablished) {
       hasTrackedKeys &= clientCommands().anyMatch(command -> command.request().hasPreface());

@@ -11,6 +11,10 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.LeaseReleased;
 import io.vedette.protocol.topology.ChannelKeys;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.state.ProtocolState;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +41,8 @@ public final class MessageForwarder {
   private static final long MAX_RETRY_DELAY_MS = 100;
   private static final long MIN_TIMEOUT_MS = 1_000;
   private static final long MAX_TIMEOUT_MS = 30_000;
+  private static final int PAUSE_ID_INDEX = 2;
+  private static final int PAUSE_TIMEOUT_INDEX = 3;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private enum State implements ProtocolState<State> {
@@ -64,6 +70,14 @@ public final class MessageForwarder {
       return new Target(shard.name(), shard.master(), shard.masterIncarnation());
     }
   }
+
+  private record PauseId(Session connection, long id) {}
+
+  /** A proxy's request to keep the messages after {@code lastNumber}. */
+  private record Pause(long lastNumber, long sinceMs, long timeoutMs) {}
+
+  /** Oldest first. A pause waits only for older messages, so pauses cannot deadlock. */
+  private final SequencedMap<PauseId, Pause> pauses = new LinkedHashMap<>();
 
   private final TransactionContext context;
   private final MessageOutbox outbox;
@@ -120,7 +134,11 @@ public final class MessageForwarder {
 
   /** Whether nothing needs a {@link #tick}. */
   public boolean isIdle() {
-    return outbox.isEmpty() && !isSuspended && !owesRelease && state == State.IDLE;
+    return outbox.isEmpty()
+        && pauses.isEmpty()
+        && !isSuspended
+        && !owesRelease
+        && state == State.IDLE;
   }
 
   public boolean hasNewMessages() {
@@ -142,6 +160,36 @@ public final class MessageForwarder {
     advance();
   }
 
+  /** Handles {@code VEDETTE PAUSE-FORWARDING}. */
+  public void pause(Execution x) {
+    x.requireProxy();
+    pauses.putIfAbsent(
+        new PauseId(x.session(), x.integer(PAUSE_ID_INDEX)),
+        new Pause(outbox.lastNumber(), context.nowMs(), x.integer(PAUSE_TIMEOUT_INDEX)));
+    x.reply().ok();
+  }
+
+  /** Handles {@code VEDETTE RESUME-FORWARDING}. */
+  public void resume(Execution x) {
+    if (pauses.remove(new PauseId(x.session(), x.integer(PAUSE_ID_INDEX))) != null) {
+      context.post(this::advance);
+    }
+    x.reply().ok();
+  }
+
+  /** Ends the pauses of a connection. The next tick sends their messages. */
+  public void onClosed(Session connection) {
+    if (connection.proxy() != null) {
+      pauses.keySet().removeIf(pause -> pause.connection == connection);
+    }
+  }
+
+  private long lastSendableNumber() {
+    return pauses.isEmpty()
+        ? confirmedNumber
+        : Math.min(confirmedNumber, pauses.firstEntry().getValue().lastNumber);
+  }
+
   private void advance() {
     if (state != State.IDLE) {
       return;
@@ -159,8 +207,8 @@ public final class MessageForwarder {
       }
       if (context.nowMs() >= leaseEndMs) {
         request(outbox.removedNumber());
-      } else if (confirmedNumber > outbox.removedNumber()) {
-        request(confirmedNumber);
+      } else if (lastSendableNumber() > outbox.removedNumber()) {
+        request(lastSendableNumber());
       }
     } else if (isLeaseRevoked || context.nowMs() >= leaseEndMs) {
       releaseLease();
@@ -298,6 +346,7 @@ public final class MessageForwarder {
 
   public void tick() {
     long nowMs = context.nowMs();
+    pauses.values().removeIf(pause -> nowMs - pause.sinceMs >= pause.timeoutMs);
     if (isSuspended && nowMs - suspendedAtMs >= SUSPENSION_MS) {
       setSuspended(false);
     }
@@ -322,6 +371,7 @@ public final class MessageForwarder {
     }
     awaitedNumber = outbox.lastNumber();
     confirmedNumber = awaitedNumber;
+    pauses.clear();
     owesRelease = false;
     endLease();
     if (state != State.IDLE) {

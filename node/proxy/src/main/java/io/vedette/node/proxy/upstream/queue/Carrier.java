@@ -45,6 +45,9 @@ public interface Carrier extends WaitLocation {
   /** Queues a request from the proxy itself. Its reply is discarded. */
   void addInternal(Kind kind, byte[] request);
 
+  /** Makes the master keep the messages of all later commands until a closed gate opens. */
+  void pauseForwardingUntil(MessageGate gate);
+
   /** Closes the socket and schedules an immediate reconnect, unless the shard was removed. */
   void abandonSocket();
 

@@ -34,6 +34,10 @@ public enum CommandEffect {
     };
   }
 
+  boolean mayPublish() {
+    return this != READ && this != WRITE;
+  }
+
   boolean isOnlyMessage() {
     return this == MESSAGE || this == SHARD_MESSAGE;
   }

@@ -24,6 +24,7 @@ public final class CommandQueue {
 
   private final QueueContext loop;
   private final CommandList commands = new CommandList();
+  private final ClientGates messageGates = new ClientGates();
   private int heldCount;
   private boolean isPassScheduled;
   private int routingVersion;
@@ -52,6 +53,14 @@ public final class CommandQueue {
     return heldCount == 0 && !commands.hasIrregular();
   }
 
+  public ClientGates messageGates() {
+    return messageGates;
+  }
+
+  private boolean isBehindGate(PendingCommand command) {
+    return messageGates.hasClosedGate() && command.route().effect().mayPublish();
+  }
+
   public boolean hasHeld() {
     return heldCount > 0;
   }
@@ -73,9 +82,7 @@ public final class CommandQueue {
     lastCarrier = carrier;
     command.route().setCarrierSwitchCount(carrierSwitchCount);
     onlyCarrier = isOnlyOn(carrier) ? carrier : null;
-    boolean keepsOrder =
-        isRegular() && (effect == CommandEffect.READ || effect == CommandEffect.WRITE)
-            || onlyCarrier != null;
+    boolean keepsOrder = isRegular() && !effect.mayPublish() || onlyCarrier != null;
     commands.insert(command, splitting);
     if (effect == CommandEffect.ANY || splitting != null) {
       commands.markIrregular(command);
@@ -87,10 +94,23 @@ public final class CommandQueue {
     }
   }
 
-  /** Puts a command on its connection; returns false if the failover buffer is full. */
+  /**
+   * Puts a command on its connection, unless it would publish ahead of a {@link MessageGate}.
+   * Returns false if the failover buffer is full.
+   */
   boolean tryDispatch(PendingCommand command) {
     CommandRoute route = command.route();
     Carrier carrier = route.carrier();
+    if (isBehindGate(command)) {
+      if (route.effect().isOnlyMessage()
+          || route.shard() == loop.commandRouting().sharedChannelShard()) {
+        hold(command, HoldReason.MESSAGE_GATE);
+        command.request().isolate();
+        messageGates.afterNextGate(() -> hold(command, HoldReason.EARLIER_COMMAND));
+        return true;
+      }
+      messageGates.pauseForwardingAt(carrier);
+    }
     boolean isNew = route.lastUsed() == null;
     if (!carrier.tryEnqueue(command, isNew)) {
       return false;
@@ -132,7 +152,7 @@ public final class CommandQueue {
       case LOCK -> WaitCause.LOCK;
       case MEMORY -> WaitCause.MEMORY;
       case EARLIER_COMMAND -> commands.first().timing().heldFor();
-      case ROUTE, SUBSCRIPTIONS, CONNECTION_STATE_LOST -> null;
+      case ROUTE, SUBSCRIPTIONS, MESSAGE_GATE, CONNECTION_STATE_LOST -> null;
     };
   }
 
@@ -228,6 +248,8 @@ public final class CommandQueue {
         boolean isUnsuitable =
             route.isOutdated()
                 || carrier.isBypass()
+                // A pause of the forwarding ends with its socket.
+                || isBehindGate(command)
                 || command.usesWatches() && carrier.watch().isBroken();
         if (isUnsuitable || route.lockedKeys() != null || earlier.mustDelay(command)) {
           hold(command, HoldReason.ROUTE);

@@ -24,6 +24,9 @@ public interface CommandRouting {
   /** Returns the index of the keys' shard, {@link #SEVERAL_SHARDS} or {@link #NO_KEYS}. */
   int shardOf(CommandBatch request);
 
+  /** Returns the index of the shard to which the other shards forward their messages. */
+  int sharedChannelShard();
+
   /** Whether a connection's shard still exists and owns all keys of a request. */
   boolean leadsToKeys(Carrier carrier, CommandBatch request);
 

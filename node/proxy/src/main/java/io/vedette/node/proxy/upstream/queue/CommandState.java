@@ -15,7 +15,7 @@ enum CommandState implements ProtocolState<CommandState> {
   REFUSED,
   /** The master answers later, with a push frame. */
   BLOCKED,
-  /** The reply has arrived, and waits until the messages of the command are published. */
+  /** The reply has arrived, and waits briefly for the publication of its messages. */
   EXECUTED,
   /** The socket was lost, and the command may have been executed. */
   IN_DOUBT,

@@ -10,6 +10,8 @@ enum HoldReason {
   LOCK,
   /** The confirmation of the current subscriptions by its channel's new shard. */
   SUBSCRIPTIONS,
+  /** A {@link MessageGate} of its client. */
+  MESSAGE_GATE,
   /** Memory for its reply. */
   MEMORY,
   /**

@@ -35,7 +35,10 @@ public final class PendingCommand {
     BLOCKING_READ,
     /** A request from the proxy itself, such as a heartbeat. */
     PROBE,
-    /** The proxy's request to end a wait. It is only needed while the connection stays open. */
+    /**
+     * The proxy's request to end a wait, or to pause or resume forwarding. It is only needed while
+     * the connection stays open.
+     */
     UNBLOCK,
     /** A {@code VEDETTE RESUME}; see {@code InDoubtResolver}. */
     RESUME,
