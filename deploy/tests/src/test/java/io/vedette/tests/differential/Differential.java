@@ -194,14 +194,19 @@ final class Differential implements Closeable {
     }
   }
 
-  private boolean agree(byte[][] command, CallStyle style, RespReply expected, RespReply actual) {
+  static boolean areEquivalent(
+      byte[][] command, ReplyRule rule, RespReply expected, RespReply actual) {
     // Redis does not always find the shortest digits.
     RespReply fromRedis = expected.withShortestNumbers();
     RespReply fromVedette = actual.withShortestNumbers();
-    if (fromRedis.equals(fromVedette)
-        || mix.rule(command).agree(fromRedis, fromVedette)
+    return fromRedis.equals(fromVedette)
+        || rule.agree(fromRedis, fromVedette)
         || KnownDeviations.explains(command, fromRedis, fromVedette)
-        || ReplyRule.SAME_ERROR.agree(fromRedis, fromVedette)) {
+        || ReplyRule.SAME_ERROR.agree(fromRedis, fromVedette);
+  }
+
+  private boolean agree(byte[][] command, CallStyle style, RespReply expected, RespReply actual) {
+    if (areEquivalent(command, mix.rule(command), expected, actual)) {
       return true;
     }
     differences.add(
@@ -220,8 +225,8 @@ final class Differential implements Closeable {
             protocol,
             style,
             CommandHistory.shown(command),
-            fromRedis,
-            fromVedette,
+            expected,
+            actual,
             history.before(command)));
     return false;
   }

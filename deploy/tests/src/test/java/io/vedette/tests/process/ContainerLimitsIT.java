@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the cluster that other classes have used runs under {@link ContainerLimits}. */
 @BorrowsCluster(ClusterKind.CONTAINER)
-@Order(BorrowsCluster.LAST)
+@Order(BorrowsCluster.LAST - 1)
 class ContainerLimitsIT {
   private static final int VALUE_BYTES = 60_000;
 

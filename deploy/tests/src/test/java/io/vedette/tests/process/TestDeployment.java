@@ -149,7 +149,7 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Changes a database-wide setting, and waits until every copy reports this value. */
-  void configure(String directive, String value) throws IOException {
+  public void configure(String directive, String value) throws IOException {
     try (RespClient client = connect()) {
       client.require("CONFIG", "SET", directive, value);
     }
@@ -172,7 +172,7 @@ public final class TestDeployment implements AutoCloseable {
    * Moves a shard's master to a replica. If a copy stalls for 1.5 s, the sentinels reappoint the
    * old master by design, so that outcome is accepted once.
    */
-  void handOver(int shard) throws IOException {
+  public void handOver(int shard) throws IOException {
     if (!tryHandOver(shard)) {
       System.out.println("the sentinels kept the master of shard " + shard + "; asking again");
       assertThat(tryHandOver(shard)).as("the second handover changed the master").isTrue();
