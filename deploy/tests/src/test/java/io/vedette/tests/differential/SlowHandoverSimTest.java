@@ -2,6 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.bystander.Bystanders;
@@ -163,8 +164,15 @@ class SlowHandoverSimTest {
       this.scheduler = scheduler;
       String policy =
           scheduler.pick(SimSeeds.choices("sim.policies", List.of("in-sync", "majority")));
+      // A message keeps its order only for this time, and consecutive delays can exceed a shorter
+      // one.
+      long parkTimeoutMs = ProxyDirectives.PARK_TIMEOUT.defaultValue();
       application =
-          new SimApplication(scheduler, 3, directives + " appendonly yes confirm-writes " + policy);
+          new SimApplication(
+              scheduler,
+              3,
+              directives + " appendonly yes confirm-writes " + policy,
+              proxy -> proxy.setParkTimeoutMs(parkTimeoutMs));
       cluster = application.cluster;
       network = application.clients.network();
       transactions = new TransactionPublishers(scheduler);
