@@ -1,6 +1,7 @@
 package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.vedette.client.Address;
 import java.io.Closeable;
@@ -16,6 +17,15 @@ import java.util.stream.Stream;
  */
 final class PipelineComparison implements Closeable {
   private static final List<Integer> PIPELINE_LENGTHS = List.of(1, 3, 10, 30);
+
+  /**
+   * A mix then starts again, so that its commands depend on the seed, not on the machine's speed.
+   */
+  private static final int MIX_CYCLE_COMMANDS = 1_000;
+
+  /** Redis 8.8 can truncate such an index to 32 bits, and then overwrites an element. */
+  private static final Pattern LSET_OVERFLOW =
+      Pattern.compile("^LSET \\S+ -?\\d{10}", Pattern.CASE_INSENSITIVE);
 
   /** One hash tag on each of three shards. */
   private static final List<String> TAGS = List.of("{b}", "{c}", "{a}");
@@ -60,6 +70,9 @@ final class PipelineComparison implements Closeable {
   private final String channel;
   private final CommandMix mix;
   private final Draw draw;
+  private final long mixSeed;
+  private Draw mixDraw;
+  private long mixCommands;
   private long serialNumber;
   private int unreadMessages;
 
@@ -71,7 +84,8 @@ final class PipelineComparison implements Closeable {
     this.proxySubscriber = new RespConnection(proxy);
     this.channel = "news:" + database;
     this.mix = new TaggedMix(mix, "", PipelineComparison::isComparable);
-    this.draw = new Draw(seed + database, database + ":");
+    this.draw = new Draw(seed + database);
+    this.mixSeed = draw.random().nextLong();
     String protocol = draw.pick(List.of("2", "3"));
     for (RespConnection server : List.of(this.redis, this.proxy)) {
       server.call("HELLO", protocol);
@@ -82,8 +96,10 @@ final class PipelineComparison implements Closeable {
   }
 
   private static boolean isComparable(byte[][] command) {
+    String text = CommandHistory.shown(command);
     return ProxyDifferentialIT.worksAcrossShards(command)
-        && !TIMED.matcher(CommandHistory.shown(command)).find();
+        && !TIMED.matcher(text).find()
+        && !LSET_OVERFLOW.matcher(text).find();
   }
 
   /** Compares the replies to one random pipeline, and returns its number of commands. */
@@ -91,9 +107,7 @@ final class PipelineComparison implements Closeable {
     List<Step> steps = new ArrayList<>();
     for (int i = draw.pick(PIPELINE_LENGTHS); i > 0; i--) {
       if (draw.oneIn(2)) {
-        byte[][] command = mix.next(draw);
-        CallStyle style = draw.oneIn(2) ? CallStyle.PLAIN : draw.pick(List.of(CallStyle.values()));
-        steps.add(new Step(command, style, mix.rule(command)));
+        steps.add(nextOfMix());
       } else if (mayPublish && draw.oneIn(3)) {
         steps.addAll(expand(draw.pick(MESSAGES), ANY_SUBSCRIBER_COUNT));
         unreadMessages++;
@@ -103,6 +117,20 @@ final class PipelineComparison implements Closeable {
     }
     compare(steps);
     return steps.size();
+  }
+
+  private Step nextOfMix() {
+    if (mixCommands++ % MIX_CYCLE_COMMANDS == 0) {
+      mixDraw = new Draw(mixSeed);
+      byte[][] delete =
+          Stream.concat(Stream.of(Draw.bytes("DEL")), mixDraw.keys().stream())
+              .toArray(byte[][]::new);
+      return new Step(delete, CallStyle.PLAIN, ReplyRule.EXACT);
+    }
+    byte[][] command = mix.next(mixDraw);
+    CallStyle style =
+        mixDraw.oneIn(2) ? CallStyle.PLAIN : mixDraw.pick(List.of(CallStyle.values()));
+    return new Step(command, style, mix.rule(command));
   }
 
   private List<Step> expand(String template, ReplyRule rule) {
@@ -126,7 +154,7 @@ final class PipelineComparison implements Closeable {
       RespReply actual = step.style.read(proxy);
       shown.append('\n').append(step.style).append(' ').append(CommandHistory.shown(step.command));
       if (!Differential.areEquivalent(step.command, step.rule, expected, actual)) {
-        assertThat(actual).as("%s, the last reply to:%s", mix.name(), shown).isEqualTo(expected);
+        fail("Redis returns %s and the proxy %s for the last of:%s", expected, actual, shown);
       }
     }
   }
