@@ -160,6 +160,35 @@ class OverdueMessagesSimTest {
         });
   }
 
+  @Test
+  void aLostConnectionToOneSenderKeepsTheOrderBehindAnother() {
+    runSeeds(
+        run -> {
+          run.connect().call("SUBSCRIBE other");
+          run.call("MULTI|INCR {c}n|PUBLISH other first|EXEC");
+          run.delayFirstSender();
+          run.publish(SCRIPT + "1 {b}jobs #");
+          run.call("MULTI|INCR {c}n|PUBLISH other second|EXEC");
+          run.network.reset(it -> it.owner() == run.proxy && it.remote() == run.master(1));
+          run.scheduler.runFor(LATER_WRITE_MS);
+          run.publish("PUBLISH news #");
+        });
+  }
+
+  @Test
+  void theConnectionOfALargeTransactionOutlastsItsOverdueMessage() {
+    runSeeds(
+        run -> {
+          run.delayFirstSender();
+          run.publish("MULTI|SET {b}large " + "x".repeat(1 << 20) + "|PUBLISH news #|EXEC");
+          SimByteConnection watcher = run.connect();
+          watcher.call("WATCH {b}n");
+          watcher.call("QUIT");
+          run.scheduler.runFor(LATER_WRITE_MS);
+          run.publish("PUBLISH news #");
+        });
+  }
+
   /** One client publishes increasing numbers, and a client of another proxy receives them. */
   private static final class Run {
     private final Scheduler scheduler;
@@ -222,6 +251,12 @@ class OverdueMessagesSimTest {
       List<String> forms =
           List.of("MULTI|SETEX @result 60 #|PUBLISH news #|EXEC", SCRIPT + "1 @jobs #");
       return publish(scheduler.pick(forms).replace("@", tag));
+    }
+
+    /** Opens the link first, because a connection attempt would time out under the delay. */
+    void delayFirstSender() {
+      publish(SCRIPT + "1 {b}jobs #");
+      network.delay(master(0), master(2), STALL_MS / 2);
     }
 
     void stallAndWrite() {

@@ -83,6 +83,11 @@ final class ForwardingWaits {
     return held.isEmpty() && overdue.isEmpty();
   }
 
+  /** Returns the gate that opens last; null if no message is overdue. */
+  MessageGate lastGate() {
+    return overdue.isEmpty() ? null : overdue.getLast().gate;
+  }
+
   /** A timeout releases the true reply too, because the writes are committed. */
   void releaseDue() {
     while (overdue.peek() instanceof OverdueMessage first
@@ -138,9 +143,9 @@ final class ForwardingWaits {
   void onSocketLost() {
     queuedNumber = ForwardingPush.NO_MESSAGE;
     publishedNumber = ForwardingPush.NO_MESSAGE;
-    // The report that would end this state may be lost with the socket.
-    core.setChannelShardOverdue(false);
     while (!overdue.isEmpty()) {
+      // The report that would end this state is lost with the socket.
+      core.setChannelShardOverdue(false);
       overdue.remove().gate.open();
     }
     while (!held.isEmpty()) {

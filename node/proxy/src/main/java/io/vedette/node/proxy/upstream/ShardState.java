@@ -5,6 +5,7 @@ import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.queue.CommandFailure;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
+import io.vedette.node.proxy.upstream.queue.MessageGate;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
@@ -272,6 +273,11 @@ public final class ShardState extends KnownMaster {
 
   /** Takes back a connection that has no watched keys and no commands in flight. */
   public void returnWatchUpstream(UpstreamConnection upstream) {
+    if (upstream.lastMessageGate() instanceof MessageGate gate) {
+      // Its next client could close it, and the previous client's messages would lose their order.
+      gate.afterOpen(() -> core.after(0, () -> returnWatchUpstream(upstream)));
+      return;
+    }
     boolean isClean = !upstream.watch().isBroken();
     upstream.watch().reset();
     if (isClean) {

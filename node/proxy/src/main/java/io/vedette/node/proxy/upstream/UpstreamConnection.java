@@ -242,6 +242,10 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     pipeline.forwarding().pauseUntil(gate);
   }
 
+  MessageGate lastMessageGate() {
+    return pipeline.forwarding().lastGate();
+  }
+
   /** Records that the master will track keys on this connection for client-side caching. */
   public void markTracking() {
     pipeline.markTracking();

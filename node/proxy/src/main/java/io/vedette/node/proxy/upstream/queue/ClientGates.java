@@ -1,20 +1,27 @@
 package io.vedette.node.proxy.upstream.queue;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
 /**
- * Keeps the {@link MessageGate}s that one client's next messages must pass. The latest gate of each
- * kind is enough, because it opens after the earlier ones. Confined to its event loop.
+ * Keeps the {@link MessageGate}s that one client's next messages must pass. The gates of one
+ * connection open in order, so its latest is enough. Confined to its event loop.
  */
 public final class ClientGates {
-  private MessageGate lastMessage;
-  private Carrier lastMessageCarrier;
+  /** The closed gates; null until the first message is overdue. */
+  private SequencedMap<Carrier, MessageGate> lastMessages;
+
   private MessageGate subscriptions;
 
   ClientGates() {}
 
   /** Records that a command on this connection is answered before its messages are published. */
   public void followMessage(MessageGate published, Carrier carrier) {
-    lastMessage = published;
-    lastMessageCarrier = carrier;
+    if (lastMessages == null) {
+      lastMessages = new LinkedHashMap<>();
+    }
+    lastMessages.put(carrier, published);
+    published.afterOpen(() -> lastMessages.remove(carrier, published));
   }
 
   /** Records that a transaction starts before the earlier subscriptions are confirmed. */
@@ -23,23 +30,29 @@ public final class ClientGates {
   }
 
   public boolean hasClosedGate() {
-    return isClosed(lastMessage) || isClosed(subscriptions);
+    return hasOverdueMessage() || isClosed(subscriptions);
   }
 
   /** Runs a task when one of the closed gates opens. The task must check for another. */
   public void afterNextGate(Runnable task) {
-    (isClosed(lastMessage) ? lastMessage : subscriptions).afterOpen(task);
+    (hasOverdueMessage() ? lastMessages.firstEntry().getValue() : subscriptions).afterOpen(task);
   }
 
   /** Makes a master keep the messages of the client's next command until the gates are open. */
   void pauseForwardingAt(Carrier carrier) {
     // A master forwards its own messages in order.
-    if (isClosed(lastMessage) && carrier != lastMessageCarrier) {
-      carrier.pauseForwardingUntil(lastMessage);
+    if (hasOverdueMessage()) {
+      lastMessages.entrySet().stream()
+          .filter(it -> it.getKey() != carrier)
+          .forEach(it -> carrier.pauseForwardingUntil(it.getValue()));
     }
     if (isClosed(subscriptions)) {
       carrier.pauseForwardingUntil(subscriptions);
     }
+  }
+
+  private boolean hasOverdueMessage() {
+    return lastMessages != null && !lastMessages.isEmpty();
   }
 
   private static boolean isClosed(MessageGate gate) {
