@@ -233,9 +233,11 @@ public final class ProxyTransaction {
   }
 
   private boolean hasRoomFor(long bytes) {
-    long total = queuedBytes() + bytes;
-    return total <= MAX_BYTES
-        && MemoryLedger.ofProcess().hasHeapFor(MemoryBudgets.COPIES_PER_COMMAND * total);
+    long total = queuedBytes() - queued.overheadBytes() + bytes;
+    // The commands lose their own arrays when they are joined, before a third copy is made.
+    long heapBytes =
+        Math.max(2 * total + queued.overheadBytes(), MemoryBudgets.COPIES_PER_COMMAND * total);
+    return total <= MAX_BYTES && MemoryLedger.ofProcess().hasHeapFor(heapBytes);
   }
 
   public long queuedBytes() {

@@ -22,7 +22,11 @@ final class QueuedCommands {
   private int bytes;
 
   long memoryBytes() {
-    return bytes + (long) ARRAY_OVERHEAD_BYTES * parts.size();
+    return bytes + overheadBytes();
+  }
+
+  long overheadBytes() {
+    return (long) ARRAY_OVERHEAD_BYTES * parts.size();
   }
 
   void add(CommandBatch batch, int command) {
