@@ -20,6 +20,10 @@ import java.util.List;
  */
 public final class CommandBatch {
   private static final int MAX_WAITING_SPARE_BYTES = 64 * 1024;
+
+  /** A large command is admitted by its size, so it must not run in an array of twice that size. */
+  private static final int MAX_SPARE_BYTES = 4 << 20;
+
   private static final int INITIAL_BYTES = 1024;
   private static final int INITIAL_ARGUMENTS = 16;
   private static final int INITIAL_COMMANDS = 4;
@@ -63,12 +67,22 @@ public final class CommandBatch {
 
   /** Parses valid RESP commands without copying them. */
   public static CommandBatch wrap(byte[] commands) {
-    return wrap(commands, commands.length);
+    return wrap(commands, commands.length, 0, 0);
   }
 
-  /** Parses the valid RESP commands at the start of an array without copying them. */
-  public static CommandBatch wrap(byte[] commands, int length) {
+  /**
+   * Parses the valid RESP commands at the start of an array without copying them. The index is
+   * sized for so many commands and arguments.
+   */
+  public static CommandBatch wrap(byte[] commands, int length, int count, int arguments) {
     CommandBatch batch = new CommandBatch();
+    if (arguments > INITIAL_ARGUMENTS) {
+      batch.offsets = new int[arguments];
+      batch.lengths = new int[arguments];
+      batch.firstArgument = new int[count];
+      batch.rawStart = new int[count];
+      batch.rawEnd = new int[count];
+    }
     batch.bytes = commands;
     batch.limit = length;
     try {
@@ -490,6 +504,16 @@ public final class CommandBatch {
     }
   }
 
+  /** Returns the size of a full index of so many commands and arguments. */
+  public static long indexBytes(int count, int arguments) {
+    return Integer.BYTES * (3L * count + 2L * arguments);
+  }
+
+  /** Returns the size to which the index of the incomplete command may have doubled. */
+  public long partialIndexBytes() {
+    return 2 * indexBytes(0, partialArguments());
+  }
+
   /** Returns the memory allocated for the bytes and the argument index, used or not. */
   public int heldBytes() {
     return (int) Math.min(Integer.MAX_VALUE, bytes.length + 8L * offsets.length);
@@ -513,6 +537,9 @@ public final class CommandBatch {
   void completeCommand(boolean inline) {
     if (paged.needsInlining) {
       inlinePartial();
+    }
+    if (position - commandStart > MAX_SPARE_BYTES && bytes.length - limit > MAX_SPARE_BYTES) {
+      bytes = Arrays.copyOf(bytes, limit);
     }
     paged.partialBytes = 0;
     if (count == firstArgument.length) {

@@ -89,7 +89,7 @@ public final class InputMemory extends ConnectionMemory {
       }
       MemoryGrant grant =
           partialBytes > MemoryBudgets.SMALL_BYTES
-              ? reservation.reserveCommand(wantedBytes, missingBytes, arriving.announcedHeapBytes())
+              ? reservation.reserveCommand(wantedBytes, missingBytes, heapBytes(arriving))
               : reservation.reserve(wantedBytes);
       isPaused = grant == MemoryGrant.WAIT;
       if (grant.isRefused()) {
@@ -98,6 +98,14 @@ public final class InputMemory extends ConnectionMemory {
       }
     }
     hasQueued = queuedBytes > 0;
+  }
+
+  /**
+   * The index exists once, not in each copy. A proxy has room for it, because it stores no copy.
+   */
+  private long heapBytes(CommandBatch arriving) {
+    long indexBytes = ledger.budgets().isProxy() ? 0 : arriving.partialIndexBytes();
+    return arriving.announcedHeapBytes() + indexBytes / MemoryBudgets.COPIES_PER_COMMAND;
   }
 
   private void discard(CommandBatch arriving, MemoryGrant grant) {

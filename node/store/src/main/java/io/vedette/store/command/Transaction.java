@@ -11,7 +11,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,7 +28,24 @@ public final class Transaction {
 
   private static final int REFERENCE_BYTES = 8;
 
+  /** A command's reference in {@link #specs}, and its short reply, both with room to grow. */
+  private static final int COMMAND_OVERHEAD_BYTES = 24;
+
+  /** On a small heap, ZGC rounds an array above 256 KiB up to 2 MiB. */
+  private static final int PIECE_BYTES = 64 * 1024;
+
+  /** The earlier commands. One growing array would leave up to four times their size as garbage. */
+  private final List<byte[]> pieces = new ArrayList<>();
+
+  private int piecesBytes;
+  private int argumentTotal;
+
+  /** The result of {@link #commands}; null if a command has been queued since. */
+  private CommandBatch parsed;
+
+  /** The commands that follow {@link #pieces}. */
   private final ReplyBuffer encoded = new ReplyBuffer();
+
   private final List<CommandSpec> specs = new ArrayList<>();
   private long queuedBytes;
   private boolean aborted;
@@ -49,18 +68,28 @@ public final class Transaction {
     for (int i = 0; i < arguments; i++) {
       bytes += batch.length(command, i);
     }
-    if ((long) encoded.size() + bytes > MAX_QUEUED_BYTES) {
+    long totalBytes = (long) piecesBytes + encoded.size() + bytes;
+    if (totalBytes > MAX_QUEUED_BYTES) {
       throw new CommandError("ERR transaction queue is larger than " + MAX_QUEUED_BYTES + " bytes");
     }
-    // The queue is one more copy of the commands.
-    if (!MemoryLedger.ofProcess()
-        .hasHeapFor((MemoryBudgets.COPIES_PER_COMMAND + 1L) * (encoded.size() + bytes))) {
+    // The queue is one more copy of the commands. For short ones, their overhead exceeds that copy.
+    long overheadBytes =
+        CommandBatch.indexBytes(size(), argumentTotal + arguments)
+            + (long) COMMAND_OVERHEAD_BYTES * size();
+    long heapBytes =
+        MemoryBudgets.COPIES_PER_COMMAND * totalBytes + Math.max(totalBytes, overheadBytes);
+    if (!MemoryLedger.ofProcess().hasHeapFor(heapBytes)) {
       throw new CommandError("OOM not enough memory to queue '" + spec.name() + "'");
     }
     encoded.array(arguments);
     for (int i = 0; i < arguments; i++) {
       encoded.bulk(batch, command, i);
     }
+    if (encoded.size() >= PIECE_BYTES) {
+      moveToPieces();
+    }
+    parsed = null;
+    argumentTotal += arguments;
     specs.add(spec);
     queuedBytes += bytes;
     if (spec.name().equals("select")) {
@@ -70,6 +99,15 @@ public final class Transaction {
         selectedDatabase = (int) Decimal.parse(batch.bytes(), offset, length);
       }
     }
+  }
+
+  private void moveToPieces() {
+    for (int at = 0; at < encoded.size(); at += PIECE_BYTES) {
+      pieces.add(
+          Arrays.copyOfRange(encoded.bytes(), at, Math.min(encoded.size(), at + PIECE_BYTES)));
+    }
+    piecesBytes += encoded.size();
+    encoded.clear();
   }
 
   /** Returns the database that the queued commands select, if all of them succeed. */
@@ -122,7 +160,7 @@ public final class Transaction {
 
   /** Memory that the queue holds. */
   public long memoryBytes() {
-    return encoded.size() + (long) REFERENCE_BYTES * specs.size();
+    return piecesBytes + encoded.size() + (long) REFERENCE_BYTES * specs.size();
   }
 
   public boolean writes() {
@@ -158,8 +196,24 @@ public final class Transaction {
 
   /** The queued commands, in order; command {@code i} is of {@link #spec spec(i)}. */
   public CommandBatch commands() {
-    encoded.trim();
-    CommandBatch batch = CommandBatch.wrap(encoded.bytes(), encoded.size());
+    if (parsed == null) {
+      parsed =
+          pieces.isEmpty() ? parse(encoded.bytes(), encoded.size()) : parse(join(), piecesBytes);
+    }
+    return parsed;
+  }
+
+  private byte[] join() {
+    moveToPieces();
+    ByteBuffer all = ByteBuffer.allocate(piecesBytes);
+    pieces.forEach(all::put);
+    pieces.clear();
+    pieces.add(all.array());
+    return all.array();
+  }
+
+  private CommandBatch parse(byte[] bytes, int length) {
+    CommandBatch batch = CommandBatch.wrap(bytes, length, size(), argumentTotal);
     if (batch.size() != specs.size()) {
       throw new IllegalStateException(batch.size() + " commands parsed, expected " + specs.size());
     }

@@ -1,7 +1,12 @@
 package io.vedette.store.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keys.KeyCommands;
@@ -83,5 +88,21 @@ class WorkingMemoryTest {
     String stored = redis.run("SUNIONSTORE replicated set");
     redis.session().kind(ClientKind.NORMAL);
     assertThat(stored).isEqualTo(redis.run("SCARD set"));
+  }
+
+  @Test
+  void aTransactionCountsTheOverheadOfShortCommands() {
+    byte[] command = CommandText.of("INCR", "k");
+    CommandBatch batch = CommandBatch.wrap(command);
+    CommandSpec spec = new Commands(CommandTable.standard()).resolve(batch, 0);
+    Transaction transaction = new Transaction();
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < HEAP_BYTES / 16 / 5 / command.length; i++) {
+                transaction.queue(spec, batch, 0);
+              }
+            })
+        .hasMessageStartingWith("OOM");
+    assertThat(transaction.commands().size()).isEqualTo(transaction.size());
   }
 }
