@@ -33,13 +33,18 @@ public final class DumpPayload {
     out.writeByte(type);
     value.accept(out);
     out.flush();
-    return withFooter(bytes.toByteArray(), RdbFormat.writtenVersion(type));
+    // Appending the footer later would copy a large payload again.
+    bytes.writeBytes(new byte[FOOTER_BYTES]);
+    return fillFooter(bytes.toByteArray(), RdbFormat.writtenVersion(type));
   }
 
   /** Adds version and checksum. */
   static byte[] withFooter(byte[] bytes, int version) {
-    int body = bytes.length;
-    byte[] payload = Arrays.copyOf(bytes, body + FOOTER_BYTES);
+    return fillFooter(Arrays.copyOf(bytes, bytes.length + FOOTER_BYTES), version);
+  }
+
+  private static byte[] fillFooter(byte[] payload, int version) {
+    int body = payload.length - FOOTER_BYTES;
     put(payload, body, version, VERSION_BYTES);
     long checksum = Crc64.update(0, payload, 0, body + VERSION_BYTES);
     put(payload, body + VERSION_BYTES, checksum, Long.BYTES);

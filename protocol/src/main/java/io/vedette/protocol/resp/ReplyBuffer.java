@@ -55,6 +55,7 @@ public final class ReplyBuffer {
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
   private int protocol = 2;
+  private long workingBytes;
 
   /** Creates a buffer bounded only by the maximum array size, for output that must not be lost. */
   public ReplyBuffer() {
@@ -111,17 +112,20 @@ public final class ReplyBuffer {
     return size == OVERFULL;
   }
 
+  /** Whether the content is complete, and its copy for the socket fits the memory limit. */
+  public boolean checkSendable() {
+    return !isOverfull() && MemoryLedger.ofProcess().checkReply(size);
+  }
+
+  /** Sets the heap that the running command holds, into which a limited buffer must not grow. */
+  public void setWorkingBytes(long heldBytes) {
+    workingBytes = heldBytes;
+  }
+
   public void clear() {
     truncate(0);
     if (bytes.length > (isLimited ? KEEP_LIMITED_BYTES : KEEP_BYTES)) {
       bytes = new byte[INITIAL_BYTES];
-    }
-  }
-
-  /** Frees unused capacity, if there is much of it. */
-  public void trim() {
-    if (bytes.length - size > KEEP_BYTES) {
-      bytes = Arrays.copyOf(bytes, size);
     }
   }
 
@@ -445,7 +449,8 @@ public final class ReplyBuffer {
     int maximum = isLimited ? MAX_REPLY_BYTES : MAX_ARRAY_BYTES;
     if (needed <= maximum) {
       long capacity = Math.max(needed, Math.min(maximum, 2L * bytes.length));
-      if (!isLimited || MemoryLedger.ofProcess().hasHeapFor(bytes.length + capacity)) {
+      if (!isLimited
+          || MemoryLedger.ofProcess().hasHeapFor(workingBytes + bytes.length + capacity)) {
         bytes = Arrays.copyOf(bytes, (int) capacity);
         return true;
       }

@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a server under the limits that a container or a service manager imposes. */
 class ResourceLimitsIT {
@@ -58,19 +60,43 @@ class ResourceLimitsIT {
     }
   }
 
-  /**
-   * The memory limit leaves 144 MiB beside the heap, so only that much of the heap counts as free.
-   */
+  /** The free heap of this server is 336 MiB. */
   @Test
   void commandsAndTransactionsFitUpToTheirPartOfTheFreeHeap() throws IOException {
     try (TestServer server = startLimited("large-commands");
         RespClient client = server.connect()) {
-      assertThat(client.call("HSET", "h", "f", "v".repeat(50 * MIB)).text()).startsWith("OOM");
-      assertThat(client.call("HSET", "h", "f", "v".repeat(46 * MIB)))
+      assertThat(client.call("HSET", "h", "f", "v".repeat(114 * MIB)).text()).startsWith("OOM");
+      assertThat(client.call("HSET", "h", "f", "v".repeat(108 * MIB)))
           .isEqualTo(new Reply.Number(1));
       client.require("FLUSHALL");
-      assertThat(runTransaction(client, 38).text()).startsWith("EXECABORT");
-      assertThat(runTransaction(client, 34)).isInstanceOf(Reply.Many.class);
+      assertThat(runTransaction(client, 86).text()).startsWith("EXECABORT");
+      assertThat(runTransaction(client, 80)).isInstanceOf(Reply.Many.class);
+      assertStayedWithinTheLimit(server);
+    }
+  }
+
+  @Test
+  void aStoredResultNeedsLittleMoreThanItsOwnSize() throws IOException {
+    try (TestServer server = startLimited("large-result")) {
+      LargeOperation.ZUNIONSTORE.run(server.address(), 130_000_000);
+      assertThat(Servers.call(server.address(), "ZUNIONSTORE", "third", "1", "{a}source").text())
+          .startsWith("OOM");
+      assertStayedWithinTheLimit(server);
+    }
+  }
+
+  /** Whether these operations fit depends on when the collector frees their garbage. */
+  @ParameterizedTest
+  @CsvSource({"LRANGE, 125, no", "SORT, 83, no", "RPUSH_ARGUMENTS, 112, yes"})
+  void anOperationNearTheLimitWorksOrIsRefused(
+      LargeOperation operation, int megabytes, String appendOnly) throws IOException {
+    try (TestServer server = startLimited("near-the-limit")) {
+      Servers.call(server.address(), "CONFIG", "SET", "appendonly", appendOnly);
+      try {
+        operation.run(server.address(), megabytes * 1_000_000);
+      } catch (IOException e) {
+        assertThat(e).hasMessageMatching("-(OOM|ERR) .*memory.*");
+      }
       assertStayedWithinTheLimit(server);
     }
   }

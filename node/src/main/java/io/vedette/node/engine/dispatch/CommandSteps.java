@@ -267,7 +267,7 @@ final class CommandSteps {
       announceQueuedMessages(session.proxy());
     }
     pushes.appendOwn(reply);
-    if (reply.isOverfull()) {
+    if (!reply.checkSendable()) {
       reply.truncate(replyIndex);
       reply.error(CommandInvoker.TOO_LARGE);
     }

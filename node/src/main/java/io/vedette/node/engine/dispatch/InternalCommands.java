@@ -193,7 +193,7 @@ public final class InternalCommands {
 
   /** Returns the only reply in a buffer, or an error if it is too large. Clears the buffer. */
   public static byte[] takeReply(ReplyBuffer buffer) {
-    if (buffer.isOverfull()) {
+    if (!buffer.checkSendable()) {
       buffer.clear();
       buffer.error(CommandInvoker.TOO_LARGE);
     }

@@ -222,7 +222,7 @@ public final class BlockedClientHandler {
         replyRecorder.begin();
       }
       invoker.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
-      if (reply.isOverfull()) {
+      if (!reply.checkSendable()) {
         invoker.fail(execution, 0, CommandInvoker.TOO_LARGE);
       }
       changed = invoker.propagateChanges(execution);

@@ -145,7 +145,7 @@ public final class HeldReplies {
       long offset,
       boolean untilStored,
       ConfirmPolicy policy) {
-    if (!MemoryLedger.ofProcess().hasHeapFor(2 * reply.totalBytes())) {
+    if (!MemoryLedger.ofProcess().checkHeldReply(reply.totalBytes())) {
       client.session().socket().abort();
       return;
     }

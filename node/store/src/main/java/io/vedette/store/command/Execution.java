@@ -82,6 +82,7 @@ public final class Execution {
     replicated = false;
     spansShards = false;
     waiting = null;
+    reply.setWorkingBytes(0);
     if (ownEffects) {
       effects.clear();
       ownEffects = false;

@@ -98,7 +98,7 @@ public final class OrderedSocket implements ClientSocket {
 
   @Override
   public void send(ReplyBuffer replies) {
-    if (isHolding() && !MemoryLedger.ofProcess().hasHeapFor(2 * replies.totalBytes())) {
+    if (isHolding() && !MemoryLedger.ofProcess().checkHeldReply(replies.totalBytes())) {
       abort();
     } else if (isHolding()) {
       ClientSocket.super.send(replies);

@@ -1,7 +1,9 @@
 package io.vedette.store.command;
 
+import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.store.keyspace.layout.HeapLayout;
 import io.vedette.store.keyspace.value.Value;
 
 /**
@@ -9,14 +11,22 @@ import io.vedette.store.keyspace.value.Value;
  * heap of the {@link MemoryLedger}. Use it only before the command changes data.
  */
 public final class WorkingMemory {
-  /** An array header, its padding and a table slot. */
-  private static final int ELEMENT_BYTES = 32;
+  /** The slot of a list or table, with the spare slots and the copy that its growth needs. */
+  private static final int SLOT_BYTES = 16;
 
-  /** An element is collected, and then copied into a reply or a value that grows by doubling. */
-  private static final int COPIES = 3;
+  /** The length and the line ends around an element of a reply. */
+  private static final int FRAME_BYTES = 8;
+
+  /**
+   * Elements may become a stored value, and the collector needs free heap beside the data. They
+   * therefore count up to three times, but need no more headroom than this.
+   */
+  private static final long MAX_HEADROOM_BYTES = HeapCapacity.OF_THIS_PROCESS.heapBytes() / 8;
 
   private final Execution x;
   private long bytes;
+  private long elementBytes;
+  private long replyBytes;
   private long nextCheckBytes = MemoryBudgets.SMALL_BYTES;
 
   public WorkingMemory(Execution x) {
@@ -25,17 +35,22 @@ public final class WorkingMemory {
 
   /** Counts an element of this length, which the command is about to keep. */
   public void addElement(int length) {
-    add(ELEMENT_BYTES + (long) COPIES * length);
+    elementBytes += length;
+    add(SLOT_BYTES + HeapLayout.arrayBytes(length));
   }
 
-  /** Counts so many of a value's elements, at their average length. */
+  /** Counts so many of a value's elements, at their average size. */
   public void addElements(Value value, long count) {
-    add(count * (ELEMENT_BYTES + COPIES * value.memoryBytes() / Math.max(1, value.elements())));
+    long moreBytes = count * Math.ceilDiv(value.memoryBytes(), Math.max(1, value.elements()));
+    elementBytes += moreBytes;
+    add(moreBytes);
   }
 
-  /** Counts the serialized form of a value of this size. */
+  /** Counts an element or a value of this size, which the command writes to its own buffer. */
   public void addSerialized(long valueBytes) {
-    add(COPIES * valueBytes);
+    // A buffer that doubles takes up to twice its content, and is then copied into the reply.
+    replyBytes += FRAME_BYTES + valueBytes;
+    add(2 * (FRAME_BYTES + valueBytes));
   }
 
   /** Counts bytes that the command is about to allocate. */
@@ -45,10 +60,12 @@ public final class WorkingMemory {
       return;
     }
     nextCheckBytes = bytes + MemoryBudgets.SMALL_BYTES;
+    long neededBytes = replyBytes + Math.clamp(3 * elementBytes, bytes, bytes + MAX_HEADROOM_BYTES);
     // A replica that refused a write would diverge from its master.
     if (x.session().client().kind() != ClientKind.MASTER
-        && !MemoryLedger.ofProcess().hasHeapFor(bytes)) {
+        && !MemoryLedger.ofProcess().hasHeapFor(neededBytes)) {
       throw new CommandError("OOM not enough memory to execute '" + x.spec().name() + "'");
     }
+    x.reply().setWorkingBytes(bytes);
   }
 }

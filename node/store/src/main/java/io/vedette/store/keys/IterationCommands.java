@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 
 /** KEYS and SCAN. */
 public final class IterationCommands {
+  private static final int VISITED_BYTES = 32;
+
   private record Visited(byte[] key, ValueType type, boolean hasExpiry) {}
 
   private IterationCommands() {}
@@ -69,6 +71,7 @@ public final class IterationCommands {
                   && wanted.test(entry)
                   && !x.keyspace().migration().hides(entry)) {
                 memory.addElement(Entry.keyLength(entry));
+                memory.add(VISITED_BYTES);
                 visited.add(
                     new Visited(
                         Entry.copyKey(entry), Entry.type(entry), Entry.expiresAtMs(entry) >= 0));

@@ -89,10 +89,6 @@ public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProx
   long commandBytes(long storedBytes) {
     // A proxy holds the input of its other clients twice while it forwards it.
     long usedBytes = PROGRAM_BYTES + storedBytes + (isProxy ? 2 * inputBytes() : 0);
-    // A reply or a replicated write is copied out of the heap, into what the memory limit leaves.
-    return Math.clamp(
-        heap.heapBytes() - usedBytes,
-        heap.heapBytes() / 16,
-        Math.max(heap.heapBytes() / 16, outsideBytes));
+    return Math.max(heap.heapBytes() / 16, heap.heapBytes() - usedBytes);
   }
 }

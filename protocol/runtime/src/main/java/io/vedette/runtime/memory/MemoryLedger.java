@@ -93,6 +93,21 @@ public final class MemoryLedger {
   }
 
   /**
+   * Whether the copy of a reply that a socket needs outside the heap fits the memory limit. Only a
+   * reply that exceeds the budget for output needs a measurement.
+   */
+  public boolean checkReply(long bytes) {
+    return bytes <= MemoryBudgets.SMALL_BYTES
+        || bytes <= budgets.outputBytes()
+        || checkLimit(bytes);
+  }
+
+  /** Whether a reply can be held back, which copies it twice on the heap and once outside. */
+  public boolean checkHeldReply(long bytes) {
+    return hasHeapFor(2 * bytes) && (bytes <= budgets.outsideBytes() / 2 || checkLimit(3 * bytes));
+  }
+
+  /**
    * Returns the heap that a script may hold. A script is measured late, so it gets less than a
    * command.
    */

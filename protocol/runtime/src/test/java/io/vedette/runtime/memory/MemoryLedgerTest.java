@@ -84,10 +84,10 @@ class MemoryLedgerTest {
   }
 
   @Test
-  void aCommandGetsNoMoreHeapThanItsCopiesHaveOutsideTheHeap() {
+  void aCommandGetsTheFreeHeapUnderAMemoryLimit() {
     MemoryLedger limited =
         new MemoryLedger(MemoryBudgets.of(new HeapCapacity(368 * MIB), 512 * MIB));
-    assertThat(limited.hasHeapFor(144 * MIB)).isTrue();
-    assertThat(limited.hasHeapFor(144 * MIB + 1)).isFalse();
+    assertThat(limited.hasHeapFor(336 * MIB)).isTrue();
+    assertThat(limited.hasHeapFor(336 * MIB + 1)).isFalse();
   }
 }

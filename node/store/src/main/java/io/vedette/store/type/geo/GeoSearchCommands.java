@@ -14,6 +14,12 @@ import java.util.List;
 
 /** Implements the geo search commands, which return or store the members in an area. */
 final class GeoSearchCommands {
+  /** The heap of a {@link Found} and its position. */
+  private static final int FOUND_BYTES = 64;
+
+  /** The heap that a sorted set needs for a member, beside its name. */
+  private static final int STORED_BYTES = 40;
+
   private record Found(byte[] member, double score, Position at, double distanceM) {}
 
   private static final Comparator<Found> NEAREST = Comparator.comparingDouble(Found::distanceM);
@@ -52,7 +58,8 @@ final class GeoSearchCommands {
               Position at = GeoCell.position(score);
               double distanceM = search.shape.distanceM(search.centre, at);
               if (distanceM != GeoShape.OUTSIDE) {
-                memory.addElement(4 * Double.BYTES + length);
+                memory.addElement(length);
+                memory.add(FOUND_BYTES + (search.isStored() ? STORED_BYTES + length : 0));
                 byte[] copy = Arrays.copyOfRange(member, offset, offset + length);
                 all.add(new Found(copy, score, at, distanceM));
               }

@@ -70,9 +70,9 @@ final class HashIterationCommands {
             return false;
           }
           if (options.namesOnly()) {
-            memory.addElement(length);
+            memory.addSerialized(length);
           } else {
-            memory.addElements(hash, 1);
+            memory.addSerialized(hash.memoryBytes() / Math.max(1, hash.elements()));
           }
           elements[0] += options.namesOnly() ? 1 : 2;
           return true;

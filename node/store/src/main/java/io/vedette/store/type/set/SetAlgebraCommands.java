@@ -71,7 +71,7 @@ final class SetAlgebraCommands {
     int[] count = new int[1];
     members.forEach(
         (bytes, at, length) -> {
-          memory.addElement(length);
+          memory.addSerialized(length);
           found.bulk(bytes, at, length);
           count[0]++;
         });

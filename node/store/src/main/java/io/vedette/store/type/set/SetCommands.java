@@ -80,7 +80,7 @@ public final class SetCommands {
             options.count(),
             (bytes, at, length) -> {
               if (options.matches(bytes, at, length)) {
-                memory.addElement(length);
+                memory.addSerialized(length);
                 found.bulk(bytes, at, length);
                 members[0]++;
               }

@@ -23,6 +23,9 @@ import java.util.function.UnaryOperator;
 public final class SortCommands {
   private static final byte[] NOTHING = {};
 
+  /** The header of an element's array or of its weight, and the references while it is sorted. */
+  private static final int OBJECT_BYTES = 32;
+
   private SortCommands() {}
 
   public static void register(Commands commands) {
@@ -66,6 +69,7 @@ public final class SortCommands {
     int until = request.isUnsorted() ? request.until(size) : size;
     boolean isReversed = request.isUnsorted() && request.isDescending();
     memory.addElements(value, until - from);
+    memory.add((long) OBJECT_BYTES * (until - from));
     return switch (value) {
       case ListValue list -> list.texts(from, until, isReversed);
       case ZSetValue set -> set.members(from, until, isReversed);
@@ -91,6 +95,9 @@ public final class SortCommands {
     SortPattern by = request.by();
     UnaryOperator<byte[]> weights =
         by == null ? element -> element : element -> by.value(x, element);
+    if (by != null || !request.isAlphabetic()) {
+      memory.add((long) OBJECT_BYTES * elements.length);
+    }
     if (!request.isAlphabetic()) {
       SortOrder.byNumber(elements, weights, request.isDescending());
     } else if (by == null) {
@@ -136,11 +143,17 @@ public final class SortCommands {
         results.add(count(value == null ? NOTHING : value, memory));
       }
     }
+    long listBytes = results.stream().mapToLong(result -> result.length + 2L).sum();
+    memory.add(listBytes);
+    boolean replicatesResult = request.by() != null || !request.gets().isEmpty();
+    if (replicatesResult) {
+      memory.addSerialized(listBytes);
+    }
     ListValue list = ListValue.of(x.limits(), results);
     x.store(request.target(), list, EventClass.LIST, "sortstore");
     if (!results.isEmpty()) {
       x.markChanged(results.size() - 1L);
-      if (request.by() != null || !request.gets().isEmpty()) {
+      if (replicatesResult) {
         replicateResult(x, list, request.target());
       }
     }

@@ -8,6 +8,9 @@ import java.util.Comparator;
 
 /** The union, intersection or difference of several sources. */
 final class ZCombination {
+  /** The heap that a member of the result takes in the sorted array and in the score tree. */
+  private static final int ORDER_BYTES = 24;
+
   enum Operation {
     UNION,
     INTER,
@@ -51,7 +54,7 @@ final class ZCombination {
     MemberTable result = new MemberTable(MemberLayout.AFTER_8_BYTES);
     ScoreSource.Visitor keep =
         (score, member, offset, length) -> {
-          memory.addElement(Double.BYTES + length);
+          countMember(memory, length);
           result.put(ScoredMember.of(score, member, offset, length));
           return true;
         };
@@ -139,7 +142,7 @@ final class ZCombination {
                 double score = input.weighted(merge.counted(own));
                 byte[] before = table.locate(member, offset, length);
                 if (before == null) {
-                  memory.addElement(Double.BYTES + length);
+                  countMember(memory, length);
                   table.putLocated(ScoredMember.of(score, member, offset, length));
                   return true;
                 }
@@ -152,5 +155,10 @@ final class ZCombination {
               });
     }
     return table;
+  }
+
+  private static void countMember(WorkingMemory memory, int length) {
+    memory.addElement(Double.BYTES + length);
+    memory.add(ORDER_BYTES);
   }
 }

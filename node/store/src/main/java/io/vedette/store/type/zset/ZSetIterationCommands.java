@@ -40,7 +40,7 @@ final class ZSetIterationCommands {
             options.count(),
             (member, at, length, score) -> {
               if (options.matches(member, at, length)) {
-                memory.addElement(length);
+                memory.addSerialized(length + Double.BYTES);
                 found.bulk(member, at, length);
                 elements[0]++;
                 if (!options.namesOnly()) {
