@@ -78,6 +78,9 @@ class ResourceLimitsIT {
   @Test
   void aStoredResultNeedsLittleMoreThanItsOwnSize() throws IOException {
     try (TestServer server = startLimited("large-result")) {
+      // The result fits only if the script's reply buffer of 128 MiB has been freed.
+      LargeOperation.SCRIPT.run(server.address(), 70_000_000);
+      Servers.call(server.address(), "FLUSHALL");
       LargeOperation.ZUNIONSTORE.run(server.address(), 130_000_000);
       assertThat(Servers.call(server.address(), "ZUNIONSTORE", "third", "1", "{a}source").text())
           .startsWith("OOM");
@@ -87,7 +90,7 @@ class ResourceLimitsIT {
 
   /** Whether these operations fit depends on when the collector frees their garbage. */
   @ParameterizedTest
-  @CsvSource({"LRANGE, 125, no", "SORT, 83, no", "RPUSH_ARGUMENTS, 112, yes"})
+  @CsvSource({"LRANGE, 125, no", "SORT, 83, no", "SCRIPT, 125, no", "RPUSH_ARGUMENTS, 112, yes"})
   void anOperationNearTheLimitWorksOrIsRefused(
       LargeOperation operation, int megabytes, String appendOnly) throws IOException {
     try (TestServer server = startLimited("near-the-limit")) {
@@ -95,7 +98,7 @@ class ResourceLimitsIT {
       try {
         operation.run(server.address(), megabytes * 1_000_000);
       } catch (IOException e) {
-        assertThat(e).hasMessageMatching("-(OOM|ERR) .*memory.*");
+        assertThat(e).hasMessageMatching("-(OOM|ERR) .*(memory|too large).*");
       }
       assertStayedWithinTheLimit(server);
     }

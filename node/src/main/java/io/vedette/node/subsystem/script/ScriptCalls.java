@@ -23,6 +23,8 @@ import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -163,7 +165,10 @@ final class ScriptCalls {
     if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
     }
-    if (reply.isOverfull()) {
+    // The Lua value is a second copy of the reply.
+    if (reply.isOverfull()
+        || reply.size() > MemoryBudgets.SMALL_BYTES
+            && !MemoryLedger.ofProcess().hasHeapFor((long) reply.bytes().length + reply.size())) {
       reply.clear();
       logReply(CallLog.REFUSED);
       return fail("ERR the reply of '" + spec.name() + "' is too large", raises);
@@ -174,7 +179,10 @@ final class ScriptCalls {
         run.host.onTimeRead();
       }
     }
-    return toLua(reply.bytes(), raises);
+    byte[] bytes = reply.bytes();
+    // A large array would otherwise stay on the heap, uncounted, until the next script.
+    reply.clear();
+    return toLua(bytes, raises);
   }
 
   private Object callInTransaction(CommandSpec spec, ReplyUse use, boolean raises) {
