@@ -21,7 +21,7 @@ public final class ReplyBuffer {
   /** The most elements that fit in a limited buffer, if all are empty strings. */
   public static final int MAX_ELEMENTS = MAX_REPLY_BYTES / "$0\r\n\r\n".length();
 
-  private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+  public static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
   /** The size that marks an overfull buffer, chosen so that every capacity check fails. */
   private static final int OVERFULL = Integer.MAX_VALUE;
@@ -127,6 +127,11 @@ public final class ReplyBuffer {
     if (bytes.length > (isLimited ? KEEP_LIMITED_BYTES : KEEP_BYTES)) {
       bytes = new byte[INITIAL_BYTES];
     }
+  }
+
+  /** Grows in one step for so much output, and for the spare bytes that writing a number needs. */
+  public void reserve(int moreBytes) {
+    ensure((int) Math.min(MAX_ARRAY_BYTES, moreBytes + 2L * MAX_NUMBER_LENGTH));
   }
 
   /** Discards everything written since the buffer had this size. */

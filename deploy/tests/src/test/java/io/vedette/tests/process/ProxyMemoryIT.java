@@ -135,6 +135,12 @@ class ProxyMemoryIT {
   }
 
   @Test
+  void aReplyOfSeveralShardsIsRefusedIfItCannotBeMerged() {
+    assertThatThrownBy(() -> LargeOperation.MGET.run(cluster.proxy(), 70_000_000))
+        .hasMessageContaining("exceeds the proxy's free memory");
+  }
+
+  @Test
   void aCommandFitsUpToTheLimit() throws IOException {
     assertThat(client.call("HSET", "h", "f", "v".repeat(33 * MIB)).text())
         .startsWith("OOM command not allowed")

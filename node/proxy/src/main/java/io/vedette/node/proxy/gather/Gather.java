@@ -6,6 +6,8 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryLedger;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -14,9 +16,14 @@ import java.util.Arrays;
  * remains in flight.
  */
 abstract class Gather implements ReplyCollector {
+  private static final byte[] TOO_LARGE =
+      "-ERR the command was executed, but its merged reply exceeds the proxy's free memory\r\n"
+          .getBytes(StandardCharsets.US_ASCII);
+
   private final ProxyCore core;
   private final PendingCommand place;
   private int missing;
+  private long partBytes;
   private byte[] error;
 
   /** Restarts the command if slots move while it runs; null if that is not needed. */
@@ -63,12 +70,15 @@ abstract class Gather implements ReplyCollector {
 
   @Override
   public final void onPart(int index, byte[] bytes, int from, int to) {
+    partBytes += to - from;
     if (bytes[from] == '-' && !isMerged(bytes, from)) {
       if (error == null) {
         error = Arrays.copyOfRange(bytes, from, to);
       }
-    } else {
+    } else if (hasHeapToMerge()) {
       merge(index, bytes, from, to);
+    } else if (error == null) {
+      error = TOO_LARGE;
     }
     if (--missing > 0) {
       return;
@@ -85,9 +95,16 @@ abstract class Gather implements ReplyCollector {
     }
     ReplyBuffer out = core.scratch();
     out.protocol(place.client().protocol());
+    out.reserve((int) partBytes);
     finish(out);
     place.answer(out.bytes(), 0, out.size());
     out.clear();
+  }
+
+  /** The merged reply is a second copy. Half of it fits into the heap that is kept for input. */
+  private boolean hasHeapToMerge() {
+    return partBytes <= ReplyBuffer.MAX_ARRAY_BYTES
+        && MemoryLedger.ofProcess().hasHeapFor(partBytes * 3 / 2);
   }
 
   /** Whether this error is merged like a normal reply instead of failing the command. */
