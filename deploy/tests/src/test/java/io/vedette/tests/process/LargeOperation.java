@@ -12,6 +12,9 @@ import java.util.function.IntFunction;
 
 /** The rows of the capacity table. Each runs on an empty database, with a payload of any size. */
 enum LargeOperation {
+  // These two fill the heap, so they run before a node's memory outside the heap has grown.
+  MULTI_ALL_SHARDS,
+  SCRIPT,
   SET_AND_GET,
   HSET_VALUE,
   RPUSH_ARGUMENTS,
@@ -23,9 +26,7 @@ enum LargeOperation {
   ZUNIONSTORE,
   MULTI,
   MULTI_SMALL_COMMANDS,
-  MULTI_ALL_SHARDS,
   PIPELINE,
-  SCRIPT,
   PUBLISH;
 
   private static final int ELEMENT_BYTES = 1000;

@@ -90,6 +90,15 @@ public final class Servers {
     return statusBytes(process, "VmHWM:");
   }
 
+  static long residentBytes(ProcessId process) throws IOException {
+    return statusBytes(process, "VmRSS:");
+  }
+
+  /** Lowers the peak to the memory that the process uses now. */
+  static void resetPeakResidentBytes(ProcessId process) throws IOException {
+    Files.writeString(Path.of("/proc/" + process.pid() + "/clear_refs"), "5");
+  }
+
   /** Returns the resident pages of mapped files, which the kernel evicts at a memory limit. */
   static long mappedFileBytes(ProcessId process) throws IOException {
     return statusBytes(process, "RssFile:");
