@@ -2,6 +2,7 @@ package io.vedette.protocol.rdb;
 
 import io.vedette.protocol.rdb.error.RdbException;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -36,6 +37,19 @@ public final class DumpPayload {
     // Appending the footer later would copy a large payload again.
     bytes.writeBytes(new byte[FOOTER_BYTES]);
     return fillFooter(bytes.toByteArray(), RdbFormat.writtenVersion(type));
+  }
+
+  /** Whether a string of this length is written without compression. */
+  public static boolean isLongString(int length) {
+    return length > RdbWriter.MAX_COMPRESSED_BYTES;
+  }
+
+  /** Writes the payload of a {@linkplain #isLongString long string} without a further copy. */
+  public static byte[] ofLongString(int length, Consumer<ByteBuffer> content) {
+    ByteBuffer payload = ByteBuffer.allocate(2 + Integer.BYTES + length + FOOTER_BYTES);
+    payload.put((byte) RdbFormat.TYPE_STRING).put((byte) RdbFormat.LENGTH_32_BITS_MARK);
+    content.accept(payload.putInt(length));
+    return fillFooter(payload.array(), RdbFormat.writtenVersion(RdbFormat.TYPE_STRING));
   }
 
   /** Adds version and checksum. */

@@ -88,6 +88,19 @@ class ResourceLimitsIT {
     }
   }
 
+  @Test
+  void aLongStringIsDumpedWithinTheLimit() throws IOException {
+    try (TestServer server = startLimited("long-dump");
+        RespClient client = server.connect().withBytes()) {
+      client.require("SET", "long", "v".repeat(60 * MIB) + "end");
+      String payload = client.require("DUMP", "long").text();
+      assertStayedWithinTheLimit(server);
+      client.require("FLUSHALL");
+      client.require("RESTORE", "long", "0", payload);
+      assertThat(client.require("GETRANGE", "long", "-4", "-1").text()).isEqualTo("vend");
+    }
+  }
+
   /** Whether these operations fit depends on when the collector frees their garbage. */
   @ParameterizedTest
   @CsvSource({"LRANGE, 125, no", "SORT, 83, no", "SCRIPT, 125, no", "RPUSH_ARGUMENTS, 112, yes"})

@@ -165,9 +165,10 @@ final class ScriptCalls {
     if (speculation.isRollbackOnly()) {
       throw new ScriptKilled(FOREIGN_KEY.reply());
     }
-    // The Lua value is a second copy of the reply.
+    // The Lua value is a second copy of the reply. A replayed script must not stop halfway.
     if (reply.isOverfull()
         || reply.size() > MemoryBudgets.SMALL_BYTES
+            && run.caller().session().kind() != ClientKind.MASTER
             && !MemoryLedger.ofProcess().hasHeapFor((long) reply.bytes().length + reply.size())) {
       reply.clear();
       logReply(CallLog.REFUSED);

@@ -12,6 +12,7 @@ import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.keyspace.value.ValueViews;
 import io.vedette.store.type.string.StringBytes;
 import io.vedette.store.type.string.StringPieces;
+import java.nio.ByteBuffer;
 
 /** DUMP: a value as RDB, with version and checksum. */
 final class DumpCommand {
@@ -51,6 +52,10 @@ final class DumpCommand {
     if (!isReadAsBytes(entry)) {
       return payload(values.of(entry), true);
     }
+    StringPieces pieces = StringPieces.of(entry);
+    if (DumpPayload.isLongString(pieces.length())) {
+      return DumpPayload.ofLongString(pieces.length(), out -> copy(pieces, out));
+    }
     StringBytes bytes = StringBytes.of(entry);
     return DumpPayload.of(
         RdbFormat.TYPE_STRING,
@@ -60,6 +65,14 @@ final class DumpCommand {
   static byte[] payload(Value value, boolean compresses) {
     FrozenValue frozen = value.freeze();
     return DumpPayload.of(frozen.rdbType(), compresses, out -> writeAll(frozen, out));
+  }
+
+  private static void copy(StringPieces pieces, ByteBuffer out) {
+    for (int at = 0; at < pieces.length(); ) {
+      StringBytes piece = pieces.pieceFrom(at);
+      out.put(piece.array(), piece.offset(), piece.length());
+      at += piece.length();
+    }
   }
 
   private static void writeAll(FrozenValue value, RdbWriter out) {
