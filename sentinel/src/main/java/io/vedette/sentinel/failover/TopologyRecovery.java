@@ -210,6 +210,11 @@ public final class TopologyRecovery {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Returns whether a node's directory belongs to another database than the offered topology. */
+  public boolean hasConflictingNodes() {
+    return offered().filter(it -> members.hasTopologyForeignTo(it.stamp())).isPresent();
+  }
+
   /** Stops waiting for the {@link #silentNodes}, on an operator's command. */
   void force() {
     isForced = true;
@@ -220,6 +225,7 @@ public final class TopologyRecovery {
     return offered()
         .filter(_ -> nowMs - firstOfferMs >= PEERS_FIRST_MS)
         .filter(_ -> electorate.isMember() && peers.isMajorityRunning(electorate.voters(), nowMs))
+        .filter(_ -> !hasConflictingNodes())
         .filter(_ -> isForced || silentNodes().isEmpty())
         .filter(
             topology ->

@@ -62,7 +62,14 @@ final class RecoveryDiagnosis {
     checkEmptySentinels(topology);
     List<String> silent =
         recovery.offered().map(_ -> List.copyOf(recovery.silentNodes())).orElse(List.of());
-    if (!silent.isEmpty()) {
+    if (recovery.hasConflictingNodes()) {
+      problems.add(
+          ProblemCode.PROCESS_REFUSED.of(
+              Problem.CLUSTER,
+              "the sentinels have lost the topology, and the nodes have reported different databases: "
+                  + describeDatabases(),
+              "stop the nodes that have a wrong directory, and then restart the sentinels"));
+    } else if (!silent.isEmpty()) {
       problems.add(
           ProblemCode.NO_TOPOLOGY.of(
               Problem.CLUSTER,
@@ -291,6 +298,14 @@ final class RecoveryDiagnosis {
                   + " started empty and may have lost a newer topology",
               "start the other sentinels or all nodes, or " + RECOVER));
     }
+  }
+
+  private String describeDatabases() {
+    return monitor.members().nodes().stream()
+        .map(Members.Member::announce)
+        .filter(it -> it.stored().databaseId() != Topology.NO_ID)
+        .map(it -> it.name() + " has " + Long.toHexString(it.stored().databaseId()))
+        .collect(Collectors.joining(", "));
   }
 
   private void checkNodes() {

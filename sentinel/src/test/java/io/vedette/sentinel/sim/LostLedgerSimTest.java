@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.testkit.Seeds;
@@ -96,6 +97,25 @@ class LostLedgerSimTest {
       restart(firstLedger, sentinels);
       assertRecovers(seed);
     }
+  }
+
+  @Test
+  void emptySentinelsAdoptNothingWhileTheNodesBelongToDifferentDatabases() {
+    start(1);
+    SimNode node = cluster.node("node-3");
+    node.stored = before.withDatabaseId(before.databaseId() + 2).at(new TopologyVersion(99, 1));
+    restart(LedgerState.EMPTY, sentinels);
+    cluster.world.runFor(10_000);
+
+    for (SimSentinel sentinel : sentinels) {
+      assertThat(sentinel.durable().accepted().isNone()).isTrue();
+      assertThat(sentinel.core.views(sentinel.clockMs()).recovery().findings())
+          .anyMatch(it -> it.cause().contains("different databases"));
+    }
+
+    node.stored = before;
+    sentinels.forEach(Process::crash);
+    assertRecovers(1);
   }
 
   @Test

@@ -58,8 +58,11 @@ final class DatabaseFilter {
   private static Problem problem(Endpoint peer) {
     return ProblemCode.PROCESS_REFUSED.of(
         peer.toString(),
-        "the process at " + peer + " belongs to another database of the same name",
+        "the process with the control address "
+            + peer
+            + " belongs to another database of the same name",
         "give each database its own addresses and control secret; if a process has the wrong"
-            + " database's directory, stop it and move that directory away; restart a proxy");
+            + " database's directory, stop it and move that directory away; if it is a proxy,"
+            + " restart it");
   }
 }
