@@ -1,6 +1,5 @@
 package io.vedette.cli.command;
 
-import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
@@ -10,6 +9,7 @@ import io.vedette.cluster.view.ShardView;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +29,6 @@ final class MisplacedKeys {
   private final Consumer<String> progress;
   private long scanned;
   private long misplaced;
-  private String example = "";
 
   private MisplacedKeys(ShardView shard, KeyPlacement placement, Consumer<String> progress) {
     this.shard = shard;
@@ -52,8 +51,10 @@ final class MisplacedKeys {
         SentinelGroup.REDIRECT_FOREIGN_KEYS
             + " was not applied, because shards hold keys of other shards:\n"
             + String.join("\n", findings)
-            + "\nConnect their clients to a proxy. Then DUMP each key at the address above, RESTORE it"
-            + " through a proxy, and DEL it at the address above.");
+            + "\nConnect their clients to a proxy. For each listed key, run DUMP and PTTL at its"
+            + " address, and RESTORE through a proxy (with a TTL of 0 if it has none). DEL it at its"
+            + " address only after that succeeds. BUSYKEY means that the right shard has the key"
+            + " too: decide which value to keep.");
   }
 
   private Optional<String> find(ClientAccess access) {
@@ -68,9 +69,7 @@ final class MisplacedKeys {
     } catch (IOException e) {
       throw new ClusterException("cannot check the keys of " + name + ": " + e.getMessage());
     }
-    return misplaced == 0
-        ? Optional.empty()
-        : Optional.of("  " + name + " has " + misplaced + ", such as " + example);
+    return misplaced == 0 ? Optional.empty() : Optional.of("  " + name + " has " + misplaced);
   }
 
   private void scan(RespClient master, String database) throws IOException {
@@ -81,9 +80,15 @@ final class MisplacedKeys {
       List<Reply> page = master.require("SCAN", cursor, "COUNT", "1000").items();
       cursor = page.getFirst().text();
       for (Reply key : page.getLast().items()) {
-        if (!slots.contains(placement.slotOf(key.text().getBytes(StandardCharsets.ISO_8859_1)))
-            && misplaced++ == 0) {
-          example = Latin1.quoted(key.text()) + " in database " + database;
+        if (!slots.contains(placement.slotOf(key.text().getBytes(StandardCharsets.ISO_8859_1)))) {
+          misplaced++;
+          progress.accept(
+              "misplaced: "
+                  + shard.master().address()
+                  + " db"
+                  + database
+                  + " "
+                  + ConfigTokenizer.quote(key.text()));
         }
         if (++scanned % PROGRESS_KEYS == 0) {
           progress.accept("checked " + scanned + " keys of " + shard.name());
