@@ -210,6 +210,10 @@ final class StandbySite {
             .map(SiteRequest::untilMs)
             .orElse(delayMs == 0 ? SiteRequest.LATEST : startMs - delayMs);
     long limitMs = request.map(SiteRequest::untilMs).orElse(SiteRequest.LATEST);
+    if (site.role() == SiteRole.SYNCING && newestMs > 0) {
+      // A site that was promoted without this record could never fence the old primary.
+      destination.mark(SiteRecord.Kind.STANDBY, topology.databaseId(), records);
+    }
     if (!follower.advance(topology, history, isNamed ? primary.timeMs() : untilMs, limitMs)) {
       return true;
     }

@@ -311,6 +311,21 @@ class SiteControllerTest {
     ArchiveFixture.write(storage, HISTORY, KeyPlacement.parse("rq:"), CUT_MS + 1_000, 10);
   }
 
+  @Test
+  void aStandbyThatLosesTheDestinationAfterItsFirstSyncRecordsItsPromotionLater()
+      throws IOException {
+    archive(10);
+    cluster.topology = cluster.topology.withSite(SiteState.NEW_STANDBY);
+    assertThat(runSeconds(1)).isEqualTo(SiteRole.STANDBY);
+    isStorageDown = true;
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, 0)).isEqualTo(SiteRole.PRIMARY);
+
+    isStorageDown = false;
+    runSeconds(2);
+
+    assertThat(SiteRecords.read(storage).primary().siteId()).isEqualTo(7);
+  }
+
   private void finishUpgrade() {
     cluster.topology =
         cluster.topology.withSentinels(
