@@ -31,6 +31,9 @@ public final class CopyShutdown {
   /** The longest wait of a replica for its first acknowledgment to a new master. */
   private static final long MAX_REJOIN_MS = 1_000;
 
+  /** A healthy replica acknowledges every second, but a long command can delay that. */
+  private static final long MIN_SILENCE_MS = 10_000;
+
   private enum State implements ProtocolState<State> {
     SERVING,
     REPLICAS,
@@ -125,7 +128,13 @@ public final class CopyShutdown {
   }
 
   private boolean replicasHaveAll() {
-    return replication.isReplica() || replication.replicas().offsets().haveAllAcknowledged(offset);
+    // In a cluster, the handover has already waited for a replica that has been silent for so long.
+    long maxSilenceMs =
+        replication.epoch() > 0 ? Math.max(MIN_SILENCE_MS, timeoutMs.getAsLong()) : Long.MAX_VALUE;
+    long nowMs = clock.monotonicMs();
+    return replication.isReplica()
+        || replication.replicas().attached().stream()
+            .noneMatch(it -> it.isGood(maxSilenceMs, nowMs) && it.appliedOffset() < offset);
   }
 
   /** Whether a new master may still need this copy to confirm the writes that it has inherited. */
