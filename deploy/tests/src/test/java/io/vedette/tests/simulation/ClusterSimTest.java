@@ -2,6 +2,9 @@ package io.vedette.tests.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -17,10 +20,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ClusterSimTest {
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
-  void guaranteesHoldUnderRandomFaults() {
+  void guaranteesHoldUnderRandomFaults() { check(SimSeeds.all(40), Scenario::draw); }
+
+@Test
+@Timeout(value = 2, unit = TimeUnit.HOURS)
+void guaranteesHoldUnderAimedFaults() { check(SimSeeds.all(100), Scenario::drawAimed); }
+
+private static void check(LongStream seeds, Function<Scheduler, Scenario> draw) {
     List<String> failures =
-        SimSeeds.all()
-            .mapToObj(Simulation::run)
+        seeds.mapToObj(seed -> Simulation.run(seed, draw))
             .filter(result -> !result.violations().isEmpty())
             .limit(SimSeeds.MAX_REPORTED_FAILURES)
             .map(Simulation.Result::report)
@@ -33,9 +41,10 @@ class ClusterSimTest {
   @Tag("full")
   void theSameSeedGivesTheSameRun() {
     for (long seed : SimSeeds.all(5).limit(5).toArray()) {
-      assertThat(Simulation.run(seed).fingerprint())
+      Function<Scheduler, Scenario> draw = seed % 2 == 0 ? Scenario::draw : Scenario::drawAimed;
+assertThat(Simulation.run(seed, draw).fingerprint())
           .as("fingerprint of seed %d", seed)
-          .isEqualTo(Simulation.run(seed).fingerprint());
+          .isEqualTo(Simulation.run(seed, draw).fingerprint());
     }
   }
 }

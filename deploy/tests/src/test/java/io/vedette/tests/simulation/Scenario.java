@@ -29,21 +29,25 @@ record Scenario(
       List.of(SimFault.POWER_LOSS, SimFault.HUNG_DISK);
 
   /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
-  static Scenario draw(Scheduler scheduler) {
-    List<SimFault> mix =
-        new ArrayList<>(
+  static Scenario draw(Scheduler scheduler) { return draw(scheduler, 
             SimSeeds.choices(
-                    "sim.faults", Stream.of(SimFault.values()).map(SimFault::name).toList())
+                    "sim.faults", Stream.of(SimFault.values()).filter(it -> it != SimFault.AIMED).map(SimFault::name).toList())
                 .stream()
                 .map(SimFault::valueOf)
                 .toList());
-    String policy =
+    }
+
+static Scenario drawAimed(Scheduler scheduler) { return draw(scheduler, List.of(SimFault.AIMED)); }
+
+private static Scenario draw(Scheduler scheduler, List<SimFault> faults) {
+List<SimFault> mix = new ArrayList<>(faults);
+String policy =
         scheduler.pick(
             SimSeeds.choices(
-                "sim.policies", List.of("no", "in-sync", "majority", "majority-disk")));
+                "sim.policies", List.of("no", "in-sync", "in-sync", "majority", "majority-disk")));
     boolean needsDisk = policy.equals("majority-disk") || DISK_FAULTS.containsAll(mix);
     String appendFsync =
-        needsDisk || scheduler.random().nextBoolean()
+        needsDisk || scheduler.random().nextInt(4) > 0
             ? scheduler.pick(List.of("no", "everysec", "always"))
             : OFF;
     // These faults threaten atomicity most, so they are drawn more often.
@@ -65,7 +69,9 @@ record Scenario(
         Stream.generate(() -> scheduler.pick(mix)).limit(FAULTS_PER_RUN).toList());
   }
 
-  boolean isAppendOnly() {
+  boolean isAimed() { return faults.contains(SimFault.AIMED); }
+
+boolean isAppendOnly() {
     return !appendFsync.equals(OFF);
   }
 

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation;
 
 import static io.vedette.tests.simulation.world.SimProcess.hosts;
 
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -41,6 +42,8 @@ final class SimFaultInjector {
   private final Scheduler scheduler;
   private final SimNetwork network;
   private final SimFaultLog log;
+private final FaultScheduler timing;
+private final AimedFaults aimed;
   private final Set<SimNode> slowDisks = new HashSet<>();
   private boolean isLossless = true;
   private boolean areClocksJumping;
@@ -59,11 +62,13 @@ final class SimFaultInjector {
     this.scheduler = operator.scheduler();
     this.network = operator.network();
     this.log = new SimFaultLog(scheduler);
+this.timing = new FaultScheduler(network);
+this.aimed = new AimedFaults(scenario, cluster, timing, log);
   }
 
   /** Whether the policy promises that the faults so far lose no acknowledged write. */
   boolean isLossless() {
-    return isLossless;
+    return isLossless && (scenario.confirmsOnDisk() || !aimed.hasLostAllPower());
   }
 
   /** The injected faults with their virtual times. */
@@ -74,7 +79,8 @@ final class SimFaultInjector {
   void inject(SimFault fault) {
     switch (fault) {
       case NONE -> runBetween(100, 500);
-      case CRASH -> crash();
+      case AIMED -> injectAimed();
+case CRASH -> crash();
       case LOST_TAIL -> loseTail();
       case FROZEN_REPLICAS -> freezeReplicas();
       case HANDOVER -> handOver();
@@ -100,7 +106,9 @@ final class SimFaultInjector {
     runBetween(20, 300);
   }
 
-  private void crash() {
+  private void injectAimed() { awaitHealthy(); isLossless &= scenario.confirmsWrites(); aimed.runRound(); }
+
+private void crash() {
     awaitHealthy();
     stopNode(scheduler.pick(cluster.nodes()));
     runBetween(10, 1_200);
@@ -425,7 +433,8 @@ final class SimFaultInjector {
   }
 
   private void runBetween(int minMs, int maxMs) {
-    scheduler.runFor(scheduler.random().nextInt(minMs, maxMs));
+    scheduler.runFor(minMs);
+timing.pause(scheduler.random().nextInt(maxMs - minMs));
   }
 
   private void note(String event) {

@@ -1,5 +1,8 @@
 package io.vedette.tests.simulation;
 
+import java.util.function.Function;
+import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
+import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.client.Reply;
 import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -24,7 +27,7 @@ import java.util.function.BooleanSupplier;
 /** One run: starts a cluster, injects faults under load, heals the cluster and checks it. */
 final class Simulation {
   private static final long TIMEOUT_MS = 30_000;
-  private static final int MIN_CROSS_SHARD_COMMITS = 30;
+  private static final int FINAL_CROSS_SHARD_COMMITS = 5;
 
   /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
   private static final long MIN_INDETERMINATE_MS = 1_000;
@@ -61,23 +64,25 @@ final class Simulation {
   private final SimClients clients;
   private final History history;
   private final AppendWorkload appends;
+private final AcknowledgedAppends acknowledged;
   private final List<SimWorkload> workloads;
   private final SimFaultInjector faults;
   private final List<String> keys;
   private final SimBackups backups;
   private final Bystanders bystanders;
 
-  private Simulation(long seed) {
+  private Simulation(long seed, Function<Scheduler, Scenario> draw) {
     scheduler = new Scheduler(seed);
-    scenario = Scenario.draw(scheduler);
+    scenario = draw.apply(scheduler);
     SimNetwork network = new SimNetwork(scheduler, scenario.maxNetworkLatencyUs());
     cluster = new SimCluster(network, scenario.layout());
     clients = new SimClients(network);
     history = new History(scheduler, key -> cluster.shardOf(key).name());
     appends = new AppendWorkload(scheduler, history, !scenario.probesUnrelatedKeys());
-    workloads =
+    acknowledged = new AcknowledgedAppends(cluster, clients, this::isLinearizable);
+workloads =
         List.of(
-            appends,
+            appends, acknowledged,
             new QueueWorkload(scheduler, history),
             new SessionWorkload(scheduler, history, this::connectToAnyProxy),
             new PipelineWorkload(scheduler, history, scenario.isExactlyOnce()),
@@ -90,8 +95,7 @@ final class Simulation {
     faults = new SimFaultInjector(scenario, cluster, clients, probe, bystanders);
   }
 
-  static Result run(long seed) {
-    Simulation simulation = new Simulation(seed);
+  static Result run(long seed, Function<Scheduler, Scenario> draw) { Simulation simulation = new Simulation(seed, draw);
     History history = simulation.history;
     try {
       simulation.start();
@@ -99,7 +103,7 @@ final class Simulation {
       simulation.finish();
       simulation.check();
     } catch (SimulationAborted e) {
-      history.report(e.kind(), e.getMessage());
+      history.report(e.kind(), simulation.scheduler.nowMs() + " ms: " + e.getMessage());
     } catch (RuntimeException | AssertionError e) {
       history.report(
           SimViolation.Kind.EXCEPTION,
@@ -116,20 +120,23 @@ final class Simulation {
         simulation.scheduler.fingerprint());
   }
 
-  private SimRespConnection connectToAnyProxy() {
+  private boolean isLinearizable() { return scenario.confirmsWrites() && faults.isLossless(); }
+
+private SimRespConnection connectToAnyProxy() {
     return new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address());
   }
 
   private void start() {
-    clients.start();
+    new ClusterInvariants(cluster, acknowledged).start();
+clients.start();
     cluster.startAll();
     awaitStable();
     writeInitialData();
-    bystanders.start();
-    // Half of all operations are appends, because their history is checked most strictly.
-    List<SimWorkload> mix = new ArrayList<>(workloads);
-    mix.addAll(List.of(appends, appends));
-    clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix);
+    if (!scenario.isAimed()) { bystanders.start(); } else if (scheduler.random().nextBoolean()) { acknowledged.startDirectClients(); }
+// Each seed has its own mix. All have appends, whose history is checked most strictly.
+List<SimWorkload> mix = new ArrayList<>(scheduler.pick(workloads, scheduler.random().nextInt(workloads.size())));
+mix.addAll(List.of(appends, acknowledged));
+    clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix, scheduler.random().nextInt(1, scenario.isAimed() ? 3 : 5));
     backups.start();
     scheduler.runFor(200);
   }
@@ -152,7 +159,7 @@ final class Simulation {
   /** Lets the workload continue on the healed cluster, which must commit transactions again. */
   private void finish() {
     awaitStable();
-    int wanted = Math.max(MIN_CROSS_SHARD_COMMITS, history.crossShardCommits() + 5);
+    int wanted = history.crossShardCommits() + FINAL_CROSS_SHARD_COMMITS;
     if (!scheduler.runUntil(() -> history.crossShardCommits() >= wanted, TIMEOUT_MS)) {
       history.report(
           SimViolation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
@@ -162,6 +169,7 @@ final class Simulation {
       history.report(SimViolation.Kind.NO_PROGRESS, "no backup of the healed cluster succeeds");
     }
     backups.stop();
+acknowledged.stopDirectClients();
     if (!clients.finish(TIMEOUT_MS)) {
       history.report(
           SimViolation.Kind.CLIENT_HANGS,

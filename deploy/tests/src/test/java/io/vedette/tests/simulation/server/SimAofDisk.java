@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.node.subsystem.aof.AofDisk;
 import io.vedette.node.subsystem.aof.AofFilesAccess;
 import io.vedette.node.subsystem.aof.AofTask;
@@ -32,6 +33,7 @@ final class SimAofDisk implements AofDisk {
     long syncUs = isSynced ? copy.node().fsyncUs() + copy.node().fsyncStallUs() : 0;
     long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
+if (isSynced) { copy.node().network().report(new ProtocolEvent(ProtocolEvent.Kind.FSYNC, copy.node(), copy.node(), copy.shard())); }
     copy.afterDiskAccess(
         WRITE_US + syncUs,
         () -> {

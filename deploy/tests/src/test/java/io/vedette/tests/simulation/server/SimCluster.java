@@ -41,7 +41,9 @@ public final class SimCluster {
     processes().forEach(network::add);
   }
 
-  public List<SimSentinel> sentinels() {
+  public SimNetwork network() { return network; }
+
+public List<SimSentinel> sentinels() {
     return sentinels;
   }
 
@@ -90,7 +92,10 @@ public final class SimCluster {
         .isPresent();
   }
 
-  /** Starts every process that is not running. */
+  /** Does what {@code SENTINEL STAY} does, for all nodes. */
+public void cancelLeaves() { sentinels.forEach(each -> each.setSettings(Map.of())); }
+
+/** Starts every process that is not running. */
   public void startAll() {
     processes().stream().filter(process -> !process.isAlive()).forEach(SimProcess::start);
   }

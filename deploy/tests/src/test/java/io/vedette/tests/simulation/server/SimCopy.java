@@ -195,7 +195,9 @@ final class SimCopy implements ShardClock, CopyHost {
     return keyspace.locks().hasWholeShardLock();
   }
 
-  CopyAssembly parts() {
+  Keyspace keyspace() { return keyspace; }
+
+CopyAssembly parts() {
     return parts;
   }
 

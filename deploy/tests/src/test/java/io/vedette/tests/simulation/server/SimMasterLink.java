@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.log.ReplicationHistory;
@@ -70,7 +71,9 @@ final class SimMasterLink
     }
   }
 
-  private void report(LinkEvent event) {
+  private void reportStep(ProtocolEvent.Kind kind) { copy.node().network().report(new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard())); }
+
+private void report(LinkEvent event) {
     copy.tell(toMessage.apply(event));
   }
 
@@ -84,6 +87,7 @@ final class SimMasterLink
       case MasterLink.Acknowledge ack -> {
         if (input.isStreaming()) {
           send(Replconf.acknowledgement(ack.appliedOffset(), ack.fsyncedOffset()));
+reportStep(ProtocolEvent.Kind.REPLICA_ACK);
         }
       }
       case MasterLink.Report(long applied, long fsynced, PersistenceReport report) -> {
@@ -141,6 +145,7 @@ final class SimMasterLink
   @Override
   public void onFullResync() {
     report(new LinkEvent.Changed(number, MasterView.Link.SYNC));
+reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override
@@ -151,11 +156,13 @@ final class SimMasterLink
   @Override
   public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
     report(new LinkEvent.Loaded(number, identity, data, origin));
+reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override
   public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
     report(new LinkEvent.Continued(number, replicationIdOrNull, origin));
+reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override

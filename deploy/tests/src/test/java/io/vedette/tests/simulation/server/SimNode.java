@@ -146,7 +146,12 @@ public final class SimNode extends SimStatefulProcess {
     return role.epoch() == shard.epoch() && role.admissionRefusal(monotonicMs()) == null;
   }
 
-  public boolean hasWholeShardLock(Shard shard) {
+  /** The copies that run and have loaded their files. */
+public List<CopyInspector> loadedCopies() {
+ return copies.values().stream().filter(copy -> isAlive() && !copy.parts().loading().isInProgress()).map(CopyInspector::new).toList();
+}
+
+public boolean hasWholeShardLock(Shard shard) {
     return copies.get(shard.name()).hasWholeShardLock();
   }
 

@@ -1,5 +1,11 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.tests.simulation.world.ProtocolEvent;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.node.subsystem.transaction.peer.PeerLinks;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.resp.CommandBatch;
+import java.io.ByteArrayOutputStream;
 import io.vedette.node.subsystem.transaction.peer.PeerConnector;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.world.SimSocket;
@@ -22,7 +28,9 @@ final class SimPeerConnector implements PeerConnector {
   private final class PeerConnection implements Connection, SimSocket.Handler {
     private final Listener listener;
     private final SimSocket socket;
-    private boolean isClosed;
+    private final CommandReader reader = new CommandReader();
+private final ByteArrayOutputStream chunks = new ByteArrayOutputStream();
+private boolean isClosed;
 
     PeerConnection(Endpoint to, Listener listener) {
       this.listener = listener;
@@ -32,6 +40,7 @@ final class SimPeerConnector implements PeerConnector {
     @Override
     public void send(byte[] bytes) {
       socket.send(bytes);
+reader.read(bytes).ifPresent(this::reportMessages);
       // Like DeadPeerDetector, close a connection whose segments stay unacknowledged.
       if (socket.isCutOff()) {
         copy.node()
@@ -45,7 +54,21 @@ final class SimPeerConnector implements PeerConnector {
       }
     }
 
-    @Override
+    private void reportMessages(CommandBatch command) {
+ int last = command.argumentCount(0) - 1;
+ String marker = last > 0 ? RespArrayBuilder.text(command.copy(0, last - 1, Integer.MAX_VALUE)) : "";
+ if (marker.equals("MORE") || marker.equals(PeerLinks.LAST)) { chunks.writeBytes(command.copy(0, last, Integer.MAX_VALUE)); }
+ if (marker.equals(PeerLinks.LAST)) {
+  RespArrayBuilder.Reader messages = new RespArrayBuilder.Reader(chunks.toByteArray());
+  chunks.reset();
+  while (messages.nextArray()) {
+   PeerMessage message = PeerMessage.decode(messages);
+   ProtocolEvent.Kind.of(message).map(kind -> new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), message)).ifPresent(copy.node().network()::report);
+  }
+ }
+}
+
+@Override
     public long unsentBytes() {
       return 0;
     }

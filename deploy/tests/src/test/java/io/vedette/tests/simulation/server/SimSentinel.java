@@ -59,7 +59,10 @@ public final class SimSentinel extends SimStatefulProcess {
     return ledger.committed();
   }
 
-  /** The changes that this sentinel has recorded itself. */
+  /** What this sentinel has on its disk. */
+public LedgerState ledger() { return ledger; }
+
+/** The changes that this sentinel has recorded itself. */
   List<HistoryEntry> history() {
     return history.entries();
   }

@@ -4,7 +4,8 @@ package io.vedette.tests.simulation.workload;
 public record SimViolation(Kind kind, String detail) {
   /** The guarantees that the simulation checks. */
   public enum Kind {
-    TORN_TRANSACTION,
+    INVARIANT,
+TORN_TRANSACTION,
     LOST_WRITE,
     LOST_SAVED_WRITE,
     DESTROYED_SNAPSHOT,

@@ -1,5 +1,8 @@
 package io.vedette.tests.simulation.world;
 
+import java.util.function.Consumer;
+import java.util.HashSet;
+import java.util.ArrayList;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
@@ -26,7 +29,9 @@ public final class SimNetwork {
 
   /** One direction between two machines. */
   static final class Route {
-    private boolean isBlocked;
+    /** The partitions that block this route. */
+private final Set<Object> partitions = new HashSet<>();
+
     private long extraLatencyUs;
     private double lossRate;
 
@@ -40,8 +45,9 @@ public final class SimNetwork {
 
     private long lastResetMs;
 
-    private boolean isImpaired() {
-      return isBlocked || extraLatencyUs > 0 || lossRate > 0 || bytesPerSecond > 0;
+    private boolean isBlocked() { return !partitions.isEmpty(); }
+
+private boolean isImpaired() { return isBlocked() || extraLatencyUs > 0 || lossRate > 0 || bytesPerSecond > 0;
     }
 
     /** Records that the current fault, if there is one, has an effect until this time. */
@@ -64,7 +70,8 @@ public final class SimNetwork {
   private final Set<SimSocket> stalled = new LinkedHashSet<>();
   private BiConsumer<SimSocket, byte[]> readListener = (_, _) -> {};
   private BiPredicate<SimProcess, ControlMessage> isDropped = (_, _) -> false;
-  private int connections;
+  private final List<Consumer<ProtocolEvent>> observers = new ArrayList<>();
+private int connections;
 
   public SimNetwork(Scheduler scheduler, int maxLatencyUs) {
     this.scheduler = scheduler;
@@ -112,13 +119,16 @@ public final class SimNetwork {
     Route route = route(from, target);
     route.lastMessageDueUs = Math.max(route.lastMessageDueUs, scheduler.nowUs() + latencyUs(route));
     long receiver = target.incarnation();
+Optional<ProtocolEvent.Kind> kind = ProtocolEvent.Kind.of(message);
+kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "", message)));
     scheduler.after(
         route.lastMessageDueUs - scheduler.nowUs(),
         () -> {
-          if (!route.isBlocked
+          if (!route.isBlocked()
               && target.incarnation() == receiver
               && !isDropped.test(target, message)) {
             target.receive(message);
+kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "")));
           }
         });
   }
@@ -128,12 +138,27 @@ public final class SimNetwork {
     readListener = listener;
   }
 
-  // ---- faults
+  /** Adds an observer. It runs in the middle of a process's task, so it must change no process. */
+public void observe(Consumer<ProtocolEvent> observer) { observers.add(observer); }
 
-  /** Blocks one direction between two machines. */
-  public void block(SimProcess from, SimProcess to) {
-    route(from, to).isBlocked = true;
-  }
+public void report(ProtocolEvent event) { observers.forEach(observer -> observer.accept(event)); }
+
+// ---- faults
+
+  /** Blocks one direction between two machines. Returns the action that ends only this fault. */
+public Runnable block(SimProcess from, SimProcess to) {
+ Route route = route(from, to);
+ Object partition = new Object();
+ route.partitions.add(partition);
+ return () -> { route.extendImpairment(scheduler.nowUs()); route.partitions.remove(partition); retransmit(); };
+}
+
+/** Blocks both directions between a machine and others. Returns the action that ends this. */
+public Runnable partition(SimProcess process, List<? extends SimProcess> peers) {
+ List<Runnable> repairs = new ArrayList<>();
+ for (SimProcess peer : peers) { if (peer != process) { repairs.add(block(process, peer)); repairs.add(block(peer, process)); } }
+ return () -> repairs.forEach(Runnable::run);
+}
 
   /** Drops the control messages that pass a test of their receiver and content. */
   public void dropMessages(BiPredicate<SimProcess, ControlMessage> selected) {
@@ -147,7 +172,8 @@ public final class SimNetwork {
 
   /** Adds latency to one direction between two machines. */
   public void delay(SimProcess from, SimProcess to, long extraMs) {
-    route(from, to).extraLatencyUs = extraMs * 1000;
+    route(from, to).extendImpairment(scheduler.nowUs());
+route(from, to).extraLatencyUs = extraMs * 1000;
   }
 
   /** Loses a share of the segments in one direction. Each loss stalls its connection. */
@@ -163,7 +189,7 @@ public final class SimNetwork {
   /** Whether a process runs at the address, and no partition separates it from the given one. */
   public boolean isReachable(SimProcess from, Endpoint address) {
     SimProcess to = processes.get(address.host());
-    return to.isAlive() && !route(from, to).isBlocked && !route(to, from).isBlocked;
+    return to.isAlive() && !route(from, to).isBlocked() && !route(to, from).isBlocked();
   }
 
   /** The latest time at which a fault affected either process or a route between them. */
@@ -186,7 +212,7 @@ public final class SimNetwork {
   public void heal() {
     for (Route route : routes.values()) {
       route.extendImpairment(scheduler.nowUs());
-      route.isBlocked = false;
+      route.partitions.clear();
       route.extraLatencyUs = 0;
       route.lossRate = 0;
       route.bytesPerSecond = 0;
@@ -196,15 +222,19 @@ public final class SimNetwork {
 
   /** Resets the selected connections at both ends. Bytes in flight are lost. */
   public void reset(Predicate<SimSocket> selected) {
-    for (SimSocket socket : List.copyOf(open)) {
-      if (selected.test(socket)) {
-        route(socket.owner(), socket.remote()).lastResetMs = scheduler.nowMs();
-        socket.resetBothEnds();
-      }
-    }
+    reset(selected, SimSocket::resetBothEnds);
   }
 
-  // ---- for sockets and processes
+  /** Resets the selected sockets. Their peers still receive the bytes that are in flight. */
+public void resetOneEnd(Predicate<SimSocket> selected) { reset(selected, SimSocket::resetThisEnd); }
+
+private void reset(Predicate<SimSocket> selected, Consumer<SimSocket> action) {
+ for (SimSocket socket : List.copyOf(open)) { if (selected.test(socket)) {
+  route(socket.owner(), socket.remote()).lastResetMs = scheduler.nowMs();
+  action.accept(socket); } }
+}
+
+// ---- for sockets and processes
 
   Route route(SimProcess from, SimProcess to) {
     return routes.computeIfAbsent(new Ends(from.host(), to.host()), _ -> new Route());
@@ -238,7 +268,7 @@ public final class SimNetwork {
   }
 
   boolean isBlocked(Route route) {
-    return route.isBlocked;
+    return route.isBlocked();
   }
 
   Optional<Function<SimSocket, SimSocket.Handler>> listener(Endpoint port) {

@@ -154,7 +154,9 @@ public final class SimSocket {
     }
   }
 
-  void failIfConnecting() {
+  void resetThisEnd() { if (state == State.OPEN) { enqueue(Kind.RESET, null); end(End.RESET); } }
+
+void failIfConnecting() {
     if (state == State.CONNECTING) {
       inFlight.clear();
       enqueue(Kind.RESET, null);

@@ -1,0 +1,105 @@
+package io.vedette.tests.simulation.invariant;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.server.SimCluster;
+import java.util.List;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.tests.simulation.server.CopyInspector;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import java.util.Map;
+import java.util.Locale;
+import io.vedette.tests.simulation.workload.SimViolation;
+import java.util.HashMap;
+import io.vedette.control.message.FenceAck;
+import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.control.message.Fence;
+import io.vedette.tests.simulation.SimulationAborted;
+import io.vedette.tests.simulation.world.ProtocolEvent;
+
+/**
+ * Checks the safety invariants of a cluster at each protocol event, and every few milliseconds.
+ * A violation ends the run. The sentinels must keep their directories.
+ */
+public final class ClusterInvariants {
+  private static final long PERIOD_US = 20_000;
+
+  private final SimCluster cluster;
+  private final Scheduler scheduler;
+  private final ConsensusInvariants consensus;
+  private final AcknowledgedAppends appends;
+
+  /** For each copy, the epoch of the last fence outside a handover that was sent to it. */
+  private final Map<List<String>, Long> failoverFences = new HashMap<>();
+
+  private boolean isCheckScheduled;
+
+  public ClusterInvariants(SimCluster cluster, AcknowledgedAppends appends) {
+    this.cluster = cluster;
+    this.appends = appends;
+    scheduler = cluster.network().scheduler();
+    consensus = new ConsensusInvariants(cluster);
+  }
+
+  static void require(boolean isMet, String violation, Object... arguments) {
+    if (!isMet) { throw new SimulationAborted(SimViolation.Kind.INVARIANT, String.format(Locale.ROOT, violation, arguments)); }
+  }
+
+  /** Call this before the cluster starts. */
+  public void start() {
+    cluster.network().observe(this::onEvent);
+    poll();
+  }
+
+  private void poll() {
+    checkState();
+    scheduler.after(PERIOD_US, this::poll);
+  }
+
+  private void onEvent(ProtocolEvent event) {
+    try {
+      checkMessage(event);
+    } catch (SimulationAborted e) {
+      // The sender's code must not get to handle the exception.
+      scheduler.after(0, () -> { throw e; });
+    }
+    if (!isCheckScheduled && (!event.kind().isRoutine() || event.kind() == ProtocolEvent.Kind.CLIENT_ACK)) {
+      isCheckScheduled = true;
+      scheduler.after(0, this::checkState);
+    }
+  }
+
+  private void checkMessage(ProtocolEvent event) {
+    if (event.message() != null && event.sender() instanceof SimSentinel sentinel) {
+      consensus.onSent(sentinel, event.receiver(), event.message());
+    }
+    switch (event.message()) {
+      case PeerMessage message -> TransactionInvariants.onSent(event, message, copies());
+      case Fence fence when !fence.handover() -> failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
+      case FenceAck ack when ack.epoch() == ack.asked() && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) -> checkMasterHasStopped(ack);
+      case null, default -> {}
+    }
+  }
+
+  /** A copy forgets its fence in a restart, and could then confirm a write of the old master. */
+  private void checkMasterHasStopped(FenceAck ack) {
+    ShardCopies copies = copies();
+    // The answer no longer counts once a later leader has committed.
+    if (copies.topology().version().epoch() < ack.asked()) {
+      copies.of(ack.shard()).filter(copies::isAppointed).forEach(master ->
+          require(!master.mayAcknowledge(), "%s answers the fence of epoch %s while %s may confirm writes", ack.node(), ack.asked(), master));
+    }
+  }
+
+  private void checkState() {
+    isCheckScheduled = false;
+    consensus.checkCandidates();
+    ShardCopies copies = copies();
+    for (CopyInspector copy : copies.all()) {
+      SlotSet served = copy.servedSlots();
+      require(served.isEmpty() || copies.isAppointed(copy) && served.without(copies.topology().shard(copy.shard()).orElseThrow().slots()).isEmpty(),
+          "%s serves slots that topology %s gives to another master", copy, copies.topology().version());
+    }
+    appends.checkElectable(copies);
+  }
+
+  private ShardCopies copies() { return ShardCopies.of(cluster, consensus.committed()); }
+}

@@ -1,0 +1,48 @@
+package io.vedette.tests.simulation.server;
+import io.vedette.node.subsystem.control.CopyRoleControllerAccess;
+import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.control.message.ReplicationProgress;
+import io.vedette.store.type.list.ListValue;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Reads the memory of a running shard copy, for the checks of invariants. */
+public final class CopyInspector {
+  private final SimCopy copy;
+
+  CopyInspector(SimCopy copy) { this.copy = copy; }
+
+  public SimNode node() { return copy.node(); }
+
+  public String shard() { return copy.shard(); }
+
+  public CopyRoleController role() { return copy.parts().control().control(); }
+
+  /** The slots for which the copy would accept a write now. */
+  public SlotSet servedSlots() {
+    return mayAcknowledge() && !role().isHandingOver() ? CopyRoleControllerAccess.shard(role()).map(Shard::slots).orElse(SlotSet.NONE) : SlotSet.NONE;
+  }
+
+  public boolean mayAcknowledge() { return role().mayAcknowledge(node().monotonicMs()); }
+
+  /** What the copy would answer to a fence now. */
+  public ReplicationProgress progress() { return CopyRoleControllerAccess.progress(role(), node().monotonicMs()); }
+
+  public boolean hasLock(String transaction) { return copy.keyspace().locks().get(transaction) != null; }
+
+  public boolean hasCommitRecord(String transaction) { return copy.keyspace().commitRecords().get(transaction) != null; }
+
+  /** Does what LINDEX does, ignoring locks and the copy's role. */
+  public Optional<String> element(String key, int index) {
+    byte[] name = key.getBytes(StandardCharsets.US_ASCII);
+    return Optional.ofNullable(copy.keyspace().database(0).peek(name, 0, name.length))
+        .map(ListValue.KIND::of)
+        .filter(list -> index < list.elements())
+        .map(list -> new String(list.texts(index, index + 1, false)[0], StandardCharsets.US_ASCII));
+  }
+
+  @Override
+  public String toString() { return shard() + " on " + node().host(); }
+}
