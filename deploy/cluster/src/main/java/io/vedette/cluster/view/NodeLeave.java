@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 public final class NodeLeave {
   private static final int POLL_MS = 100;
+private static final int SYNC_POLL_MS = 5_000;
   private static final int PROBE_TIMEOUT_MS = 1_000;
 
   /** A process announces its shutdown shortly before it exits and releases its ports. */
@@ -32,6 +33,7 @@ public final class NodeLeave {
   private final SentinelCaller sentinels;
   private final Timeout timeout;
   private final Consumer<String> progress;
+private final CopyProgress copies;
 
   /** Whether the node was unreachable when it was asked to leave. */
   private boolean isLost;
@@ -43,6 +45,7 @@ public final class NodeLeave {
     this.sentinels = new SentinelCaller(inventory, timeout, progress);
     this.timeout = timeout;
     this.progress = progress;
+this.copies = new CopyProgress(copy -> CopyProgress.info(copy, inventory.access()));
   }
 
   /** Requests the removal. Throws if it is rejected. */
@@ -80,6 +83,7 @@ public final class NodeLeave {
   public void await(String node) {
     long startMs = nowMs();
     long movedMs = startMs;
+long polledMs = startMs;
     List<String> lastReported = List.of();
     while (true) {
       Map<String, Reply> topology = sentinels.topology();
@@ -106,7 +110,11 @@ public final class NodeLeave {
         lastReported = left;
         movedMs = nowMs();
       }
-      if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
+      if (nowMs() - polledMs >= SYNC_POLL_MS) {
+ if (pollReplicas(topology)) { movedMs = nowMs(); }
+ polledMs = nowMs();
+}
+if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
         throw new ClusterException(
             node
                 + (left.isEmpty()
@@ -120,7 +128,22 @@ public final class NodeLeave {
     }
   }
 
-  /**
+  /** Returns whether the replicas on the running nodes have advanced since the last call. */
+private boolean pollReplicas(Map<String, Reply> topology) {
+ boolean hasAdvanced = false;
+ for (Reply shard : topology.getOrDefault("shards", new Reply.Nil()).items()) {
+  for (Reply replica : shard.fields().get("replicas").items()) {
+   Map<String, Reply> copy = replica.fields();
+   if (isAlive(copy.get("node").text(), topology)) {
+    Address address = new Address(copy.get("ip").text(), Integer.parseInt(copy.get("port").text()));
+    hasAdvanced |= copies.update(address, new Reply.Number(1).equals(copy.get("voter")));
+   }
+  }
+ }
+ return hasAdvanced;
+}
+
+/**
    * Returns whether a process holds a connection to this port open, as a stalled one does. A port
    * that this host cannot reach counts as closed.
    */

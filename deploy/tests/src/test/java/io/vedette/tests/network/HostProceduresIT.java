@@ -120,7 +120,12 @@ class HostProceduresIT {
     return succeed(vedette("status", "--wait", Long.toString(WAIT_TIMEOUT.toSeconds() - 10)));
   }
 
-  /** Returns the nodes of all shard copies in a status report. */
+  private static void leave(String node) {
+ ExternalProgram.Output output = vedette("leave", node, "--timeout", Long.toString(WAIT_TIMEOUT.toSeconds() - 30));
+ assertThat(output.status()).as(() -> output.text() + vedette("status").text() + vedette("events").text()).isZero();
+}
+
+/** Returns the nodes of all shard copies in a status report. */
   private static List<String> copies(String status) {
     return status
         .lines()
@@ -289,7 +294,7 @@ class HostProceduresIT {
         .contains("too few nodes for 2 replicas per shard")
         .contains("CONFIG SET replicas 1");
     assertThat(call("CONFIG", "SET", "replicas", "1").is("OK")).isTrue();
-    succeed(vedette("leave", node));
+    leave(node);
     await().atMost(WAIT_TIMEOUT).until(() -> !hosts.process(host, "node").isAlive());
     assertThat(copies(awaitReady())).hasSize(2 * SHARDS).doesNotContain(node);
 
@@ -347,7 +352,7 @@ class HostProceduresIT {
     succeed(vedette("leave", "sentinel-2"));
     succeed(hosts.join(4, "--sentinel"));
     assertThat(succeed(hosts.join(4))).contains("vedette leave node-2");
-    succeed(vedette("leave", "node-2"));
+    leave("node-2");
     haproxy.serve(1, 3, 4);
 
     String status = awaitReady();
