@@ -4,6 +4,9 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Gatherers;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
@@ -40,8 +43,10 @@ class MixedReleasesIT {
   private TestDeployment cluster;
   private long transfers;
 
-  @Test
-  void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
+  /** It restarts 17 processes in turn, and each wait has its own timeout. */
+@Test
+@Timeout(value = 18, unit = TimeUnit.MINUTES)
+void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
     Path dir = TestDirectory.of("mixed-releases");
     ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
     assertThat(up.status()).as(up.text()).isZero();
@@ -272,9 +277,8 @@ class MixedReleasesIT {
       writeAcrossShards(client, when);
       publish(client, when);
       assertThat(client.call("WAIT", "1", "60000")).as(when).isEqualTo(new Reply.Number(1));
-      for (String key : confirmed) {
-        assertThat(client.call("GET", key)).as(when).isEqualTo(new Reply.Text(key));
-      }
+      for (List<String> keys : confirmed.stream().gather(Gatherers.windowFixed(WRITES)).toList()) {
+assertThat(client.callAll(keys.stream().map(key -> List.of("GET", key)).toList())).as(when).isEqualTo(keys.stream().map(Reply.Text::new).toList()); }
     }
   }
 
