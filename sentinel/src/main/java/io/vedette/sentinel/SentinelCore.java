@@ -1,5 +1,7 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.message.CancelMigrations;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
@@ -151,6 +153,7 @@ public final class SentinelCore {
         leader.ifPresent(l -> l.onAccepted(m, nowMs));
       }
       case TopologyUpdate m -> onTopologyUpdate(m, nowMs);
+case CancelMigrations m -> onCancelMigrations(m, nowMs);
     }
     return switch (message) {
       // With many shards, thousands of these arrive per second. The next tick acts on them soon.
@@ -360,10 +363,20 @@ public final class SentinelCore {
 
   /** Requests that all slot migrations be canceled. Their slots stay with the current owners. */
   public void cancelReshard(long nowMs) {
-    if (!ledger.committed().moves().isEmpty()) {
-      reconciler.reshardRequests().requestCancel(nowMs);
-    }
-  }
+    Topology topology = ledger.committed();
+if (topology.moves().isEmpty()) { return; }
+reconciler.reshardRequests().requestCancel(nowMs);
+if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+ CancelMigrations cancel = new CancelMigrations(config.control(), topology.moves().getFirst().since().epoch());
+ monitor.peers().forEach(peer -> out.toSentinel(peer.control(), cancel));
+}
+}
+
+private void onCancelMigrations(CancelMigrations cancel, long nowMs) {
+ if (monitor.sentinels().isKnown(cancel.from()) && ledger.committed().moves().stream().anyMatch(move -> move.since().epoch() == cancel.plannedEpoch())) {
+  reconciler.reshardRequests().requestCancel(nowMs);
+ }
+}
 
   /** Applies the current database settings, keyed by directive name. */
   public void onSettings(Map<String, String> settings) {

@@ -73,15 +73,14 @@ final class PlacementOperator {
   }
 
   private List<SimSentinel> runningSentinels() {
-    return cluster.sentinels().stream().filter(SimProcess::isAlive).toList();
+    return cluster.sentinels().stream().filter(it -> it.isAlive() && !it.isFrozen()).toList();
   }
 
   private void interfere(SimSentinel sentinel, Topology topology) {
     if (willCancel && !topology.moves().isEmpty() && scheduler.random().nextInt(15) == 0) {
       willCancel = false;
-      log.add("cancel the reshard");
-      // These short migrations often end before one given sentinel gets to lead.
-      runningSentinels().forEach(SimSentinel::cancelReshard);
+      log.add("cancel the reshard at " + sentinel.host());
+sentinel.cancelReshard();
     } else if (conflictsLeft > 0
         && topology.shards().size() == 1
         && scheduler.random().nextBoolean()) {

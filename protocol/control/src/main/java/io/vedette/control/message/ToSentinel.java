@@ -6,7 +6,7 @@ public sealed interface ToSentinel extends ControlMessage
         HeartbeatReply,
         HealthReport,
         FenceAck,
-        CaughtUp,
+        CaughtUp, CancelMigrations,
         DownVotes,
         RequestVote,
         Vote,
