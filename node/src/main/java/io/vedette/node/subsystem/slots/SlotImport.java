@@ -438,7 +438,8 @@ final class SlotImport {
             && historyId.equals(ofHistory)
             && reachedOffset >= offset;
     if (has) {
-      promisedEpoch = epoch;
+      // The request of an earlier leader can arrive late.
+promisedEpoch = Math.max(promisedEpoch, epoch);
     }
     return has;
   }
