@@ -9,25 +9,34 @@ test_packages=$target/test-packages
 
 print_test_usage() {
   printf '%s\n' \
-    'Usage: deploy/vedette test [--full | --release] [CLASS[#METHOD]...] [-DNAME=VALUE...]' \
+    'Usage: deploy/vedette test [--full | --release] [--part K/N | CLASS[#METHOD]...] [-DNAME=VALUE...]' \
     '       deploy/vedette test --explore MINUTES [CLASS...]' \
+    '       deploy/vedette test --mutants [NAME...] [-DNAME=VALUE...]' \
     'Run the quick tier: the unit tests, a tenth of the fixed seeds, and a few system tests.' \
     '  --full      Run all fixed seeds, and the system tests on the unpacked tarball. CI runs this tier.' \
     '  --release   Also test the containers, the Debian package and the Helm chart, and run the longest tests.' \
+    '  --part      Run only part K of N equally long parts of the tier, for several machines.' \
     '  CLASS       Run only these tests, with all their seeds. * matches any text.' \
     '  -D          Set a system property for the tests, such as -Dvedette.seed=7.' \
     '  --explore   Run the simulations and randomized unit tests, or only the named classes, with new seeds' \
-    '              for that many minutes. Print each failing seed with the command that replays it.'
+    '              for that many minutes. Print each failing seed with the command that replays it.' \
+    '  --mutants   Plant each bug of deploy/tests/mutants.txt, and count the new seeds that find it.'
 }
 
 run_tests() {
-  local tier=quick argument patterns=() properties=() status=0
+  local tier=quick part=1/1 argument patterns=() properties=() status=0
   case ${1:-} in
     --explore) shift; explore "$@"; return ;;
     --explore=*) explore "${1#*=}" "${@:2}"; return ;;
+    --mutants) shift; search_mutants "$@"; return ;;
   esac
-  for argument in "$@"; do
+  while [ $# -gt 0 ]; do
+    argument=$1
+    shift
     case $argument in
+      --part) part=${1:-}; shift $(($# > 0)) ;;
+      --part=*) part=${argument#*=} ;;
+      --mutants) die "--mutants must be the first option: deploy/vedette test --mutants [NAME...]" ;;
       --full) [ $tier = release ] || tier=full ;;
       --release) tier=release ;;
       --explore | --explore=*) die "--explore must be the first option: deploy/vedette test --explore MINUTES [CLASS...]" ;;
@@ -38,6 +47,10 @@ run_tests() {
       *) patterns+=("$argument") ;;
     esac
   done
+  [[ $part =~ ^[1-9][0-9]?/[1-9][0-9]?$ && ${part%/*} -le ${part#*/} ]] ||
+    die "--part needs K/N with 1 <= K <= N <= 99, for example --part 2/3 (got '$part')"
+  [[ $part = 1/1 || ${#patterns[@]} = 0 ]] || die "--part divides a whole tier, so it takes no names of tests"
+  properties+=("-Dtest.part=${part%/*}" "-Dtest.parts=${part#*/}")
   build_tests $tier
   # The processes that tests start exit before the C2 compiler pays off.
   export VEDETTE_JVM_OPTS="-XX:TieredStopAtLevel=1 ${VEDETTE_JVM_OPTS:-}"
@@ -68,6 +81,23 @@ explore() {
   build_tests quick
   # Unlike those of a test run, these JVMs live long enough for the C2 compiler to pay off.
   run_testkit -XX:TieredStopAtLevel=4 io.vedette.testkit.explore.ExploreMain "$@"
+}
+
+# [NAME...] [-DNAME=VALUE...]
+search_mutants() {
+  local argument names=() properties=()
+  for argument in "$@"; do
+    case $argument in
+      -h | --help) print_test_usage; return ;;
+      -D?*) properties+=("$argument") ;;
+      -*) die "--mutants takes only names of mutants and -D options (got '$argument')" ;;
+      *) names+=("$argument") ;;
+    esac
+  done
+  build_tests quick
+  rm -rf "$target/mutants"
+  say "each failure will be in ${target#"$home"/}/mutants/NAME/failure.txt"
+  run_testkit "${properties[@]}" io.vedette.testkit.explore.MutantsMain "$target/mutants" "${names[@]}"
 }
 
 # TIER: installs the tools, and builds the jars and the tests. Keeps the build lock, so that the jars do not change.

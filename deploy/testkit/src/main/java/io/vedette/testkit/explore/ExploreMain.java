@@ -1,5 +1,6 @@
 package io.vedette.testkit.explore;
 
+import java.util.ArrayList;
 import io.vedette.testkit.worker.WorkerJvm;
 import java.io.IOException;
 import java.io.Writer;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class ExploreMain {
   private static final Duration MAX_RUN_TIME = Duration.ofMinutes(3);
   private static final int PROGRESS_SECONDS = 15;
-  private static final int MAX_MESSAGE_LINES = 25;
+  private static final int MAX_MESSAGE_LINES = 20;
   private static final int MAX_LINE_LENGTH = 400;
 
   /** Seeds are short to type, and tests can multiply them without overflow. */
@@ -71,7 +72,7 @@ final class ExploreMain {
     try (WorkerJvm jvm = new WorkerJvm(SeedRunner.class, List.of(), Map.of())) {
       Optional<ExploredTest> next;
       while (until(end).isPositive() && (next = exploration.startNext()).isPresent()) {
-        long seed = ThreadLocalRandom.current().nextLong(MAX_SEED);
+        long seed = newSeed();
         SeedResult result = run(jvm, next.get(), seed, until(end));
         exploration.record(next.get(), seed, result);
         if (result instanceof SeedResult.Failed(String message)) {
@@ -82,7 +83,9 @@ final class ExploreMain {
     return null;
   }
 
-  private static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration timeLeft)
+  static long newSeed() { return ThreadLocalRandom.current().nextLong(MAX_SEED); }
+
+static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration timeLeft)
       throws IOException {
     boolean isLast = timeLeft.compareTo(MAX_RUN_TIME) < 0;
     SeedRunner.Request request = new SeedRunner.Request(test.selector(), seed);
@@ -103,10 +106,13 @@ final class ExploreMain {
 
   private static String describe(ExploredTest test, long seed, String message) {
     StringBuilder text = new StringBuilder("FAILED " + test.name() + " with seed " + seed);
-    message
-        .lines()
-        .limit(MAX_MESSAGE_LINES)
-        .forEach(
+    // A simulation lists its faults, and names the violation before or after them.
+List<String> lines = new ArrayList<>(message.lines().toList());
+if (lines.size() > 2 * MAX_MESSAGE_LINES) {
+ lines.subList(MAX_MESSAGE_LINES, lines.size() - MAX_MESSAGE_LINES).clear();
+ lines.add(MAX_MESSAGE_LINES, "...");
+}
+lines.forEach(
             line -> text.append("\n  ").append(line, 0, Math.min(line.length(), MAX_LINE_LENGTH)));
     return text.append("\n  replay: ").append(test.replayCommand(seed)).toString();
   }

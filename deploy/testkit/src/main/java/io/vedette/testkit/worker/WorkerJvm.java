@@ -1,5 +1,8 @@
 package io.vedette.testkit.worker;
 
+import java.io.File;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.Writer;
@@ -47,12 +50,18 @@ public final class WorkerJvm implements AutoCloseable {
   private final ProcessBuilder builder;
   private Process process;
 
-  public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) {
+  public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) { this(mainClass, options, environment, List.of()); }
+
+/**
+ * @param overrides directories whose classes replace those of the class path
+ */
+public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment, List<Path> overrides) {
+String classPath = overrides.stream().map(it -> it + File.pathSeparator).collect(Collectors.joining()) + System.getProperty("java.class.path");
     List<String> command = new ArrayList<>();
     command.add(JDK_PROGRAMS.resolve("java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+    command.addAll(List.of("-cp", classPath, mainClass.getName()));
     builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);
     builder.environment().put(MARKER_VARIABLE, marker);
@@ -120,7 +129,10 @@ public final class WorkerJvm implements AutoCloseable {
     return jcmd.inputReader(StandardCharsets.UTF_8).readAllAsString();
   }
 
-  /** Returns the running processes that the worker has started, directly or indirectly. */
+  /** Returns the CPU time of the current JVM, including that of its compiler. */
+public Duration cpuTime() { return Optional.ofNullable(process).flatMap(it -> it.info().totalCpuDuration()).orElse(Duration.ZERO); }
+
+/** Returns the running processes that the worker has started, directly or indirectly. */
   public List<ProcessHandle> startedProcesses() {
     if (process == null) {
       return List.of();
