@@ -23,6 +23,10 @@ final class AimedFaults {
   /** A round ends when the cluster is healthy and has had no fault for this long. */
   private static final long QUIET_MS = 100;
   private static final long MAX_ROUND_MS = 30_000;
+
+/** The sentinels replace a master that they can reach only after several seconds. */
+private static final int MAX_OPENING_MS = 6_000;
+
   private static final List<Integer> MAX_DURATIONS_MS = List.of(3, 3, 100, 800, 1_600, 1_600);
 
   private enum Fault {
@@ -47,8 +51,10 @@ final class AimedFaults {
     MOVE_COPIES
   }
 
-  /** The faults of a master that make the sentinels act. */
-  private static final List<Fault> OPENING_FAULTS = List.of(Fault.KILL, Fault.POWER_OFF, Fault.FREEZE, Fault.ISOLATE, Fault.CUT_FROM_SENTINELS, Fault.CUT_DATA_LINKS, Fault.HAND_OVER, Fault.RESHARD, Fault.RESHARD, Fault.MOVE_COPIES);
+  private static final List<Fault> STOPS = List.of(Fault.KILL, Fault.POWER_OFF, Fault.ISOLATE);
+
+/** The faults that start a recovery or a planned change. */
+  private static final List<Fault> OPENING_FAULTS = List.of(Fault.KILL, Fault.POWER_OFF, Fault.FREEZE, Fault.ISOLATE, Fault.CUT_FROM_SENTINELS, Fault.CUT_DATA_LINKS, Fault.HAND_OVER, Fault.RESHARD, Fault.RESHARD, Fault.MOVE_COPIES, Fault.RESET_CONNECTIONS, Fault.KILL, Fault.ISOLATE);
 
   private final Scenario scenario;
   private final SimCluster cluster;
@@ -78,6 +84,11 @@ final class AimedFaults {
     // A restart erases the promises in a process's memory, so it is drawn more often.
     all.addAll(List.of(Fault.KILL, Fault.KILL, Fault.KILL, Fault.CUT_SOME_ROUTES, Fault.DELAY_SOME_ROUTES));
     followUps = scheduler.pick(all, between(2, 6));
+if (scenario.isAimed() && between(0, 3) == 0) {
+ // One sentinel can then start a failover, so that only the leases protect a running master.
+ log.add("quorum 1");
+ cluster.sentinels().forEach(sentinel -> sentinel.setQuorum(1));
+}
   }
 
   boolean hasLostAllPower() { return hasLostAllPower; }
@@ -87,32 +98,66 @@ final class AimedFaults {
     Shard shard = scheduler.pick(cluster.topology().shards());
     weaken(shard);
     scheduler.runFor(between(0, 150));
-    SimNode master = cluster.node(shard.master());
     Fault opening = scheduler.pick(openings);
-    // The sentinels replace a master that they can reach only after several seconds.
-    inject(opening, master, between(300, opening == Fault.CUT_DATA_LINKS ? 6_000 : 1_800), "");
+    List<Runnable> repairs = new ArrayList<>();
+for (SimProcess victim : openingVictims(opening, shard)) { repairs.add(inject(opening, victim, MAX_OPENING_MS, "")); }
+if (between(0, 2) == 0) {
+ injectBriefly(scheduler.pick(followUps), cluster.node(scheduler.pick(shard.copies()).node()), between(300, 1_600), "");
+}
     for (int i = between(1, 3); i > 0; i--) { aim(between(1, 3)); }
+endOpening(opening, shard, all(repairs));
+if (between(0, 1) == 0) { weaken(current(shard)); }
     scheduler.runUntil(() -> activeFaults == 0 && scheduler.nowMs() > lastChangeMs + QUIET_MS && cluster.topology().moves().isEmpty() && cluster.problem(lastChangeMs).isEmpty(), MAX_ROUND_MS);
     triggerCancellations.forEach(Runnable::run);
     triggerCancellations.clear();
     scheduler.runUntil(() -> activeFaults == 0, MAX_ROUND_MS);
   }
 
-  /** Makes the copies of a shard differ, and the sentinels disagree. */
+  private List<? extends SimProcess> openingVictims(Fault opening, Shard shard) {
+ if (opening == Fault.RESET_CONNECTIONS) { return cluster.proxies(); }
+ // Without its replicas, a master under in-sync gets a change of the voters.
+ boolean hitsReplicas = scenario.policy().equals("in-sync") && STOPS.contains(opening) && between(0, 1) == 0;
+ return hitsReplicas ? shard.replicas().stream().map(it -> cluster.node(it.node())).toList() : List.of(masterOf(shard));
+}
+
+/** Ends the first fault during the sentinels' reaction or soon after it. The master may fail then. */
+private void endOpening(Fault opening, Shard shard, Runnable repair) {
+ if (between(0, 3) == 0 || List.of(Fault.RESHARD, Fault.MOVE_COPIES, Fault.RESET_CONNECTIONS).contains(opening)) {
+  timing.pause(between(100, 1_200));
+ } else {
+  scheduler.runUntil(() -> current(shard).epoch() != shard.epoch() || current(shard).voters().isMasterAlone(), opening == Fault.CUT_DATA_LINKS ? MAX_OPENING_MS : 1_500);
+  timing.pause(between(0, 300));
+ }
+ if (between(0, 1) == 0) { injectBriefly(scheduler.pick(STOPS), masterOf(shard), between(100, 1_200), "");
+ }
+ repair.run();
+}
+
+private Shard current(Shard shard) { return cluster.topology().shard(shard.name()).orElse(shard); }
+
+private SimNode masterOf(Shard shard) { return cluster.node(current(shard).master()); }
+
+/** Makes the copies of a shard differ, and the sentinels disagree. */
   private void weaken(Shard shard) {
     SimNode master = cluster.node(shard.master());
-    for (CopyLocation replica : shard.replicas()) {
-      if (between(0, 2) == 0) { schedule("lag of " + replica.node(), between(500, 2_500), delay(master, cluster.node(replica.node()))); }
-    }
+    for (CopyLocation replica : scheduler.pick(shard.replicas(), between(0, shard.replicas().size()))) {
+ SimNode node = cluster.node(replica.node());
+ Runnable repair = switch (between(0, 3)) { case 0 -> network.block(master, node); case 1 -> delay(node, master); default -> delay(master, node); };
+ timing.within(between(300, 1_800), track("lag of " + node.host() + " behind " + master.host(), repair));
+}
     if (between(0, 2) == 0) {
-      inject(scheduler.pick(List.of(Fault.CUT_SOME_ROUTES, Fault.DELAY_SOME_ROUTES, Fault.SLOW_DISK)), scheduler.pick(cluster.sentinels()), between(500, 2_500), "");
+ Runnable repair = all(cluster.sentinels().stream().map(it -> delay(it, master)).toList());
+ timing.within(between(300, 1_200), track("late topologies at " + master.host(), repair));
+}
+if (between(0, 2) == 0) {
+      injectBriefly(scheduler.pick(List.of(Fault.CUT_SOME_ROUTES, Fault.DELAY_SOME_ROUTES, Fault.SLOW_DISK)), scheduler.pick(cluster.sentinels()), between(500, 1_800), "");
     }
   }
 
   /** Injects a fault at an event, and then aims the remaining ones at the recovery from it. */
   private void aim(int faults) {
     Consumer<ProtocolEvent> action = event -> {
-      inject(scheduler.pick(followUps), victimOf(event), between(0, scheduler.pick(MAX_DURATIONS_MS)), " at " + event);
+      injectBriefly(scheduler.pick(followUps), victimOf(event), between(0, scheduler.pick(MAX_DURATIONS_MS)), " at " + event);
       if (faults > 1) { aim(faults - 1); }
     };
     triggerCancellations.add(between(0, 3) == 0 ? timing.atRoutineEvent(action) : timing.atRecoveryEvent(action));
@@ -127,23 +172,22 @@ final class AimedFaults {
     };
   }
 
-  private void inject(Fault fault, SimProcess victim, int durationMs, String occasion) {
-    if (victim.isAlive()) {
-      Fault allowed = reserveDamage(fault, victim) ? fault : Fault.FREEZE;
-      schedule(allowed + " of " + victim.host() + occasion, durationMs, begin(allowed, victim, durationMs));
-    }
-  }
+private void injectBriefly(Fault fault, SimProcess victim, int durationMs, String occasion) {
+ timing.within(durationMs, inject(fault, victim, durationMs, occasion));
+}
 
-  private void schedule(String fault, int durationMs, Runnable repair) {
-    log.add(fault);
-    activeFaults++;
-    timing.within(durationMs, () -> {
-      log.add("  end of " + fault);
-      repair.run();
-      activeFaults--;
-      lastChangeMs = scheduler.nowMs();
-    });
-  }
+/** Returns the repair. */
+private Runnable inject(Fault fault, SimProcess victim, int durationMs, String occasion) {
+ if (!victim.isAlive()) { return () -> {}; }
+ Fault allowed = reserveDamage(fault, victim) ? fault : Fault.FREEZE;
+ return track(allowed + " of " + victim.host() + occasion, begin(allowed, victim, durationMs));
+}
+
+private Runnable track(String fault, Runnable repair) {
+ log.add(fault);
+ activeFaults++;
+ return () -> { log.add("  end of " + fault); repair.run(); activeFaults--; lastChangeMs = scheduler.nowMs(); };
+}
 
   /** Returns whether the guarantees cover the fault: only one node may lose data in a round. */
   private boolean reserveDamage(Fault fault, SimProcess victim) {
@@ -175,13 +219,10 @@ final class AimedFaults {
       case SLOW_DISK -> slowDownDisk(victim, durationMs);
       case ISOLATE -> network.partition(victim, cluster.processes());
       case CUT_FROM_SENTINELS -> network.partition(victim, cluster.sentinels());
-      case CUT_DATA_LINKS -> all(List.of(network.partition(victim, cluster.nodes()), network.partition(victim, scheduler.pick(cluster.proxies(), between(1, 2)))));
+      case CUT_DATA_LINKS -> all(List.of(network.partition(victim, cluster.nodes()), network.partition(victim, scheduler.pick(cluster.proxies(), between(0, 3) == 0 ? 1 : 2))));
       case CUT_SOME_ROUTES -> onSomeRoutes(victim, network::block);
       case DELAY_SOME_ROUTES -> onSomeRoutes(victim, this::delay);
-      case RESET_CONNECTIONS -> {
-        network.resetOneEnd(socket -> socket.owner() == victim && scheduler.random().nextBoolean());
-        yield () -> {};
-      }
+      case RESET_CONNECTIONS -> resetConnections(victim);
       case POWER_OFF_ALL -> {
         hasLostAllPower = true;
         cluster.processes().forEach(SimProcess::powerOff);
@@ -209,7 +250,14 @@ final class AimedFaults {
     };
   }
 
-  private Runnable slowDownDisk(SimProcess victim, int durationMs) {
+  /** The new connections overtake the bytes that are still in flight on the old ones. */
+private Runnable resetConnections(SimProcess victim) {
+ Runnable endDelays = all(cluster.nodes().stream().map(node -> delay(victim, node)).toList());
+ timing.within(between(0, 150), () -> { endDelays.run(); network.resetOneEnd(socket -> socket.owner() == victim && socket.remote() instanceof SimNode); });
+ return () -> {};
+}
+
+private Runnable slowDownDisk(SimProcess victim, int durationMs) {
     if (victim instanceof SimSentinel sentinel) {
       sentinel.slowDownFsyncs(between(5, 200));
       return () -> sentinel.slowDownFsyncs(0);

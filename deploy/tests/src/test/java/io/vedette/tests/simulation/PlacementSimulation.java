@@ -2,6 +2,8 @@ package io.vedette.tests.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.tests.simulation.invariant.ClusterInvariants;
+import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
 import io.vedette.client.Reply;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
@@ -93,9 +95,11 @@ final class PlacementSimulation {
     history = new History(scheduler, key -> cluster.shardOf(key).name());
     AppendWorkload appends =
         new AppendWorkload(scheduler, history, true, keys("list", AppendWorkload.KEYS));
-    workloads =
+    AcknowledgedAppends acknowledged = new AcknowledgedAppends(cluster, clients, () -> true);
+new ClusterInvariants(cluster, acknowledged).start();
+workloads =
         List.of(
-            appends,
+            appends, acknowledged,
             new QueueWorkload(scheduler, history, keys("queue", 4)),
             new SessionWorkload(scheduler, history, this::connect, keys("session", 4)),
             TransferWorkload.moves(scheduler, history, keys("ring", 5)),
@@ -212,11 +216,7 @@ final class PlacementSimulation {
       return process::thaw;
     }
     log.add("cut " + process.host() + " off from the sentinels");
-    for (SimSentinel sentinel : cluster.sentinels()) {
-      network.block(sentinel, process);
-      network.block(process, sentinel);
-    }
-    return network::heal;
+    return network.partition(process, cluster.sentinels());
   }
 
   private void finish() {

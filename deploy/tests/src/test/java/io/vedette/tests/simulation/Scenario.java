@@ -62,7 +62,7 @@ String policy =
         scheduler.random().nextInt(4) < (policy.equals("no") ? 2 : 3),
         appendFsync,
         scheduler.pick(List.of(3, 3, 4)),
-        scheduler.pick(List.of(2, 3, 3)),
+        scheduler.pick(List.of(2, 2, 3)),
         policy.equals("in-sync") ? scheduler.pick(List.of(1, 2)) : 2,
         scheduler.pick(List.of(200, 1_000, 4_000)),
         scheduler.pick(List.of(500, 3_000, 10_000)),

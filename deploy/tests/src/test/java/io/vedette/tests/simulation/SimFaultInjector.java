@@ -103,10 +103,9 @@ case CRASH -> crash();
         jumpClocks();
       }
     }
-    runBetween(20, 300);
-  }
+    if (fault != SimFault.AIMED) { runBetween(20, 300); } }
 
-  private void injectAimed() { awaitHealthy(); isLossless &= scenario.confirmsWrites(); aimed.runRound(); }
+private void injectAimed() { awaitHealthy(); isLossless &= scenario.confirmsWrites(); aimed.runRound(); }
 
 private void crash() {
     awaitHealthy();
@@ -172,8 +171,7 @@ private void crash() {
       note("isolate " + hosts(victims));
       for (SimProcess other : cluster.processes()) {
         if (!victims.contains(other)) {
-          victims.forEach(victim -> network.block(victim, other));
-          victims.forEach(victim -> network.block(other, victim));
+          network.partition(other, victims);
         }
       }
     }

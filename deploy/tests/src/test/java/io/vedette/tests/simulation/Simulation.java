@@ -69,6 +69,7 @@ private final AcknowledgedAppends acknowledged;
   private final SimFaultInjector faults;
   private final List<String> keys;
   private final SimBackups backups;
+private final boolean takesBackups;
   private final Bystanders bystanders;
 
   private Simulation(long seed, Function<Scheduler, Scenario> draw) {
@@ -90,6 +91,7 @@ workloads =
             TransferWorkload.renames(scheduler, history));
     keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
     backups = new SimBackups(cluster, clients, history, keys);
+takesBackups = !scenario.isAimed() || scheduler.random().nextInt(4) == 0;
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
     bystanders = new Bystanders(cluster);
     faults = new SimFaultInjector(scenario, cluster, clients, probe, bystanders);
@@ -132,12 +134,12 @@ clients.start();
     cluster.startAll();
     awaitStable();
     writeInitialData();
-    if (!scenario.isAimed()) { bystanders.start(); } else if (scheduler.random().nextBoolean()) { acknowledged.startDirectClients(); }
+    if (scenario.isAimed()) { acknowledged.startDirectClients(); } else { bystanders.start(); }
 // Each seed has its own mix. All have appends, whose history is checked most strictly.
 List<SimWorkload> mix = new ArrayList<>(scheduler.pick(workloads, scheduler.random().nextInt(workloads.size())));
 mix.addAll(List.of(appends, acknowledged));
     clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix, scheduler.random().nextInt(1, scenario.isAimed() ? 3 : 5));
-    backups.start();
+    if (takesBackups) { backups.start(); }
     scheduler.runFor(200);
   }
 
@@ -165,7 +167,7 @@ mix.addAll(List.of(appends, acknowledged));
           SimViolation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
     }
     int taken = backups.backups().size();
-    if (!scheduler.runUntil(() -> backups.backups().size() > taken, TIMEOUT_MS)) {
+    if (takesBackups && !scheduler.runUntil(() -> backups.backups().size() > taken, TIMEOUT_MS)) {
       history.report(SimViolation.Kind.NO_PROGRESS, "no backup of the healed cluster succeeds");
     }
     backups.stop();

@@ -104,6 +104,7 @@ final class ShardObserver {
 
   private void observeReplicas(SimNode master) {
     List<Long> votersImpairedMs = new ArrayList<>();
+List<Long> membersImpairedMs = new ArrayList<>();
     for (CopyLocation copy : shard.copies()) {
       SimNode node = cluster.node(copy.node());
       if (node.disk().isLimited()) {
@@ -115,17 +116,25 @@ final class ShardObserver {
         if (shard.voters().contains(copy.node())) {
           votersImpairedMs.add(impairedMs);
         }
+if (shard.voters().isMember(copy.node())) { membersImpairedMs.add(impairedMs); }
       }
     }
     // During a change of the voters, a write needs two majorities, and so possibly every replica.
-    int needed = shard.voters().nodes().size() / 2;
+    
     if (shard.voters().isChanging()) {
       record(Impairment.NO_QUORUM, lastSeenMs.getOrDefault(Impairment.REPLICA, 0L));
-    } else if (needed > 0) {
-      Collections.sort(votersImpairedMs);
-      record(Impairment.NO_QUORUM, votersImpairedMs.get(needed - 1));
     }
-  }
+recordMajority(votersImpairedMs);
+if (cluster.layout().directives().stream().anyMatch(it -> it.startsWith("majority"))) {
+// These policies also count the copies that are out of sync.
+recordMajority(membersImpairedMs); }
+}
+
+private void recordMajority(List<Long> replicasImpairedMs) {
+ if (!replicasImpairedMs.isEmpty()) {
+ Collections.sort(replicasImpairedMs);
+ record(Impairment.NO_QUORUM, replicasImpairedMs.get((replicasImpairedMs.size() - 1) / 2)); }
+}
 
   private long lastImpairedMs(SimNode master, SimNode replica) {
     if (!cluster.isInSync(shard, replica)) {

@@ -23,7 +23,7 @@ final class FailureInjector {
   private final SimNetwork network;
   private final SimFaultLog log;
   private final Function<List<? extends SimProcess>, Runnable> beforePowerFailure;
-  private final Map<SimProcess, List<SimProcess>> unreachablePeers = new LinkedHashMap<>();
+  private final Map<SimProcess, List<Runnable>> partitionRepairs = new LinkedHashMap<>();
   private final Set<SimProcess> stopping = new HashSet<>();
   private final Set<SimProcess> withOtherDirectory = new HashSet<>();
   private final Set<SimProcess> poweredOff = new HashSet<>();
@@ -58,7 +58,7 @@ final class FailureInjector {
     return process.isAlive()
         && !stopping.contains(process)
         && !withOtherDirectory.contains(process)
-        && !unreachablePeers.containsKey(process);
+        && !partitionRepairs.containsKey(process);
   }
 
   boolean hasLostPower(SimProcess process) {
@@ -155,27 +155,17 @@ final class FailureInjector {
   private void separate(SimProcess process, List<? extends SimProcess> peers) {
     List<? extends SimProcess> others = peers.stream().filter(peer -> peer != process).toList();
     record("cut " + process.host() + " off from " + SimProcess.hosts(others));
-    unreachablePeers.computeIfAbsent(process, _ -> new ArrayList<>()).addAll(others);
-    blockRoutes();
+    partitionRepairs.computeIfAbsent(process, _ -> new ArrayList<>()).add(network.partition(process, others));
   }
 
   void reconnect(SimProcess process) {
-    if (unreachablePeers.remove(process) != null) {
+    if (partitionRepairs.containsKey(process)) {
       log.add("reconnect " + process.host());
-      network.heal();
-      blockRoutes();
+      partitionRepairs.remove(process).forEach(Runnable::run);
     }
   }
 
-  private void blockRoutes() {
-    unreachablePeers.forEach(
-        (process, peers) -> {
-          for (SimProcess peer : peers) {
-            network.block(process, peer);
-            network.block(peer, process);
-          }
-        });
-  }
+  
 
   /** Reconnects and starts every process. */
   void repairAll() {

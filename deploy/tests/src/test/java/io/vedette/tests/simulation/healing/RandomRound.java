@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.healing;
 
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -22,6 +23,7 @@ final class RandomRound {
   private final SimCluster cluster;
   private final FailureInjector failures;
   private final SlownessInjector slowness;
+private final FaultScheduler timing;
 
   /** The repairs that have not run yet. */
   private final List<Runnable> repairs = new ArrayList<>();
@@ -34,6 +36,7 @@ final class RandomRound {
     this.cluster = simulation.cluster();
     this.failures = simulation.failures();
     this.slowness = simulation.slowness();
+this.timing = new FaultScheduler(simulation.network());
   }
 
   static void run(HealingSimulation simulation) {
@@ -101,7 +104,7 @@ final class RandomRound {
 
   /** Most pauses are short. A few are long enough for the exclusion of a dead voter. */
   private void pause() {
-    scheduler.runFor(between(0, scheduler.pick(List.of(1, 20, 300, 1_500, 1_500, 9_000))));
+    timing.pause(between(0, scheduler.pick(List.of(1, 20, 300, 1_500, 1_500, 9_000))));
   }
 
   private void inject(HealingFault fault) {

@@ -1,4 +1,8 @@
 package io.vedette.tests.simulation.invariant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.function.BooleanSupplier;
@@ -26,10 +30,11 @@ import static io.vedette.tests.simulation.invariant.ClusterInvariants.require;
  */
 public final class AcknowledgedAppends implements SimWorkload {
   private static final int KEYS = 5;
-  private static final int MAX_PAUSE_US = 80_000;
+private static final String PADDING = ".".repeat(20_000);
+  private static final int MAX_PAUSE_US = 120_000;
 
   /** How long a direct client stays with a master that does not serve it. */
-  private static final int RECONNECT_MS = 2_000;
+  private static final int RECONNECT_MS = 700;
 
   /** What the clients know about a list. */
   private static final class Known {
@@ -43,7 +48,9 @@ public final class AcknowledgedAppends implements SimWorkload {
   private final Scheduler scheduler;
   private final BooleanSupplier isPromised;
   private final Map<String, Known> lists = new LinkedHashMap<>();
-  private int lastValue;
+  private final List<DirectClient> readers = new ArrayList<>();
+private Topology topology = Topology.none();
+private int lastValue;
   private boolean isStopped;
 
   /**
@@ -67,12 +74,14 @@ public final class AcknowledgedAppends implements SimWorkload {
 
   /** Starts clients that connect to a master itself, and stay with it after it is replaced. */
   public void startDirectClients() {
-    for (String key : scheduler.pick(keys(), 2)) {
-      new DirectClient(key, true, RECONNECT_MS).next();
-      new DirectClient(key, false, RECONNECT_MS).next();
-      // This one finds the next master at once, so that the old one's data becomes stale.
-      new DirectClient(key, true, 0).next();
-    }
+    Set<String> shards = new HashSet<>();
+for (String key : keys()) {
+ if (shards.add(cluster.shardOf(key).name())) {
+  new DirectClient(key, true).next();
+  readers.add(new DirectClient(key, false));
+  readers.getLast().next();
+ }
+}
   }
 
   public void stopDirectClients() { isStopped = true; }
@@ -80,11 +89,12 @@ public final class AcknowledgedAppends implements SimWorkload {
   private void send(SimRespConnection connection, String key, boolean isWrite, Consumer<Boolean> onResult) {
     Known known = lists.get(key);
     int minLength = known.length + (isWrite ? 1 : 0);
-    String value = "a" + ++lastValue;
+    // A large write that is lost leaves the old master with a higher offset than its successor.
+String value = "a" + ++lastValue + (isMasterCutOff(key) ? PADDING : "");
     List<String> command = isWrite ? List.of("RPUSH", key, value) : List.of("LLEN", key);
     connection.send(List.of(command), replies -> {
       if (replies.getFirst() instanceof Reply.Number(long length)) {
-        require(length >= minLength || !isPromised.getAsBoolean(), "%s returns %s instead of at least %s", command, length, minLength);
+        require(length >= minLength || !isPromised.getAsBoolean(), "%s returns %s instead of at least %s", command.subList(0, 2), length, minLength);
         known.length = Math.max(known.length, (int) length);
         if (isWrite && length - 1 > known.lastIndex) {
           known.lastIndex = (int) length - 1;
@@ -98,13 +108,23 @@ public final class AcknowledgedAppends implements SimWorkload {
     });
   }
 
-  void checkElectable(ShardCopies copies) {
+  private boolean isMasterCutOff(String key) {
+ Shard shard = cluster.shardOf(key);
+ return shard.voters().nodes().size() > 1 && shard.replicas().stream().noneMatch(it -> cluster.network().isReachable(cluster.node(shard.master()), it.endpoint()));
+}
+
+private Shard shardOf(String key) { return topology.shardOfSlot(topology.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII))).orElseThrow(); }
+
+void follow(Topology committed) {
+ if (topology != committed) { topology = committed; readers.forEach(DirectClient::readIfReplaced); }
+}
+
+void checkElectable(ShardCopies copies) {
     Map<String, List<CopyInspector>> electable = new HashMap<>();
     lists.forEach((key, known) -> {
       if (known.length > 0 && isPromised.getAsBoolean()) {
-        int slot = copies.topology().placement().slotOf(key.getBytes(StandardCharsets.US_ASCII));
-        String shard = copies.topology().shardOfSlot(slot).orElseThrow().name();
-        for (CopyInspector copy : electable.computeIfAbsent(shard, copies::electable)) {
+        
+        for (CopyInspector copy : electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
           require(copy.element(key, known.length - 1).isPresent() && (known.lastIndex < 0 || copy.element(key, known.lastIndex).orElseThrow().equals(known.lastValue)),
               "%s could be elected, but lacks some of the %s elements of %s that clients have seen", copy, known.length, key);
         }
@@ -115,29 +135,30 @@ public final class AcknowledgedAppends implements SimWorkload {
   @Override
   public void check(Map<String, List<String>> content, boolean isLossless) {
     for (String key : keys()) {
-      require(Set.copyOf(content.get(key)).size() == content.get(key).size(), "a write to %s ran twice: %s", key, content.get(key));
+      require(Set.copyOf(content.get(key)).size() == content.get(key).size(), "a write to %s ran twice", key);
     }
   }
 
   private final class DirectClient {
     private final String key;
     private final boolean isWriter;
-    private final int reconnectMs;
+    private Endpoint master;
     private SimRespConnection connection;
     private long servedAtMs;
 
     /** Only a write proves that the connection leads to a master. Replicas answer reads too. */
     private boolean hasWritten;
 
-    DirectClient(String key, boolean isWriter, int reconnectMs) {
+    DirectClient(String key, boolean isWriter) {
       this.key = key;
       this.isWriter = isWriter;
-      this.reconnectMs = reconnectMs;
+      
       connect();
     }
 
     private void connect() {
-      connection = new SimRespConnection(clients, cluster.shardOf(key).masterCopy().endpoint());
+      master = shardOf(key).masterCopy().endpoint();
+connection = new SimRespConnection(clients, master);
       hasWritten = false;
     }
 
@@ -145,11 +166,20 @@ public final class AcknowledgedAppends implements SimWorkload {
       if (!isStopped) { send(connection, key, isWriter || !hasWritten, this::onResult); }
     }
 
-    private void onResult(boolean isServed) {
+    /** A replaced master cannot know what its successor has written, so it must not answer. */
+void readIfReplaced() {
+ Topology atRequest = topology;
+ Endpoint former = master;
+ if (hasWritten && !isStopped && !former.equals(shardOf(key).masterCopy().endpoint())) {
+  send(connection, key, false, isServed -> require(!isServed || topology != atRequest || !isPromised.getAsBoolean(), "%s answers a read of %s after topology %s has replaced it", former, key, topology.version()));
+ }
+}
+
+private void onResult(boolean isServed) {
       if (isServed) {
         hasWritten = true;
         servedAtMs = scheduler.nowMs();
-      } else if (connection.isLost() || scheduler.nowMs() - servedAtMs >= reconnectMs) {
+      } else if (connection.isLost() || scheduler.nowMs() - servedAtMs >= RECONNECT_MS) {
         connection.close();
         connect();
       }

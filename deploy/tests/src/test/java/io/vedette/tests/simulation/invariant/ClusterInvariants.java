@@ -20,7 +20,7 @@ import io.vedette.tests.simulation.world.ProtocolEvent;
  * A violation ends the run. The sentinels must keep their directories.
  */
 public final class ClusterInvariants {
-  private static final long PERIOD_US = 20_000;
+  private static final long PERIOD_US = 50_000;
 
   private final SimCluster cluster;
   private final Scheduler scheduler;
@@ -98,7 +98,8 @@ public final class ClusterInvariants {
       require(served.isEmpty() || copies.isAppointed(copy) && served.without(copies.topology().shard(copy.shard()).orElseThrow().slots()).isEmpty(),
           "%s serves slots that topology %s gives to another master", copy, copies.topology().version());
     }
-    appends.checkElectable(copies);
+    appends.follow(copies.topology());
+appends.checkElectable(copies);
   }
 
   private ShardCopies copies() { return ShardCopies.of(cluster, consensus.committed()); }

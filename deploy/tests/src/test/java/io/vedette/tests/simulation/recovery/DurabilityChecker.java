@@ -17,7 +17,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>A confirmed write must be in the master's data.
- *   <li>So must a saved write that all copies once had. With an AOF, every write counts as saved.
+ *   <li>So must a saved write that all copies once had. With an AOF, each must have written it.
  *   <li>Any other write in a snapshot must be in the master's data or in a file.
  * </ul>
  *
@@ -74,7 +74,13 @@ final class DurabilityChecker {
       if (victims.contains(copy.node())) {
         filesBefore.put(copy, locator.inFiles(copy));
         held.or(filesBefore.get(copy));
-        held.or(locator.inMemory(copy));
+        BitSet unwritten = locator.inMemory(copy);
+held.or(unwritten);
+if (scenario.persistence() == Persistence.AOF) {
+// The copy has not acknowledged these writes, so an election may do without them.
+unwritten.andNot(filesBefore.get(copy));
+replicated.andNot(unwritten);
+}
       }
     }
     step.run();

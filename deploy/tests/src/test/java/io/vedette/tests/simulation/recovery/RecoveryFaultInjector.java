@@ -20,7 +20,7 @@ final class RecoveryFaultInjector {
 
   private record DirectoryBackup(long atMs, Runnable restore) {}
 
-  private record BlockedRoutes(SimNode node, List<? extends SimProcess> peers) {}
+  
 
   private final SimCluster cluster;
   private final SimNetwork network;
@@ -29,7 +29,7 @@ final class RecoveryFaultInjector {
   private final DurabilityChecker checker;
   private final SimFaultLog log;
   private final Map<SimProcess, List<DirectoryBackup>> backups = new HashMap<>();
-  private final List<BlockedRoutes> partitions = new ArrayList<>();
+  
 
   RecoveryFaultInjector(
       SimCluster cluster,
@@ -191,26 +191,10 @@ final class RecoveryFaultInjector {
   }
 
   private List<Runnable> partition(SimNode node, List<SimProcess> processes) {
-    BlockedRoutes routes =
-        new BlockedRoutes(node, processes.stream().filter(peer -> peer != node).toList());
-    log.add("cut " + node.host() + " off from " + SimProcess.hosts(routes.peers()));
-    partitions.add(routes);
-    block(routes);
-    return List.of(
-        () -> {
-          log.add("reconnect " + node.host());
-          partitions.remove(routes);
-          network.heal();
-          partitions.forEach(this::block);
-        });
-  }
-
-  private void block(BlockedRoutes routes) {
-    for (SimProcess peer : routes.peers()) {
-      network.block(routes.node(), peer);
-      network.block(peer, routes.node());
-    }
-  }
+log.add("cut " + node.host() + " off from " + SimProcess.hosts(processes));
+Runnable repair = network.partition(node, processes);
+return List.of(() -> { log.add("reconnect " + node.host()); repair.run(); });
+}
 
   private List<Runnable> lose(SimNode node) {
     if (cluster.nodes().size() == 1) {

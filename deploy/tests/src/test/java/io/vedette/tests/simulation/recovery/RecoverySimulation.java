@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.recovery;
 
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.SimSeeds;
@@ -56,6 +57,7 @@ final class RecoverySimulation {
   private final DurabilityChecker checker;
   private final SimOperator operator;
   private final RecoveryFaultInjector faults;
+private final FaultScheduler timing;
   private final List<SimViolation> violations = new ArrayList<>();
 
   RecoverySimulation(long seed, Function<Scheduler, RecoveryScenario> drawScenario) {
@@ -71,7 +73,7 @@ final class RecoverySimulation {
     checker = new DurabilityChecker(scenario, locator);
     operator = new SimOperator(cluster, clients, checker, log);
     faults = new RecoveryFaultInjector(cluster, network, operator, checker, log);
-  }
+timing = new FaultScheduler(network); }
 
   /** Runs the scenario that a seed selects. */
   static Result runRandom(long seed) {
@@ -188,7 +190,7 @@ final class RecoverySimulation {
   /** Most pauses are short, which keeps a run cheap. A few last for several failover timeouts. */
   private void pause() {
     int maxMs = scheduler.pick(List.of(1, 1, 20, 20, 300, 300, 1_500, 1_500, 9_000));
-    scheduler.runFor(scheduler.random().nextInt(maxMs));
+    timing.pause(scheduler.random().nextInt(maxMs));
   }
 
   /** Adopting a topology, promoting a copy and forgetting others can each take one command. */

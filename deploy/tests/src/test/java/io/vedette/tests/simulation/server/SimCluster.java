@@ -51,7 +51,9 @@ public List<SimSentinel> sentinels() {
     return nodes;
   }
 
-  public List<SimProxy> proxies() {
+  public SimClusterLayout layout() { return layout; }
+
+public List<SimProxy> proxies() {
     return proxies;
   }
 

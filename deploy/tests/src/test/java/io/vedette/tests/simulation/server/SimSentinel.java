@@ -45,13 +45,15 @@ public final class SimSentinel extends SimStatefulProcess {
   private KeyPlacement initialPlacement = KeyPlacement.DEFAULT;
   private Consumer<Topology> commitListener = _ -> {};
   private SentinelCore core;
-  private long tickAtMs;
+  private int quorum;
+private long tickAtMs;
   private long slowFsyncUs;
 
   SimSentinel(SimNetwork network, int index, SimClusterLayout layout) {
     super(network, layout.sentinels().get(index).host());
     this.id = formatId(index + 1);
     this.layout = layout;
+this.quorum = layout.sentinels().size() / 2 + 1;
   }
 
   /** The newest topology that this sentinel has stored as committed. */
@@ -92,7 +94,10 @@ public LedgerState ledger() { return ledger; }
     tick();
   }
 
-  /** Sets the directive {@code together} for the next start. */
+  /** Sets the directive {@code quorum} for the next start. */
+public void setQuorum(int sentinels) { quorum = sentinels; }
+
+/** Sets the directive {@code together} for the next start. */
   public void setInitialPlacement(KeyPlacement placement) {
     initialPlacement = placement;
   }
@@ -172,7 +177,7 @@ public LedgerState ledger() { return ledger; }
             controlAddress(),
             new Endpoint(host(), 26_379),
             layout.sentinels(),
-            layout.sentinels().size() / 2 + 1,
+            quorum,
             layout.nodes(),
             layout.shards(),
             layout.replicas(),

@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.site;
 
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
@@ -24,19 +25,21 @@ final class SiteFaultInjector {
     BROKEN_CONNECTIONS
   }
 
-  private static final int MAX_START_US = 1_200_000;
-  private static final int MAX_DURATION_US = 1_500_000;
+  private static final int MAX_START_MS = 1_200;
+  private static final int MAX_DURATION_MS = 1_500;
   private static final int OUTAGE_US = 4_000_000;
 
   private final Scheduler scheduler;
   private final SimNetwork network;
-  private final boolean hasFiles;
+  private final FaultScheduler timing;
+private final boolean hasFiles;
   private int active;
 
   SiteFaultInjector(SimNetwork network, boolean hasFiles) {
     this.scheduler = network.scheduler();
     this.network = network;
     this.hasFiles = hasFiles;
+this.timing = new FaultScheduler(network);
   }
 
   boolean isIdle() {
@@ -56,13 +59,11 @@ final class SiteFaultInjector {
     }
     Fault fault = scheduler.pick(choices);
     active++;
-    scheduler.after(
-        scheduler.random().nextInt(MAX_START_US),
+    timing.within(scheduler.random().nextInt(MAX_START_MS),
         () -> {
           site.log(fault + " begins");
           Runnable repair = begin(fault, site);
-          scheduler.after(
-              scheduler.random().nextInt(MAX_DURATION_US),
+          timing.within(scheduler.random().nextInt(MAX_DURATION_MS),
               () -> {
                 site.log(fault + " ends");
                 repair.run();
@@ -99,11 +100,7 @@ final class SiteFaultInjector {
       case POWER_LOSS -> cluster.processes().forEach(SimProcess::powerOff);
       case KILL_SENTINEL -> sentinel.kill();
       case PARTITION -> {
-        for (SimProcess other : cluster.processes()) {
-          network.block(node, other);
-          network.block(other, node);
-        }
-        return network::heal;
+        return network.partition(node, cluster.processes());
       }
       case HANDOVER -> sentinel.requestFailover(shard.name());
       case RESHARD -> sentinel.requestReshard(scheduler.random().nextInt(1, 5));
