@@ -72,6 +72,11 @@ public final class ReplicationLog {
 
   private long controlRunEnd = -1;
 
+  /** The start and end offsets of the latest run of messages that need no confirmation. */
+  private long messageRunStart;
+
+  private long messageRunEnd = -1;
+
   /**
    * @param backlogBytes how many bytes are kept for partial resyncs ({@code repl-backlog-size})
    * @param offsetBytes the initial offset
@@ -91,6 +96,7 @@ public final class ReplicationLog {
 
   private void begin(long offsetBytes) {
     controlRunEnd = -1;
+    messageRunEnd = -1;
     while (head != null) {
       drop(head);
       head = head.next;
@@ -121,6 +127,18 @@ public final class ReplicationLog {
   /** Returns the end offset of the last write. Only control commands follow it. */
   public long writtenOffset() {
     return controlRunEnd == offset() ? controlRunStart : offset();
+  }
+
+  /** Like {@link #writtenOffset}, but ignores the messages of {@link #markMessagesSince}. */
+  public long dataOffset() {
+    long written = writtenOffset();
+    return messageRunEnd == written ? messageRunStart : written;
+  }
+
+  /** Declares that the writes since an earlier {@link #dataOffset} only publish messages. */
+  public void markMessagesSince(long dataOffset) {
+    messageRunStart = dataOffset;
+    messageRunEnd = writtenOffset();
   }
 
   /** Returns the offset of the oldest byte that is still in memory. */

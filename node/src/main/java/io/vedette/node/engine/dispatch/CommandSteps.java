@@ -56,6 +56,7 @@ final class CommandSteps {
   private final Execution execution;
   private final ReplyBuffer reply;
   private final ReplyFlusher flusher;
+  private final WriteStream stream;
 
   // The running command.
   private int replyIndex;
@@ -78,6 +79,7 @@ final class CommandSteps {
     this.reply = ReplyBuffer.limited().sharing();
     this.execution = new Execution(keyspace, server, reply, this::runQueued);
     execution.events(of.events());
+    this.stream = stream;
     this.flusher = new ReplyFlusher(of, pipeline, stream, reply);
   }
 
@@ -196,12 +198,18 @@ final class CommandSteps {
   /** Like {@link #call}, and records the reply of an exactly-once write. */
   void callAndRecord(Session session, CommandBatch batch, int command, CommandSpec spec) {
     NumberedCommands numbered = session.numberedCommands();
+    boolean isMessage = spec.has(CommandFlag.PUBLISHES);
+    long dataOffset = isMessage ? stream.log().dataOffset() : 0;
     if (isNumbered) {
       replyRecorder.begin();
     }
     call(session, batch, command, spec);
     if (isNumbered) {
       replyRecorder.end(numbered, reply, replyStart, joinsBatch);
+    }
+    if (isMessage) {
+      // Its record needs no confirmation either, because a proxy never resends a message.
+      stream.log().markMessagesSince(dataOffset);
     }
   }
 

@@ -247,8 +247,13 @@ public final class CommandInvoker {
     // The reply to a command that changed data is already held like any write's. The internal
     // messages of cross-shard transactions have their own wait for confirmation.
     if (x.changes() == 0 && (spec.touchesData() || !spec.isInternal())) {
-      shown = Math.max(shown, spec.has(CommandFlag.PUBLISHES) ? Long.MAX_VALUE : offset);
+      shown = Math.max(shown, spec.has(CommandFlag.PUBLISHES) ? offsetExposedByMessage(x) : offset);
     }
+  }
+
+  /** A message follows all earlier writes, and the whole transaction or script that contains it. */
+  private long offsetExposedByMessage(Execution x) {
+    return x.mayBlock() ? stream.log().dataOffset() : Long.MAX_VALUE;
   }
 
   /**

@@ -393,7 +393,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       }
       // The writes of a paused script get their offsets only when it ends.
       if (isWanted && !replication.log().isInTransaction()) {
-        long written = replication.writtenOffset();
+        long written = replication.log().dataOffset();
         if (changes != null) {
           changes.settle(written);
         }

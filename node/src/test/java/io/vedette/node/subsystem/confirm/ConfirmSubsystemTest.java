@@ -206,9 +206,44 @@ class ConfirmSubsystemTest {
   }
 
   @Test
+  void aMessageWaitsOnlyForTheWritesBeforeIt() throws Exception {
+    confirm("replica");
+    other.send("SUBSCRIBE news");
+    rig.connect().send("SET k a");
+    long written = rig.log.writtenOffset();
+    assertThat(client.send("PUBLISH news one")).isEmpty();
+    first.has(written - 1);
+    assertThat(client.take() + other.take()).isEmpty();
+
+    first.has(written);
+    assertThat(client.take()).isEqualTo(":1");
+    assertThat(other.take()).endsWith("one");
+    assertThat(client.send("SPUBLISH news two")).isEqualTo(":0");
+    assertThat(client.send("PUBLISH news three")).isEqualTo(":1");
+    assertThat(other.take()).endsWith("three");
+
+    assertThat(client.send("WAIT 1 0")).as("WAIT covers messages").isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo(":1");
+  }
+
+  @Test
+  void aMessageWaitsForTheRestOfItsTransaction() throws Exception {
+    confirm("replica");
+    other.send("SUBSCRIBE news");
+    client.send("SET k a");
+    first.has(rig.log.offset());
+    client.sendRaw("MULTI\r\nPUBLISH news one\r\nSET k b\r\nEXEC\r\nPUBLISH news two\r\n");
+    assertThat(other.take()).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(other.take()).contains("one").endsWith("two");
+  }
+
+  @Test
   void subscribersSeeConfirmedWrites() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");
+    rig.connect().send("SET k a");
     assertThat(client.send("PUBLISH news late")).isEmpty();
     after(1_000);
     assertThat(other.take()).isEmpty();
@@ -229,6 +264,7 @@ class ConfirmSubsystemTest {
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 2, "node", 1, copies);
     Topology promotion = new Topology(new TopologyVersion(2, 1), List.of(shard));
     rig.pubSubSubsystem.proxies().onTopology(promotion, shard.name(), OptionalLong.of(2), 1);
+    rig.connect().send("SET k a");
     client.send("PUBLISH news early");
     other.client.session().proxy(new ProxySocket("proxy"));
     other.client.session().protocol(3);
@@ -246,6 +282,7 @@ class ConfirmSubsystemTest {
   void aConfirmedMessageIsDeliveredAfterTheLeaseHasExpired() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");
+    rig.connect().send("SET k a");
     client.send("PUBLISH news kept");
     rig.state.mayAcknowledge = false;
     first.has(rig.log.offset());
@@ -259,6 +296,7 @@ class ConfirmSubsystemTest {
   void aSubscriberIsDisconnectedIfItsMessageMayBeLost() throws Exception {
     confirm("replica");
     other.send("SUBSCRIBE news");
+    rig.connect().send("SET k a");
     client.send("PUBLISH news lost");
     after(1_000);
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);

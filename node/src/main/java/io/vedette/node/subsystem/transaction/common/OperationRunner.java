@@ -48,8 +48,11 @@ public final class OperationRunner {
 
   /** Executes the PUBLISH commands that another shard has forwarded. */
   public void publish(byte[] publishCommands) {
+    long dataOffset = context.stream.log().dataOffset();
     context.commands.run(
-        session, () -> perform(new Operation(false, 0, publishCommands), 0), () -> {});
+        session,
+        () -> perform(new Operation(false, 0, publishCommands), 0),
+        () -> context.stream.log().markMessagesSince(dataOffset));
   }
 
   public void perform(List<Operation> operations, int lockDatabase) {
