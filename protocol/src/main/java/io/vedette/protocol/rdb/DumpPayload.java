@@ -29,7 +29,13 @@ public final class DumpPayload {
 
   /** Writes a payload, optionally compressing long strings. */
   public static byte[] of(int type, boolean compresses, Consumer<RdbWriter> value) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return of(type, compresses, 0, value);
+  }
+
+  /** Writes a payload into a buffer that needs no growth for a value of the expected size. */
+  public static byte[] of(
+      int type, boolean compresses, int expectedBytes, Consumer<RdbWriter> value) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(expectedBytes + FOOTER_BYTES);
     RdbWriter out = new RdbWriter(SynchronousDraftSink.ofValue(bytes::write), compresses);
     out.writeByte(type);
     value.accept(out);

@@ -83,6 +83,24 @@ class WorkingMemoryTest {
   }
 
   @Test
+  void aSortStoresAQuarterOfTheFreeHeap() {
+    long count = HEAP_BYTES / 16 / 4 / 11_000;
+    assertThat(redis.run("SORT repeats BY nosort LIMIT 0 " + count + " GET * STORE sorted"))
+        .isEqualTo(":" + count);
+    redis.run("DEL sorted");
+  }
+
+  @Test
+  void aDumpDoesNotCountTheIndexOfASortedSet() {
+    // A member and its score take up to 16 bytes of the payload.
+    for (int i = 0; i < HEAP_BYTES / 16 / 5 / 16; i++) {
+      redis.runArguments("ZADD", "ranking", Integer.toString(i), "m" + i);
+    }
+    assertThat(redis.run("DUMP ranking").charAt(0)).isEqualTo('$');
+    redis.run("DEL ranking");
+  }
+
+  @Test
   void aReplicaAppliesEveryCommandOfItsMaster() {
     redis.session().kind(ClientKind.MASTER);
     String stored = redis.run("SUNIONSTORE replicated set");

@@ -23,6 +23,11 @@ public interface Value {
   /** Estimate of the heap that this value occupies; must not depend on counting its elements. */
   long memoryBytes();
 
+  /** Returns a high estimate of the size as RDB. It may visit every element. */
+  default long serializedBytes() {
+    return memoryBytes();
+  }
+
   /**
    * Returns a running total of the bytes that writes have cloned in addition to the elements that
    * they replaced, because a view or copy shared them.

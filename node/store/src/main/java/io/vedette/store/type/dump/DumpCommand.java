@@ -36,7 +36,7 @@ final class DumpCommand {
           .addSerialized(
               isReadAsBytes(entry)
                   ? StringPieces.of(entry).length()
-                  : values.of(entry).memoryBytes());
+                  : values.of(entry).serializedBytes());
       x.reply().bulk(payload(entry, values));
     }
   }
@@ -63,8 +63,13 @@ final class DumpCommand {
   }
 
   static byte[] payload(Value value, boolean compresses) {
+    return payload(value, compresses, 0);
+  }
+
+  static byte[] payload(Value value, boolean compresses, int expectedBytes) {
     FrozenValue frozen = value.freeze();
-    return DumpPayload.of(frozen.rdbType(), compresses, out -> writeAll(frozen, out));
+    return DumpPayload.of(
+        frozen.rdbType(), compresses, expectedBytes, out -> writeAll(frozen, out));
   }
 
   private static void copy(StringPieces pieces, ByteBuffer out) {

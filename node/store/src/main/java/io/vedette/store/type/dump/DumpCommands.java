@@ -1,6 +1,7 @@
 package io.vedette.store.type.dump;
 
 import io.vedette.protocol.rdb.RdbDecoder;
+import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.Value;
@@ -36,9 +37,10 @@ public final class DumpCommands {
     return DumpCommand.payload(entry, values);
   }
 
-  /** Returns the DUMP payload of a value. */
+  /** Returns the DUMP payload of a value. It needs twice {@link Value#serializedBytes} of heap. */
   public static byte[] payload(Value value) {
-    return DumpCommand.payload(value, true);
+    return DumpCommand.payload(
+        value, true, (int) Math.min(value.serializedBytes(), ReplyBuffer.MAX_REPLY_BYTES));
   }
 
   /** Returns the uncompressed DUMP payload of a value. */

@@ -26,6 +26,9 @@ public final class SortCommands {
   /** The header of an element's array or of its weight, and the references while it is sorted. */
   private static final int OBJECT_BYTES = 32;
 
+  /** The size of a RESTORE command without its key and payload, rounded up. */
+  private static final int RESTORE_BYTES = 100;
+
   private SortCommands() {}
 
   public static void register(Commands commands) {
@@ -143,21 +146,24 @@ public final class SortCommands {
         results.add(count(value == null ? NOTHING : value, memory));
       }
     }
-    long listBytes = results.stream().mapToLong(result -> result.length + 2L).sum();
-    memory.add(listBytes);
+    memory.add(results.stream().mapToLong(result -> result.length + 2L).sum());
+    ListValue list = ListValue.of(x.limits(), results);
+    int size = results.size();
     boolean replicatesResult = request.by() != null || !request.gets().isEmpty();
     if (replicatesResult) {
-      memory.addSerialized(listBytes);
+      // Two serialized copies of the list take the place of the elements.
+      results.clear();
+      Arrays.fill(elements, null);
+      new WorkingMemory(x).add(list.memoryBytes() + 2 * list.serializedBytes());
     }
-    ListValue list = ListValue.of(x.limits(), results);
     x.store(request.target(), list, EventClass.LIST, "sortstore");
-    if (!results.isEmpty()) {
-      x.markChanged(results.size() - 1L);
+    if (size > 0) {
+      x.markChanged(size - 1L);
       if (replicatesResult) {
         replicateResult(x, list, request.target());
       }
     }
-    x.reply().integer(results.size());
+    x.reply().integer(size);
   }
 
   /**
@@ -165,12 +171,15 @@ public final class SortCommands {
    * applied, and Redis does not define the order of elements with equal weights.
    */
   private static void replicateResult(Execution x, ListValue list, int target) {
+    byte[] payload = DumpCommands.payload(list);
+    // The last argument would otherwise double the buffer.
+    x.effects().written().reserve(payload.length + x.length(target) + RESTORE_BYTES);
     x.effects()
         .command(5)
         .arg("RESTORE")
         .arg(x.bytes(), x.offset(target), x.length(target))
         .arg(0)
-        .arg(DumpCommands.payload(list))
+        .arg(payload)
         .arg("REPLACE");
   }
 }

@@ -367,6 +367,16 @@ public final class ZSetValue extends PackableValue {
   }
 
   @Override
+  public long serializedBytes() {
+    long sum = 0;
+    for (ZSetCursor at = cursor(new RankRange(0, (int) elements()), false); at.next(); ) {
+      // The length of a member below 16 KiB takes up to two bytes.
+      sum += Short.BYTES + at.length() + Double.BYTES;
+    }
+    return sum;
+  }
+
+  @Override
   public long clonedBytes() {
     return isPacked() ? 0 : table.clonedBytes();
   }
