@@ -104,15 +104,36 @@ public final class KnownScripts {
   /** Whether one of these commands publishes, or calls a script that might. */
   public boolean mayPublish(CommandBatch batch, long nowMs) {
     for (int i = 0; i < batch.size(); i++) {
-      CommandSpec spec = specAt(batch, i, 0);
-      if (spec.has(CommandFlag.PUBLISHES)
-          || spec.isInternal()
-          || spec.runsScript()
-              && scopeOf(spec, batch, i, null, nowMs) != ScriptScope.DECLARED_KEYS) {
+      if (mayPublish(batch, i, nowMs)) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean mayPublish(CommandBatch batch, int command, long nowMs) {
+    CommandSpec spec = specAt(batch, command, 0);
+    if (spec == null || spec.isInternal()) {
+      return spec == null
+          || batch.argumentCount(command) <= WRAPPED_COMMAND_INDEX
+          || mayPublish(unwrap(batch, command), 0, nowMs);
+    }
+    if (!spec.runsScript()) {
+      return spec.has(CommandFlag.PUBLISHES);
+    }
+    FunctionProof function =
+        Naming.of(spec) == Naming.FUNCTION ? functions.proofOf(batch, command) : null;
+    return scopeOf(spec, batch, command, function, nowMs) != ScriptScope.DECLARED_KEYS;
+  }
+
+  private static CommandBatch unwrap(CommandBatch batch, int command) {
+    CommandBatch wrapped = new CommandBatch();
+    for (int i = WRAPPED_COMMAND_INDEX; i < batch.argumentCount(command); i++) {
+      // A proof depends only on the source and on short arguments.
+      wrapped.add(batch.copy(command, i, ScriptProof.MAX_SOURCE_BYTES + 1));
+    }
+    wrapped.complete();
+    return wrapped;
   }
 
   /** Returns whether the caller must now fetch the source of this call for {@link #learn}. */
