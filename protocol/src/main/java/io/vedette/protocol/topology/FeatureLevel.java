@@ -23,7 +23,10 @@ public record FeatureLevel(int number) {
    */
   public static final FeatureLevel RELEASE_0_8 = new FeatureLevel(3);
 
-  /** Members name their database when they connect to a shard copy ({@link DatabaseCheck}). */
+  /**
+   * Members name their database when they connect to a shard copy ({@link DatabaseCheck}), and
+   * masters forward the messages of watched transactions.
+   */
   public static final FeatureLevel RELEASE_0_9 = new FeatureLevel(4);
 
   /** The highest level that this release supports. */

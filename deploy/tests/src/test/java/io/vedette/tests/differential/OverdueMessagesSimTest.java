@@ -65,6 +65,43 @@ class OverdueMessagesSimTest {
   }
 
   @Test
+  void aWatchedTransactionDoesNotWait() {
+    runSeeds(
+        run -> {
+          run.master(2).occupyEventLoop(STALL_MS);
+          // One connection for each transaction would exceed the proxy's limit.
+          for (int i = 0; i < 300; i++) {
+            String commands = "WATCH @n|MULTI|INCR @n|PUBLISH news #|EXEC";
+            assertThat(run.publish(commands.replace("@", TAGS.get(i % 20 / 19))))
+                .isLessThan(i == 0 ? FIRST_WRITE_MS : LATER_WRITE_MS);
+            if (i % 30 == 0) {
+              run.write();
+            }
+          }
+          run.publish("PUBLISH news #");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"PING", "ACL SETUSER app on nopass allkeys allchannels +@all -keys|AUTH app x"})
+  void aCrossShardScriptWaitsOnlyIfItMayPublish(String login) {
+    runSeeds(
+        run -> {
+          run.call(
+              "FUNCTION LOAD #!lua~name=jobs\n"
+                  + "redis.register_function('count',function(k)redis.call('incr',k[2])end)"
+                  + "redis.register_function('tell',function(k,a)redis.call('publish','news',a[1])end)");
+          run.call(login);
+          run.stallAndWrite();
+          for (String call : List.of("EVAL redis.call('incr',KEYS[2])", "FCALL count")) {
+            assertThat(run.call(call + " 2 {b}n {c}n")).as(call).isLessThan(2 * LATER_WRITE_MS);
+          }
+          run.publish("FCALL tell 2 {a}n {c}n #");
+        });
+  }
+
+  @Test
   void otherWritesAndBlockedClientsDoNotWait() {
     runSeeds(
         run -> {
@@ -77,6 +114,22 @@ class OverdueMessagesSimTest {
           assertThat(worker.await(1).getFirst().items()).hasSize(2);
           run.call("EVAL redis.call('incr',KEYS[2]) 2 {b}n {c}n|MSETNX {b}x 1 {c}x 1");
           assertThat(run.scheduler.nowMs() - startMs).isLessThan(2 * LATER_WRITE_MS);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PUBLISH news #", SCRIPT + "1 {b}jobs #"})
+  void aMessageDoesNotWaitForTheReplicasOfItsShard(String command) {
+    runSeeds(
+        run -> {
+          run.publish(command);
+          run.scheduler.runFor(LATER_WRITE_MS);
+          // The sender's shard still has a majority, and its messages still arrive.
+          run.network.delay(run.master(2), run.master(0), STALL_MS / 4);
+          run.network.delay(run.master(2), run.master(1), STALL_MS / 4);
+          assertThat(run.publish(command)).isLessThan(FIRST_WRITE_MS);
+          run.scheduler.runFor(LATER_WRITE_MS);
+          assertThat(run.received).isEqualTo(run.sent);
         });
   }
 

@@ -86,6 +86,7 @@ public final class TransactionCommands {
     if (broken) {
       session.watches().reportReads(x.keyspace().listeners().accessListener());
     }
+    transaction.setWatched(session.watches().size() > 0);
     end(session);
     if (transaction.isAborted()) {
       if (session.proxy() != null && transaction.isOutOfMemory()) {

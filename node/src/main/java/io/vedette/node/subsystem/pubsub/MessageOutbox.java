@@ -62,6 +62,14 @@ public final class MessageOutbox {
     return isAccepting && bytes + moreBytes <= MAX_BYTES;
   }
 
+  /**
+   * Like {@link #accepts}, for a transaction after WATCH. A proxy cannot repeat it as a two-phase
+   * commit, so it has a higher limit, and a handover waits for its messages.
+   */
+  public boolean acceptsWatched(long moreBytes) {
+    return bytes + moreBytes <= 2 * MAX_BYTES;
+  }
+
   public void setAccepting(boolean isAccepting) {
     this.isAccepting = isAccepting;
   }

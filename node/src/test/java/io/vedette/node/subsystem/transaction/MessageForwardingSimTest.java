@@ -44,7 +44,11 @@ class MessageForwardingSimTest {
   }
 
   private FakeClient start(Random random) {
-    sim = new ShardsRig(random, 3, 2, FeatureLevel.RELEASE_0_8);
+    return start(random, FeatureLevel.RELEASE_0_8);
+  }
+
+  private FakeClient start(Random random, FeatureLevel level) {
+    sim = new ShardsRig(random, 3, 2, level);
     subscriber = sim.shards.get(CHANNEL_SHARD).connect();
     subscriber.offer(CommandText.of("SUBSCRIBE", "news"));
     subscriber.take();
@@ -112,6 +116,22 @@ class MessageForwardingSimTest {
     sim.awaitRest();
 
     assertThat(received()).containsExactly("m1", "m2");
+  }
+
+  @Test
+  void aWatchedTransactionIsForwardedUnlessItIsLarge() {
+    FakeClient client = start(new Random(1), FeatureLevel.RELEASE_0_9);
+    sim.shards.forEach(shard -> shard.pubSub.outbox().setAccepting(false));
+    sim.call(client, "WATCH " + KEY, "INCR " + KEY, "MULTI", "PUBLISH news m0", "EXEC");
+    sim.call(client, "WATCH " + KEY, "MULTI", "INCR " + KEY, "PUBLISH news m1", "EXEC");
+    assertThat(received()).containsExactly("m1");
+    assertThat(sim.peerRequests).isZero();
+
+    String large = "PUBLISH large " + "x".repeat(600_000);
+    sim.call(client, "WATCH " + KEY, "MULTI", large, large, "PUBLISH news m2", "EXEC");
+    sim.awaitRest();
+    assertThat(received()).containsExactly("m1", "m2");
+    assertThat(sim.peerRequests).isPositive();
   }
 
   @Test

@@ -48,6 +48,7 @@ public final class Transaction {
 
   private final List<CommandSpec> specs = new ArrayList<>();
   private long queuedBytes;
+  private boolean isWatched;
   private boolean aborted;
   private boolean isOutOfMemory;
 
@@ -218,5 +219,14 @@ public final class Transaction {
       throw new IllegalStateException(batch.size() + " commands parsed, expected " + specs.size());
     }
     return batch;
+  }
+
+  /** Whether the client was watching keys when it sent EXEC. */
+  public boolean isWatched() {
+    return isWatched;
+  }
+
+  public void setWatched(boolean isWatched) {
+    this.isWatched = isWatched;
   }
 }

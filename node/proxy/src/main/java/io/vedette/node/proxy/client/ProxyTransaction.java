@@ -12,6 +12,8 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import java.util.BitSet;
@@ -345,7 +347,23 @@ public final class ProxyTransaction {
         // A shard that refuses the script would also end the watches.
         || hasUnprovenScript() && !watches.isEmpty() && core.routing().shards() > 1
         || only == null && !watches.isEmpty()
-        || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
+        || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard
+        || only != null && mustLockChannels(only.shard());
+  }
+
+  /**
+   * Whether messages need a two-phase commit after WATCH. A shard that refused to forward them
+   * would also end the watches.
+   */
+  private boolean mustLockChannels(ShardState watched) {
+    int channelShard = core.routing().sharedChannelShard();
+    Topology topology = core.routing().topology();
+    return channelShard != watched.index()
+        && channelShards.get(channelShard)
+        && (queuedBytes() > MemoryBudgets.DEDICATED_BYTES
+            || watched.hasManyGatedUpstreams()
+            || !topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)
+            || !topology.site().role().ownsStreams());
   }
 
   /** Returns the shard of a transaction that is not cross-shard. */

@@ -115,7 +115,8 @@ public final class WatchConnections {
   UpstreamConnection dedicate(ShardState shard) {
     UpstreamConnection upstream = upstreams.get(shard);
     if (upstream == null) {
-      upstream = shard.takeWatchUpstream(session.protocol(), session.policyAt(shard));
+      upstream =
+          shard.takeWatchUpstream(session.queue(), session.protocol(), session.policyAt(shard));
       if (upstream == null) {
         return null;
       }
@@ -195,7 +196,7 @@ public final class WatchConnections {
       if (forgets) {
         upstream.addInternalIfConnected(UNWATCH);
       }
-      upstream.shard().returnWatchUpstream(upstream);
+      upstream.shard().returnWatchUpstream(session.queue(), upstream);
     }
   }
 

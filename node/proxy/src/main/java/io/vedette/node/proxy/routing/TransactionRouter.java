@@ -152,9 +152,7 @@ final class TransactionRouter {
         needsShardAclCheck ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     if (route == Route.PUBLISH) {
       transaction.addMessage(shard);
-      // A shard that refuses to forward the message would also end the watches.
       if (core.routing().mayForward(spec, batch, command)
-          && !session.info().isWatching()
           && !PipelineRules.startsCrossShardRun(core, batch, command, transaction.shard())) {
         shard = SlotRouting.ANY_SHARD;
       }

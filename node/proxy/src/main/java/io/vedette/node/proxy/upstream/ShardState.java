@@ -4,6 +4,7 @@ import io.vedette.node.proxy.upstream.UpstreamConnection.Use;
 import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.queue.CommandFailure;
+import io.vedette.node.proxy.upstream.queue.CommandQueue;
 import io.vedette.node.proxy.upstream.queue.InternalRequester;
 import io.vedette.node.proxy.upstream.queue.MessageGate;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
@@ -21,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,8 @@ import java.util.function.Consumer;
 public final class ShardState extends KnownMaster {
   /** The maximum number of dedicated WATCH connections per shard and event loop. */
   static final int MAX_WATCH_CONNECTIONS = 4096;
+
+  private static final int MAX_GATED_CONNECTIONS = 256;
 
   /**
    * How long an idle WATCH connection is kept. Each new one starts a write sequence on the master.
@@ -55,6 +59,9 @@ public final class ShardState extends KnownMaster {
    * The idle WATCH connections, most recently used first, so that surplus ones time out at the end.
    */
   private final ArrayDeque<IdleUpstream> idleWatchUpstreams = new ArrayDeque<>();
+
+  /** The returned connections with overdue messages, each with the only client that may use it. */
+  private final Map<UpstreamConnection, CommandQueue> gatedUpstreams = new LinkedHashMap<>();
 
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
@@ -254,7 +261,17 @@ public final class ShardState extends KnownMaster {
    *
    * @param policy as for {@link #upstream(int, ConfirmPolicy)}
    */
-  public UpstreamConnection takeWatchUpstream(int protocol, ConfirmPolicy policy) {
+  public UpstreamConnection takeWatchUpstream(
+      CommandQueue client, int protocol, ConfirmPolicy policy) {
+    for (UpstreamConnection upstream : gatedUpstreams.keySet()) {
+      if (upstream.protocol() == protocol
+          && upstream.policy() == policy
+          && !upstream.watch().isBroken()
+          && gatedUpstreams.remove(upstream, client)) {
+        upstream.watch().reset();
+        return upstream;
+      }
+    }
     for (Iterator<IdleUpstream> idle = idleWatchUpstreams.iterator(); idle.hasNext(); ) {
       UpstreamConnection upstream = idle.next().upstream;
       if (upstream.protocol() == protocol && upstream.policy() == policy) {
@@ -272,10 +289,11 @@ public final class ShardState extends KnownMaster {
   }
 
   /** Takes back a connection that has no watched keys and no commands in flight. */
-  public void returnWatchUpstream(UpstreamConnection upstream) {
+  public void returnWatchUpstream(CommandQueue client, UpstreamConnection upstream) {
     if (upstream.lastMessageGate() instanceof MessageGate gate) {
       // Its next client could close it, and the previous client's messages would lose their order.
-      gate.afterOpen(() -> core.after(0, () -> returnWatchUpstream(upstream)));
+      gatedUpstreams.put(upstream, client);
+      gate.afterOpen(() -> core.after(0, () -> onGateOpen(client, upstream)));
       return;
     }
     boolean isClean = !upstream.watch().isBroken();
@@ -285,6 +303,17 @@ public final class ShardState extends KnownMaster {
     } else {
       dropWatchUpstream(upstream);
     }
+  }
+
+  private void onGateOpen(CommandQueue client, UpstreamConnection upstream) {
+    if (gatedUpstreams.remove(upstream, client)) {
+      returnWatchUpstream(client, upstream);
+    }
+  }
+
+  /** Whether more overdue messages could leave too few connections for WATCH. */
+  public boolean hasManyGatedUpstreams() {
+    return gatedUpstreams.size() >= MAX_GATED_CONNECTIONS;
   }
 
   /** Closes a WATCH connection, which clears its watched keys on the shard. */

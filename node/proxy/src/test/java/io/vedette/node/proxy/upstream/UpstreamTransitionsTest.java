@@ -255,7 +255,7 @@ class UpstreamTransitionsTest {
   @Test
   void aClosedConnectionReconnectsAndRepeatsAnOutdatedHandshake() {
     ShardState shard = proxy.core.shard(0);
-    UpstreamConnection upstream = shard.takeWatchUpstream(2, null);
+    UpstreamConnection upstream = shard.takeWatchUpstream(null, 2, null);
     shard.dropWatchUpstream(upstream);
     upstream.addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
     proxy.iterate();

@@ -155,7 +155,9 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
         bytes += MessageOutbox.bytesOf(commands, i);
       }
     }
-    if (bytes > 0 && !messages.outbox().accepts(bytes)) {
+    MessageOutbox outbox = messages.outbox();
+    if (bytes > 0
+        && !(transaction.isWatched() ? outbox.acceptsWatched(bytes) : outbox.accepts(bytes))) {
       throw requestRetry(client, List.of());
     }
   }
