@@ -2,6 +2,7 @@ package io.vedette.tests.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ final class TransactionPublishers {
 
   private record Message(String channel, long number) {}
 
-  private record Call(Client client, Message message, long sentAtMs, long answeredAtMs) {}
+  private record Call(
+      Client client, Message message, boolean mayBeForwarded, long sentAtMs, long answeredAtMs) {}
 
   private final Scheduler scheduler;
   private final Map<String, List<Long>> acknowledged = new TreeMap<>();
@@ -68,7 +70,9 @@ final class TransactionPublishers {
   private List<Client> connect(SimApplication application) {
     List<Client> added =
         application.cluster.proxies().stream()
-            .map(proxy -> new Client(new SimByteConnection(application.clients, proxy.address())))
+            .map(
+                proxy ->
+                    new Client(proxy, new SimByteConnection(application.clients, proxy.address())))
             .toList();
     clients.addAll(added);
     return added;
@@ -87,10 +91,12 @@ final class TransactionPublishers {
   /** Each message is sent after the previous reply, as by one thread with a connection pool. */
   private void takeTurn(Client client, String key) {
     String publish = "PUBLISH " + POOL + " " + ++turn;
-    if (scheduler.random().nextInt(3) == 0) {
-      client.send(POOL, turn, publish);
-    } else {
-      client.send(POOL, turn, "MULTI", "INCR {" + key + "}turns", publish, "EXEC");
+    String turns = "{" + key + "}turns";
+    switch (scheduler.random().nextInt(3)) {
+      case 0 -> client.send(POOL, turn, publish);
+      case 1 -> client.send(POOL, turn, "MULTI", "INCR " + turns, publish, "EXEC");
+      default ->
+          client.send(POOL, turn, "WATCH " + turns, "MULTI", "INCR " + turns, publish, "EXEC");
     }
   }
 
@@ -114,8 +120,13 @@ final class TransactionPublishers {
               .isEmpty();
           // A command that was answered with an error may have published its message.
           assertThat(got.stream().filter(wanted::contains)).as(channel).doesNotHaveDuplicates();
-          assertInOrder(channel, call -> !channel.equals(POOL) || !mayBeOverdue(call));
+          if (!channel.equals(POOL)) {
+            assertInOrder(channel, _ -> true);
+          }
         });
+    assertThat(calls.stream().filter(call -> isOvertaken(call) && !mayBeOverdue(call)))
+        .as("overtaken on " + POOL)
+        .isEmpty();
     clients.forEach(client -> assertInOrder(POOL, call -> call.client == client));
   }
 
@@ -128,24 +139,39 @@ final class TransactionPublishers {
     assertThat(received.get(channel).stream().filter(numbers::contains)).as(channel).isSorted();
   }
 
-  /** Whether some message was late during a call, which suspends the order across connections. */
+  private boolean isOvertaken(Call call) {
+    return call.message.channel.equals(POOL)
+        && received.get(POOL).stream()
+            .takeWhile(number -> number != call.message.number)
+            .anyMatch(number -> number > call.message.number);
+  }
+
+  /**
+   * Whether a forwarded message of the same proxy was late during a call, so that the call's reply
+   * may have preceded its own forwarded message.
+   */
   private boolean mayBeOverdue(Call call) {
-    return calls.stream()
-        .anyMatch(
-            other -> {
-              long dueMs = other.sentAtMs + MAX_HOLD_MS;
-              long endMs =
-                  Math.max(
-                      other.answeredAtMs, receivedAtMs.getOrDefault(other.message, Long.MAX_VALUE));
-              return dueMs <= Math.min(endMs, call.answeredAtMs) && call.sentAtMs <= endMs;
-            });
+    return call.mayBeForwarded
+        && calls.stream()
+            .filter(other -> other.mayBeForwarded && other.client.proxy == call.client.proxy)
+            .anyMatch(
+                other -> {
+                  long dueMs = other.sentAtMs + MAX_HOLD_MS;
+                  long endMs =
+                      Math.max(
+                          other.answeredAtMs,
+                          receivedAtMs.getOrDefault(other.message, Long.MAX_VALUE));
+                  return dueMs <= Math.min(endMs, call.answeredAtMs) && call.sentAtMs <= endMs;
+                });
   }
 
   private final class Client {
+    private final SimProxy proxy;
     private final SimByteConnection connection;
     private int missingReplies;
 
-    Client(SimByteConnection connection) {
+    Client(SimProxy proxy, SimByteConnection connection) {
+      this.proxy = proxy;
       this.connection = connection;
     }
 
@@ -158,13 +184,20 @@ final class TransactionPublishers {
      */
     void send(String channel, long number, String... commands) {
       missingReplies = commands.length;
+      boolean mayBeForwarded = !commands[0].startsWith("PUBLISH");
       long sentAtMs = scheduler.nowMs();
       connection.setListener(
           reply -> {
-            if (--missingReplies == 0 && !reply.isError()) {
+            if (--missingReplies == 0 && !reply.isError() && !reply.isNull()) {
               long sent = number == 0 ? Long.parseLong(reply.text()) : number;
               acknowledged.computeIfAbsent(channel, _ -> new ArrayList<>()).add(sent);
-              calls.add(new Call(this, new Message(channel, sent), sentAtMs, scheduler.nowMs()));
+              calls.add(
+                  new Call(
+                      this,
+                      new Message(channel, sent),
+                      mayBeForwarded,
+                      sentAtMs,
+                      scheduler.nowMs()));
             }
           });
       List.of(commands).forEach(connection::send);
