@@ -32,7 +32,8 @@ final class MutantsMain {
       "StandbySimTest#aPromotedStandbyHoldsAStateOfThePrimary");
 
   private static final Duration MAX_CPU_TIME = Duration.ofSeconds(Long.getLong("mutants.seconds", 150));
-  private static final Duration NO_DEADLINE = Duration.ofDays(1);
+  private static final int SEEDS_PER_TURN = 6;
+private static final Duration NO_DEADLINE = Duration.ofDays(1);
 
   private final Path directory;
   private final List<ExploredTest> tests;
@@ -85,16 +86,15 @@ final class MutantsMain {
 
   /** Returns whether a seed fails with the mutant and passes without it. */
   private boolean search(Mutant mutant, Path classes) throws IOException {
-    Exploration exploration = new Exploration(tests);
+    
     int seeds = 0;
     try (WorkerJvm jvm = new WorkerJvm(SeedRunner.class, List.of(), Map.of(), List.of(classes))) {
-      Optional<ExploredTest> next;
-      while (jvm.cpuTime().compareTo(MAX_CPU_TIME) < 0 && (next = exploration.startNext()).isPresent()) {
-        ExploredTest test = next.get();
+      
+      while (jvm.cpuTime().compareTo(MAX_CPU_TIME) < 0 ) {
+        ExploredTest test = testOfSeed(++seeds);
         long seed = ExploreMain.newSeed();
         SeedResult result = ExploreMain.run(jvm, test, seed, NO_DEADLINE);
-        exploration.record(test, seed, result);
-        seeds++;
+        
         if (result instanceof SeedResult.Failed(String message) && runUnchanged(test, seed)) {
           Files.writeString(classes.resolve("failure.txt"), message);
           printRow(mutant.name(), seeds, jvm.cpuTime().toSeconds(), "found by " + test.name());
@@ -106,7 +106,10 @@ final class MutantsMain {
     }
   }
 
-  /** Returns whether the seed passes. */
+  /** The first simulation gets most of the seeds, and the others take turns. */
+private ExploredTest testOfSeed(int number) { return tests.get(number % SEEDS_PER_TURN > 0 ? 0 : 1 + number / SEEDS_PER_TURN % (tests.size() - 1)); }
+
+/** Returns whether the seed passes. */
   private synchronized boolean runUnchanged(ExploredTest test, long seed) throws IOException {
     boolean hasPassed = ExploreMain.run(unchanged, test, seed, NO_DEADLINE) instanceof SeedResult.Passed;
     if (!hasPassed) { System.out.println("FAILED without a mutant: " + test.replayCommand(seed)); }

@@ -122,7 +122,10 @@ if (between(0, 1) == 0) { weaken(current(shard)); }
 
 /** Ends the first fault during the sentinels' reaction or soon after it. The master may fail then. */
 private void endOpening(Fault opening, Shard shard, Runnable repair) {
- if (between(0, 3) == 0 || List.of(Fault.RESHARD, Fault.MOVE_COPIES, Fault.RESET_CONNECTIONS).contains(opening)) {
+ if (opening == Fault.RESHARD) {
+ int handovers = cluster.topology().handovers();
+ scheduler.runUntil(() -> cluster.topology().handovers() != handovers, MAX_OPENING_MS);
+} else if (between(0, 3) == 0 || List.of(Fault.MOVE_COPIES, Fault.RESET_CONNECTIONS).contains(opening)) {
   timing.pause(between(100, 1_200));
  } else {
   scheduler.runUntil(() -> current(shard).epoch() != shard.epoch() || current(shard).voters().isMasterAlone(), opening == Fault.CUT_DATA_LINKS ? MAX_OPENING_MS : 1_500);
@@ -229,7 +232,7 @@ private Runnable track(String fault, Runnable repair) {
         yield cluster::startAll;
       }
       case HAND_OVER -> request(sentinel -> sentinel.requestFailover(shardOf(victim).name()));
-      case RESHARD -> request(sentinel -> sentinel.requestReshard(cluster.topology().shards().size() == 2 ? 3 : 2));
+      case RESHARD -> reshard();
       case MOVE_COPIES -> {
         request(sentinel -> cluster.requestLeave(sentinel, scheduler.pick(cluster.nodes())));
         yield cluster::cancelLeaves;
@@ -255,6 +258,17 @@ private Runnable resetConnections(SimProcess victim) {
  Runnable endDelays = all(cluster.nodes().stream().map(node -> delay(victim, node)).toList());
  timing.within(between(0, 150), () -> { endDelays.run(); network.resetOneEnd(socket -> socket.owner() == victim && socket.remote() instanceof SimNode); });
  return () -> {};
+}
+
+/** Slow links between the nodes keep writes in flight while the slots change their owner. */
+private Runnable reshard() {
+ List<Runnable> repairs = new ArrayList<>();
+ for (SimNode from : cluster.nodes()) { for (SimNode to : cluster.nodes()) {
+  network.delay(from, to, between(0, 1) * between(20, 120));
+  repairs.add(() -> network.delay(from, to, 0));
+ } }
+ request(sentinel -> sentinel.requestReshard(cluster.topology().shards().size() == 2 ? 3 : 2));
+ return all(repairs);
 }
 
 private Runnable slowDownDisk(SimProcess victim, int durationMs) {

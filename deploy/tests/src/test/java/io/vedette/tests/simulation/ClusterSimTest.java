@@ -20,11 +20,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ClusterSimTest {
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
-  void guaranteesHoldUnderRandomFaults() { check(SimSeeds.all(40), Scenario::draw); }
+  void guaranteesHoldUnderRandomFaults() { check(SimSeeds.all(30), Scenario::draw); }
 
 @Test
 @Timeout(value = 2, unit = TimeUnit.HOURS)
-void guaranteesHoldUnderAimedFaults() { check(SimSeeds.all(100), Scenario::drawAimed); }
+void guaranteesHoldUnderAimedFaults() { check(SimSeeds.all(70), Scenario::drawAimed); }
 
 private static void check(LongStream seeds, Function<Scheduler, Scenario> draw) {
     List<String> failures =

@@ -134,7 +134,7 @@ clients.start();
     cluster.startAll();
     awaitStable();
     writeInitialData();
-    if (scenario.isAimed()) { acknowledged.startDirectClients(); } else { bystanders.start(); }
+    if (scenario.isAimed()) { acknowledged.startOwnClients(); } else { bystanders.start(); }
 // Each seed has its own mix. All have appends, whose history is checked most strictly.
 List<SimWorkload> mix = new ArrayList<>(scheduler.pick(workloads, scheduler.random().nextInt(workloads.size())));
 mix.addAll(List.of(appends, acknowledged));
@@ -171,7 +171,7 @@ mix.addAll(List.of(appends, acknowledged));
       history.report(SimViolation.Kind.NO_PROGRESS, "no backup of the healed cluster succeeds");
     }
     backups.stop();
-acknowledged.stopDirectClients();
+acknowledged.stopOwnClients();
     if (!clients.finish(TIMEOUT_MS)) {
       history.report(
           SimViolation.Kind.CLIENT_HANGS,

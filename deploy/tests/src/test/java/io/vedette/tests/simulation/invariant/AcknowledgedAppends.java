@@ -32,6 +32,7 @@ public final class AcknowledgedAppends implements SimWorkload {
   private static final int KEYS = 5;
 private static final String PADDING = ".".repeat(20_000);
   private static final int MAX_PAUSE_US = 120_000;
+private static final int MIGRATION_PAUSE_US = 15_000;
 
   /** How long a direct client stays with a master that does not serve it. */
   private static final int RECONNECT_MS = 700;
@@ -72,8 +73,8 @@ private int lastValue;
     send(connection, scheduler.pick(keys()), scheduler.random().nextInt(3) > 0, _ -> done.run());
   }
 
-  /** Starts clients that connect to a master itself, and stay with it after it is replaced. */
-  public void startDirectClients() {
+  /** Starts clients that stay with a master after it is replaced, and writers of migrating keys. */
+  public void startOwnClients() {
     Set<String> shards = new HashSet<>();
 for (String key : keys()) {
  if (shards.add(cluster.shardOf(key).name())) {
@@ -82,9 +83,22 @@ for (String key : keys()) {
   readers.getLast().next();
  }
 }
+keys().forEach(key -> writeWhileMigrating(key, null));
   }
 
-  public void stopDirectClients() { isStopped = true; }
+  /** Keeps a write in flight whenever the key's slot is about to change its owner. */
+private void writeWhileMigrating(String key, SimRespConnection previous) {
+ if (isStopped) { return; }
+ int slot = slotOf(key);
+ if (topology.moves().stream().anyMatch(it -> it.slots().contains(slot) && it.from().equals(shardOf(key).name()))) {
+  SimRespConnection connection = previous == null || previous.isLost() ? new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address()) : previous;
+  send(connection, key, true, _ -> clients.schedule(MIGRATION_PAUSE_US, () -> writeWhileMigrating(key, connection)));
+ } else {
+  clients.schedule(MAX_PAUSE_US, () -> writeWhileMigrating(key, previous));
+ }
+}
+
+public void stopOwnClients() { isStopped = true; }
 
   private void send(SimRespConnection connection, String key, boolean isWrite, Consumer<Boolean> onResult) {
     Known known = lists.get(key);
@@ -113,7 +127,9 @@ String value = "a" + ++lastValue + (isMasterCutOff(key) ? PADDING : "");
  return shard.voters().nodes().size() > 1 && shard.replicas().stream().noneMatch(it -> cluster.network().isReachable(cluster.node(shard.master()), it.endpoint()));
 }
 
-private Shard shardOf(String key) { return topology.shardOfSlot(topology.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII))).orElseThrow(); }
+private int slotOf(String key) { return topology.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII)); }
+
+private Shard shardOf(String key) { return topology.shardOfSlot(slotOf(key)).orElseThrow(); }
 
 void follow(Topology committed) {
  if (topology != committed) { topology = committed; readers.forEach(DirectClient::readIfReplaced); }

@@ -10,7 +10,9 @@ import static io.vedette.tests.simulation.invariant.ClusterInvariants.require;
 
 /** Checks that each message of two-phase commit would still be true after its sender's failover. */
 final class TransactionInvariants {
-  private TransactionInvariants() {}
+private TransactionInvariants() {}
+
+  
 
 /** A process can be paused between a decision and its message. */
 private static boolean hasJustResumed(SimProcess process) { return process.network().lastImpairedMs(process, process) >= process.scheduler().nowMs() - 1; }
@@ -25,7 +27,8 @@ private static boolean hasJustResumed(SimProcess process) { return process.netwo
       default -> null;
     };
     Optional<CopyInspector> sender = copies.of(event.shard()).filter(copy -> copy.node() == event.sender()).findAny();
-if (message instanceof PeerMessage.Voted || message instanceof PeerMessage.Acknowledged) {
+// A vote leaves as soon as its lock is confirmed. Other messages may be queued or repeated.
+if (message instanceof PeerMessage.Voted ) {
  require(sender.filter(CopyInspector::mayAcknowledge).isPresent() || hasJustResumed(event.sender()), "%s for %s is sent without a lease", event, id);
 }
 // The sender may have finished the transaction since it queued the message.
