@@ -92,7 +92,7 @@ public final class ShardCopyLauncher {
   private final CopyDescriptor descriptor;
   private final Optional<CopyMembership> membership;
   private final Runnable serves;
-  private final PortSettings connections = new PortSettings();
+  private final PortSettings connections;
   private final Users users;
 
   /** Set before the copy can be asked to retire. */
@@ -107,7 +107,7 @@ public final class ShardCopyLauncher {
         new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
     this.membership = membership;
     this.serves = serves;
-    connections.ledger = host.memory().ledger();
+    this.connections = new PortSettings(host.memory().ledger());
     this.users = AccessDirectives.users(host.config());
   }
 

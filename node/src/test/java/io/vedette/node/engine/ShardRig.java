@@ -62,6 +62,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.ServerContext;
@@ -177,7 +178,7 @@ public final class ShardRig {
     events = copy.events();
 
     CopyDescriptor place = new CopyDescriptor(Path.of(""), 0, false);
-    PortSettings port = new PortSettings();
+    PortSettings port = new PortSettings(MemoryLedger.ofProcess());
     UserReplication accounts = new UserReplication(authenticator.users(), (name, rules) -> {});
     new KeyspaceSubsystem(copy);
     AccessGuard access = new AccessSubsystem(copy, port, accounts, () -> slotGuard).guard();

@@ -43,7 +43,9 @@ final class BroadcastBuffer {
       Channel channel, MemoryLedger ledger, ByteBuffer message, boolean isBatch) {
     BroadcastBuffer[] latest = LATEST.get();
     int index = (message.get(message.position()) == '>' ? 1 : 0) + (isBatch ? 2 : 0);
-    if (latest[index] == null || !latest[index].content.nioBuffer().equals(message)) {
+    if (latest[index] == null
+        || latest[index].ledger != ledger
+        || !latest[index].content.nioBuffer().equals(message)) {
       ByteBuf content = channel.alloc().directBuffer(message.remaining()).writeBytes(message);
       latest[index] = new BroadcastBuffer(ledger, content, index);
     }

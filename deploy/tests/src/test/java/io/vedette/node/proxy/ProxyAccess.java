@@ -23,23 +23,27 @@ public final class ProxyAccess {
   private final LocalCommands local;
   private final CommandRouter router;
 
-  public ProxyAccess(ProxyConfig config, ProxyCore core, String runId, Executor loop) {
+  public ProxyAccess(ProxyProcessInfo facts, ProxyCore core, Executor loop) {
     this.core = core;
-    this.registry = new ClientRegistry(config.maxClients());
-    ProxyProcessInfo facts =
-        new ProxyProcessInfo(
-            config,
-            registry,
-            runId,
-            1,
-            "simulated",
-            0,
-            new ProxySettings(config, Map.of(), registry),
-            new LongAdder(),
-            new CommandCounter(),
-            config::port);
+    this.registry = facts.clients();
     this.local = new LocalCommands(core, facts, loop);
     this.router = new CommandRouter(core, CommandTable.standard(), local);
+  }
+
+  /** Creates the process-wide state of a simulated proxy. */
+  public static ProxyProcessInfo processInfo(ProxyConfig config, String runId) {
+    ClientRegistry registry = new ClientRegistry(config.maxClients());
+    return new ProxyProcessInfo(
+        config,
+        registry,
+        runId,
+        1,
+        "simulated",
+        0,
+        new ProxySettings(config, Map.of(), registry),
+        new LongAdder(),
+        new CommandCounter(),
+        config::port);
   }
 
   /** Registers a new client. */

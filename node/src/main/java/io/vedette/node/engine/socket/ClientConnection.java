@@ -89,10 +89,10 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
     coalescing = RequestCoalescing.of(channel.eventLoop());
     Session session =
         new Session(
-            SocketNames.newId(),
+            port.newConnectionId(),
             address(channel.remoteAddress()),
             address(channel.localAddress()),
-            System.currentTimeMillis(),
+            port.wallMs(),
             this);
     client = new ClientInputQueue(session, this::recycle);
     input = new ShardMessage.Input(client);
@@ -276,7 +276,7 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   protected void markActive() {
-    client.session().markActive(System.currentTimeMillis());
+    client.session().markActive(port.wallMs());
   }
 
   @Override

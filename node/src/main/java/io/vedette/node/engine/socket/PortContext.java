@@ -1,13 +1,14 @@
 package io.vedette.node.engine.socket;
 
 import io.vedette.protocol.resp.RequestParser;
+import io.vedette.transport.SocketNames;
 import io.vedette.transport.mux.MuxPorts;
 
 /**
  * The parser, batch pool and settings shared by the connections of one port. Confined to their
- * event loop.
+ * event loop. The simulation overrides the clock, the IDs and the pool.
  */
-final class PortContext {
+class PortContext {
   /** The ports of an event loop share a pool, so that its size does not grow with the copies. */
   private static final ThreadLocal<BatchPool> POOLS = ThreadLocal.withInitial(BatchPool::new);
 
@@ -20,6 +21,14 @@ final class PortContext {
   PortContext(PortSettings settings, MuxPorts muxPorts) {
     this.settings = settings;
     this.muxPorts = muxPorts;
+  }
+
+  long wallMs() {
+    return System.currentTimeMillis();
+  }
+
+  long newConnectionId() {
+    return SocketNames.newId();
   }
 
   MuxPorts muxPorts() {

@@ -24,10 +24,13 @@ public final class PortSettings {
   /** {@code tcp-keepalive} for new connections; 0 disables it. */
   public int keepAliveSeconds = 300;
 
-  /** Set before the port opens. */
-  public MemoryLedger ledger = MemoryLedger.ofProcess();
+  final MemoryLedger ledger;
 
   private Runnable rejectionCounter = () -> {};
+
+  public PortSettings(MemoryLedger ledger) {
+    this.ledger = ledger;
+  }
 
   /** Sets the counter of connections that are rejected before they reach the copy. */
   public void setRejectionCounter(Runnable counter) {

@@ -10,6 +10,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.mux.MuxPorts;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,7 +25,8 @@ class ArrivingCommandTest {
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> shard = new ArrayDeque<>();
-  private final PortContext port = new PortContext(new PortSettings(), new MuxPorts());
+  private final PortContext port =
+      new PortContext(new PortSettings(MemoryLedger.ofProcess()), new MuxPorts());
   private EmbeddedChannel channel;
   private EmbeddedChannel operator;
 

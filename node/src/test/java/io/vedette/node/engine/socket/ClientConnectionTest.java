@@ -11,6 +11,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.client.ConnectionOwner;
 import io.vedette.node.engine.runtime.ShardMessage;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,7 @@ class ClientConnectionTest {
   @BeforeEach
   void connect() {
     rig.authenticator.password("secret");
-    PortSettings settings = new PortSettings();
+    PortSettings settings = new PortSettings(MemoryLedger.ofProcess());
     settings.passwordRequired = () -> true;
     channel =
         new EmbeddedChannel(

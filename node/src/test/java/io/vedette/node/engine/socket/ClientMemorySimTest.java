@@ -50,13 +50,12 @@ class ClientMemorySimTest {
   private final MemoryLedger ledger = new MemoryLedger(budgets);
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> inbox = new ArrayDeque<>();
-  private final PortContext port = new PortContext(new PortSettings(), new MuxPorts());
+  private final PortContext port = new PortContext(new PortSettings(ledger), new MuxPorts());
   private final List<Client> clients = new ArrayList<>();
 
   ClientMemorySimTest() {
     rig.policy.protectedMode = false;
     rig.policy.maxClients = 100;
-    port.settings().ledger = ledger;
   }
 
   static long[] pipelineSeeds() {

@@ -25,6 +25,7 @@ public final class SimCluster {
   private final List<SimSentinel> sentinels = new ArrayList<>();
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimProxy> proxies = new ArrayList<>();
+  private int minBufferBytes;
 
   public SimCluster(SimNetwork network, SimClusterLayout layout) {
     this.network = network;
@@ -41,9 +42,11 @@ public final class SimCluster {
     processes().forEach(network::add);
   }
 
-  public SimNetwork network() { return network; }
+  public SimNetwork network() {
+    return network;
+  }
 
-public List<SimSentinel> sentinels() {
+  public List<SimSentinel> sentinels() {
     return sentinels;
   }
 
@@ -55,6 +58,21 @@ public List<SimSentinel> sentinels() {
 
 public List<SimProxy> proxies() {
     return proxies;
+  }
+
+  /**
+   * Runs the real Netty handlers of proxies and copies, over sockets that small commands can fill.
+   * Call it before {@link #startAll}. {@link SlowCommands} then take no time on a master.
+   */
+  public void useRealHandlers() {
+    useRealHandlers(network.scheduler().pick(List.of(256, 1024)));
+  }
+
+  /** Like {@link #useRealHandlers()}, with socket buffers and water marks of at least this size. */
+  void useRealHandlers(int minBufferBytes) {
+    this.minBufferBytes = minBufferBytes;
+    nodes.forEach(node -> node.useRealHandlers(minBufferBytes));
+    proxies.forEach(proxy -> proxy.useRealHandlers(minBufferBytes));
   }
 
   public List<SimProcess> processes() {
@@ -71,6 +89,7 @@ public List<SimProxy> proxies() {
     SimNode node = new SimNode(network, layout.host("node", nodesByName.size() + 1), layout);
     nodesByName.put(node.host(), node);
     nodes.add(node);
+    node.useRealHandlers(minBufferBytes);
     network.add(node);
     return node;
   }
@@ -95,9 +114,11 @@ public List<SimProxy> proxies() {
   }
 
   /** Does what {@code SENTINEL STAY} does, for all nodes. */
-public void cancelLeaves() { sentinels.forEach(each -> each.setSettings(Map.of())); }
+  public void cancelLeaves() {
+    sentinels.forEach(each -> each.setSettings(Map.of()));
+  }
 
-/** Starts every process that is not running. */
+  /** Starts every process that is not running. */
   public void startAll() {
     processes().stream().filter(process -> !process.isAlive()).forEach(SimProcess::start);
   }

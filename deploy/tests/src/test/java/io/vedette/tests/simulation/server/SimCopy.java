@@ -19,6 +19,7 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.engine.socket.ClientConnectionAccess;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.ProcessInfo;
@@ -29,6 +30,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.service.Supervision;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.list.ListValue;
+import io.vedette.tests.simulation.world.SimChannel;
+import io.vedette.tests.simulation.world.SimSocket;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +66,7 @@ final class SimCopy implements ShardClock, CopyHost {
   private final SimNode node;
   private final String shard;
   private final Endpoint port;
+  private final PortSettings portSettings;
   private final Keyspace keyspace;
   private final CopyAssembly parts;
   private final ShardMessageHandler duties;
@@ -74,6 +78,7 @@ final class SimCopy implements ShardClock, CopyHost {
     this.node = node;
     this.shard = membership.shard();
     this.port = port;
+    this.portSettings = new PortSettings(node.memory().ledger());
     this.keyspace = node.newKeyspace();
     Users users = new Users();
     ShardCopyContext copy =
@@ -90,7 +95,7 @@ final class SimCopy implements ShardClock, CopyHost {
         new CopyEnvironment(
             new CopyDescriptor(directory, port.port(), true),
             this,
-            new PortSettings(),
+            portSettings,
             null,
             new UserReplication(users, (_, _) -> {}),
             node.memory(),
@@ -195,9 +200,11 @@ final class SimCopy implements ShardClock, CopyHost {
     return keyspace.locks().hasWholeShardLock();
   }
 
-  Keyspace keyspace() { return keyspace; }
+  Keyspace keyspace() {
+    return keyspace;
+  }
 
-CopyAssembly parts() {
+  CopyAssembly parts() {
     return parts;
   }
 
@@ -254,7 +261,16 @@ CopyAssembly parts() {
 
   void openPort() {
     isPortOpen = true;
-    node.network().listen(port, socket -> new SimCopyConnection(this, port, socket));
+    node.network().listen(port, this::accept);
+  }
+
+  private SimSocket.Handler accept(SimSocket socket) {
+    return node.eventLoop() == null
+        ? new SimCopyConnection(this, port, socket)
+        : SimChannel.accept(
+            node.eventLoop(),
+            socket,
+            ClientConnectionAccess.create(portSettings, this, socket.number(), this::tell));
   }
 
   void closePort() {

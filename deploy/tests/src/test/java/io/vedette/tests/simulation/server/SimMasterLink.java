@@ -1,6 +1,5 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.log.ReplicationHistory;
@@ -17,6 +16,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -71,9 +71,13 @@ final class SimMasterLink
     }
   }
 
-  private void reportStep(ProtocolEvent.Kind kind) { copy.node().network().report(new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard())); }
+  private void reportStep(ProtocolEvent.Kind kind) {
+    copy.node()
+        .network()
+        .report(new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard()));
+  }
 
-private void report(LinkEvent event) {
+  private void report(LinkEvent event) {
     copy.tell(toMessage.apply(event));
   }
 
@@ -87,7 +91,7 @@ private void report(LinkEvent event) {
       case MasterLink.Acknowledge ack -> {
         if (input.isStreaming()) {
           send(Replconf.acknowledgement(ack.appliedOffset(), ack.fsyncedOffset()));
-reportStep(ProtocolEvent.Kind.REPLICA_ACK);
+          reportStep(ProtocolEvent.Kind.REPLICA_ACK);
         }
       }
       case MasterLink.Report(long applied, long fsynced, PersistenceReport report) -> {
@@ -111,6 +115,7 @@ reportStep(ProtocolEvent.Kind.REPLICA_ACK);
   private void drain() {
     while (isReading && !isOver && !unread.isEmpty()) {
       byte[] bytes = unread.remove();
+      socket.markRead(bytes.length);
       heardMs = copy.monotonicMs();
       input.onBytes(bytes, 0, bytes.length);
     }
@@ -122,6 +127,11 @@ reportStep(ProtocolEvent.Kind.REPLICA_ACK);
   public void onOpen() {
     report(new LinkEvent.Changed(number, MasterView.Link.HANDSHAKE));
     input.start();
+  }
+
+  @Override
+  public boolean buffersInput() {
+    return true;
   }
 
   @Override
@@ -145,7 +155,7 @@ reportStep(ProtocolEvent.Kind.REPLICA_ACK);
   @Override
   public void onFullResync() {
     report(new LinkEvent.Changed(number, MasterView.Link.SYNC));
-reportStep(ProtocolEvent.Kind.RESYNC);
+    reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override
@@ -156,13 +166,13 @@ reportStep(ProtocolEvent.Kind.RESYNC);
   @Override
   public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
     report(new LinkEvent.Loaded(number, identity, data, origin));
-reportStep(ProtocolEvent.Kind.RESYNC);
+    reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override
   public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
     report(new LinkEvent.Continued(number, replicationIdOrNull, origin));
-reportStep(ProtocolEvent.Kind.RESYNC);
+    reportStep(ProtocolEvent.Kind.RESYNC);
   }
 
   @Override

@@ -44,6 +44,7 @@ import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.tests.simulation.disk.SimDisk;
+import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimNetwork;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -88,6 +89,11 @@ public final class SimNode extends SimStatefulProcess {
   private long diskChangedMs;
   private boolean isTicking = true;
   private long loadDelayMs;
+
+  /** The smallest socket buffer; 0 if doubles replace the real handlers. */
+  private int minBufferBytes;
+
+  private SimEventLoop eventLoop;
   private Consumer<String> snapshotListener = _ -> {};
 
   SimNode(SimNetwork network, String name, SimClusterLayout layout) {
@@ -98,6 +104,15 @@ public final class SimNode extends SimStatefulProcess {
   /** The latest health report of this node's copy of a shard. */
   Optional<Report> report(String shard) {
     return isAlive() ? Optional.ofNullable(reports.get(shard)) : Optional.empty();
+  }
+
+  void useRealHandlers(int minBufferBytes) {
+    this.minBufferBytes = minBufferBytes;
+  }
+
+  /** The event loop of the real handlers; null if doubles replace them. */
+  SimEventLoop eventLoop() {
+    return eventLoop;
   }
 
   ConfigSet config() {
@@ -147,11 +162,14 @@ public final class SimNode extends SimStatefulProcess {
   }
 
   /** The copies that run and have loaded their files. */
-public List<CopyInspector> loadedCopies() {
- return copies.values().stream().filter(copy -> isAlive() && !copy.parts().loading().isInProgress()).map(CopyInspector::new).toList();
-}
+  public List<CopyInspector> loadedCopies() {
+    return copies.values().stream()
+        .filter(copy -> isAlive() && !copy.parts().loading().isInProgress())
+        .map(CopyInspector::new)
+        .toList();
+  }
 
-public boolean hasWholeShardLock(Shard shard) {
+  public boolean hasWholeShardLock(Shard shard) {
     return copies.get(shard.name()).hasWholeShardLock();
   }
 
@@ -335,6 +353,7 @@ public boolean hasWholeShardLock(Shard shard) {
   protected void onStart() {
     copies.clear();
     reports.clear();
+    eventLoop = minBufferBytes > 0 ? new SimEventLoop(this, minBufferBytes) : null;
     spaceShortages = new SpaceShortages();
     topology = Topology.none();
     stored =

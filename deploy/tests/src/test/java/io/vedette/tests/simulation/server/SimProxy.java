@@ -14,6 +14,8 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.local.ProxyProcessInfo;
+import io.vedette.node.proxy.socket.ProxyLoopAccess;
 import io.vedette.node.proxy.upstream.link.SocketOwner;
 import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
@@ -21,6 +23,10 @@ import io.vedette.node.proxy.upstream.queue.FailoverBufferLimit;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import io.vedette.transport.CpuList;
@@ -43,6 +49,16 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private boolean hasAtomicCommands = true;
   private ProxyCore core;
   private ProxyAccess routing;
+
+  /** The smallest socket buffer; 0 if doubles replace the real handlers. */
+  private int minBufferBytes;
+
+  /** The real event loop code, which replaces this class as the core's shell; null with doubles. */
+  private ProxyLoopAccess realLoop;
+
+  private MemoryBudgets budgets =
+      new MemoryBudgets(new HeapCapacity(1L << 30), Long.MAX_VALUE, true);
+
   private Topology topology;
   private boolean isFlushScheduled;
   private boolean isTickScheduled;
@@ -55,6 +71,19 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   /** The address for clients. */
   public Endpoint address() {
     return new Endpoint(host(), PORT);
+  }
+
+  void useRealHandlers(int minBufferBytes) {
+    this.minBufferBytes = minBufferBytes;
+  }
+
+  /** Sets the memory budgets for the next start. */
+  void setBudgets(MemoryBudgets budgets) {
+    this.budgets = budgets;
+  }
+
+  MemoryLedger ledger() {
+    return core.ledger();
   }
 
   /** Sets {@code proxy-park-timeout-ms} for the next start. */
@@ -132,19 +161,29 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     topology = Topology.none();
     isFlushScheduled = false;
     isTickScheduled = false;
-    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), this);
-    core.updateClock(monotonicNs());
-    String runId = ReplicationHistory.newId(scheduler.random());
-    routing = new ProxyAccess(config, core, runId, this::execute);
-    network.listen(address(), socket -> new SimProxyConnection(this, socket));
+    MemoryLedger ledger = new MemoryLedger(budgets);
+    ProxyProcessInfo info =
+        ProxyAccess.processInfo(config, ReplicationHistory.newId(scheduler.random()));
+    if (minBufferBytes > 0) {
+      realLoop = new ProxyLoopAccess(new SimEventLoop(this, minBufferBytes), ledger, info);
+      core = realLoop.core();
+      network.listen(address(), realLoop::accept);
+    } else {
+      core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), ledger, this);
+      core.updateClock(monotonicNs());
+      routing = new ProxyAccess(info, core, this::execute);
+      network.listen(address(), socket -> new SimProxyConnection(this, socket));
+      probeAfter(UpstreamHeartbeat.AFTER_MS);
+    }
     announce();
     every(ANNOUNCE_MS, this::announce);
-    probeAfter(UpstreamHeartbeat.AFTER_MS);
   }
 
   @Override
   protected void beforeTask() {
-    core.updateClock(monotonicNs());
+    if (realLoop == null) {
+      core.updateClock(monotonicNs());
+    }
   }
 
   @Override
@@ -152,7 +191,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     if (message instanceof TopologyUpdate update
         && update.topology().version().isNewerThan(topology.version())) {
       topology = update.topology();
-      core.onTopology(topology);
+      if (realLoop == null) {
+        core.onTopology(topology);
+      } else {
+        realLoop.onTopology(topology);
+      }
       announce();
     }
   }

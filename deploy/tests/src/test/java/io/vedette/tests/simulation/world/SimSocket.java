@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.Function;
 
-/** One end of a simulated TCP connection. Its buffers are unbounded. */
+/**
+ * One end of a simulated TCP connection. It accepts any amount of output; a {@link SimChannel}
+ * limits the {@link #unreadBytes}.
+ */
 public final class SimSocket {
   /** On average, one in this many writes arrives in two parts. */
   private static final int WRITES_PER_SPLIT = 20;
@@ -28,6 +31,11 @@ public final class SimSocket {
     default void onOpen() {}
 
     void onBytes(byte[] bytes);
+
+    /** Whether the handler calls {@link #markRead} itself, because it can pause its input. */
+    default boolean buffersInput() {
+      return false;
+    }
 
     void onEnd(End end);
   }
@@ -62,6 +70,8 @@ public final class SimSocket {
   private boolean isClosedByOwner;
   private boolean isDeliveryPending;
   private long transmittedAtUs;
+  private int unreadBytes;
+  private Runnable blockedWriter;
 
   private SimSocket(SimProcess owner, SimProcess remote, Endpoint port, int number) {
     this.owner = owner;
@@ -101,6 +111,25 @@ public final class SimSocket {
     return number;
   }
 
+  /** The bytes that this end has sent and the peer has not read. */
+  int unreadBytes() {
+    return unreadBytes;
+  }
+
+  /** Runs a task once, after the peer's next read. */
+  void awaitRead(Runnable writer) {
+    blockedWriter = writer;
+  }
+
+  /** Records that the owner has read input, which makes room for the peer's output. */
+  public void markRead(int bytes) {
+    peer.unreadBytes -= bytes;
+    if (peer.blockedWriter != null && peer.state == State.OPEN) {
+      peer.notifyOwner(peer.blockedWriter);
+      peer.blockedWriter = null;
+    }
+  }
+
   public void send(byte[] bytes) {
     send(bytes, 0, bytes.length);
   }
@@ -110,6 +139,7 @@ public final class SimSocket {
     if (state == State.CLOSED || length == 0) {
       return;
     }
+    unreadBytes += length;
     int end = offset + length;
     int split = offset;
     if (length > 1 && network.hasJitter() && scheduler.random().nextInt(WRITES_PER_SPLIT) == 0) {
@@ -154,9 +184,14 @@ public final class SimSocket {
     }
   }
 
-  void resetThisEnd() { if (state == State.OPEN) { enqueue(Kind.RESET, null); end(End.RESET); } }
+  void resetThisEnd() {
+    if (state == State.OPEN) {
+      enqueue(Kind.RESET, null);
+      end(End.RESET);
+    }
+  }
 
-void failIfConnecting() {
+  void failIfConnecting() {
     if (state == State.CONNECTING) {
       inFlight.clear();
       enqueue(Kind.RESET, null);
@@ -218,7 +253,13 @@ void failIfConnecting() {
       }
       case DATA -> {
         network.onRead(this, bytes);
-        notifyOwner(() -> handler.onBytes(bytes));
+        notifyOwner(
+            () -> {
+              if (!handler.buffersInput()) {
+                markRead(bytes.length);
+              }
+              handler.onBytes(bytes);
+            });
       }
       case REFUSE -> end(End.REFUSED);
       case CLOSE -> end(End.CLOSED);

@@ -20,7 +20,12 @@ public final class InFlightWindow {
   /** Replies up to this size never narrow the window. */
   private static final int SMALL_REPLY_BYTES = 256;
 
+  private final MemoryLedger ledger;
   private int commands = FIRST_COMMANDS;
+
+  InFlightWindow(MemoryLedger ledger) {
+    this.ledger = ledger;
+  }
 
   int commands() {
     return commands;
@@ -29,7 +34,7 @@ public final class InFlightWindow {
   void onReply(int bytes) {
     commands = Math.min(commands + 1, MAX_COMMANDS);
     if (bytes > SMALL_REPLY_BYTES) {
-      long expectedBytes = Math.min(MAX_EXPECTED_BYTES, MemoryLedger.ofProcess().replyShareBytes());
+      long expectedBytes = Math.min(MAX_EXPECTED_BYTES, ledger.replyShareBytes());
       commands = Math.clamp(expectedBytes / bytes, 1, commands);
     }
   }

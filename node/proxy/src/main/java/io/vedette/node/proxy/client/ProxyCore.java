@@ -15,6 +15,7 @@ import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.client.OutputLimits;
@@ -69,6 +70,7 @@ public final class ProxyCore implements UpstreamContext {
 
   private final Shell shell;
   private final FailoverBufferLimit parking;
+  private final MemoryLedger ledger;
   private final CommandPool pool = new CommandPool();
   private final ReplyBuffer scratch = new ReplyBuffer();
   private final ReplyBuffer request = new ReplyBuffer();
@@ -101,12 +103,17 @@ public final class ProxyCore implements UpstreamContext {
   /** Counts the changes to users' confirmation policies and read modes. */
   private int policies;
 
-  public ProxyCore(FailoverBufferLimit parking, Shell shell) {
+  public ProxyCore(FailoverBufferLimit parking, MemoryLedger ledger, Shell shell) {
     this.parking = parking;
+    this.ledger = ledger;
     this.shell = shell;
     this.publishOrder = new PublishOrder(this, shell);
     this.replicas = new ReplicaPool(this, shell);
     this.maintenance = new LoopMaintenanceNotifier(this, shell);
+  }
+
+  public MemoryLedger ledger() {
+    return ledger;
   }
 
   @Override

@@ -86,7 +86,7 @@ public final class ProxySession implements SessionReads.Client {
     this.core = core;
     this.socket = socket;
     this.info = info;
-    this.replies = new ReplyOrder(core.pool(), socket);
+    this.replies = new ReplyOrder(core.pool(), socket, core.ledger());
     this.queue = new CommandQueue(core);
     this.input = new SessionInput(this, router, replies, socket);
     this.output = new SessionOutput(this, replies, socket);

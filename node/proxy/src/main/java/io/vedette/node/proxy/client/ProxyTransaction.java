@@ -15,7 +15,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryBudgets;
-import io.vedette.runtime.memory.MemoryLedger;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -239,7 +238,7 @@ public final class ProxyTransaction {
     // The commands lose their own arrays when they are joined, before a third copy is made.
     long heapBytes =
         Math.max(2 * total + queued.overheadBytes(), MemoryBudgets.COPIES_PER_COMMAND * total);
-    return total <= MAX_BYTES && MemoryLedger.ofProcess().hasHeapFor(heapBytes);
+    return total <= MAX_BYTES && core.ledger().hasHeapFor(heapBytes);
   }
 
   public long queuedBytes() {

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.queue.CommandPool;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.offheap.PagedBytes;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ final class ReplyOrder {
 
   private final CommandPool pool;
   private final ClientOutput output;
-  private final InFlightWindow window = new InFlightWindow();
+  private final InFlightWindow window;
   private PendingCommand head;
   private PendingCommand tail;
   private int inFlight;
@@ -33,9 +34,10 @@ final class ReplyOrder {
 
   private final ArrayDeque<HeldMessage> heldMessages = new ArrayDeque<>(0);
 
-  ReplyOrder(CommandPool pool, ClientOutput output) {
+  ReplyOrder(CommandPool pool, ClientOutput output, MemoryLedger ledger) {
     this.pool = pool;
     this.output = output;
+    this.window = new InFlightWindow(ledger);
   }
 
   /** Whether every command is answered. */

@@ -6,7 +6,6 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.runtime.memory.MemoryLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -103,8 +102,7 @@ abstract class Gather implements ReplyCollector {
 
   /** The merged reply is a second copy. Half of it fits into the heap that is kept for input. */
   private boolean hasHeapToMerge() {
-    return partBytes <= ReplyBuffer.MAX_ARRAY_BYTES
-        && MemoryLedger.ofProcess().hasHeapFor(partBytes * 3 / 2);
+    return partBytes <= ReplyBuffer.MAX_ARRAY_BYTES && core.ledger().hasHeapFor(partBytes * 3 / 2);
   }
 
   /** Whether this error is merged like a normal reply instead of failing the command. */

@@ -11,7 +11,6 @@ import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.InfoScatter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.OsName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -105,7 +104,7 @@ final class ProxyInfo {
               kind ->
                   fields.put(
                       "proxy_mem_" + kind.label().replace("proxy_", ""),
-                      MemoryLedger.ofProcess().bytes(kind)));
+                      core.ledger().bytes(kind)));
       case "persistence" -> {
         if (core.routing().shards() == 0) {
           fields.put("loading", 1);

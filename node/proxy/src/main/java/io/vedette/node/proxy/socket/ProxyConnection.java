@@ -14,7 +14,6 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
-import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
@@ -79,7 +78,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   private long stoppedMs;
 
   ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot, boolean isReadOnly) {
-    super(LOG, MemoryLedger.ofProcess(), MemoryKind.PROXY_INPUT);
+    super(LOG, loop.core().ledger(), MemoryKind.PROXY_INPUT);
     this.loop = loop;
     this.isReadOnly = isReadOnly;
     this.handoffSnapshot = handoffSnapshot;

@@ -25,6 +25,7 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.RequestCoalescing;
@@ -32,9 +33,10 @@ import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
 import io.vedette.transport.mux.Dialer;
 import io.vedette.transport.mux.MuxPorts;
+import io.vedette.transport.mux.OutboundHandler;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,8 +51,11 @@ import org.slf4j.LoggerFactory;
  * Connects a {@link ProxyCore} to one Netty event loop, with that loop's client connections,
  * upstream sockets and timers. Each iteration handles all reads first. At its end, each shard gets
  * one write, and each client with replies gets one flush.
+ *
+ * <p>The simulation overrides the methods that read a clock, draw a number, dial or catch a
+ * failure.
  */
-final class ProxyLoop implements ProxyCore.Shell {
+class ProxyLoop implements ProxyCore.Shell {
   private static final long TICK_MS = 5;
   private static final long IDLE_CHECK_MS = 1000;
 
@@ -73,7 +78,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private final ClientRegistry registry;
   private final ProxyProcessInfo processInfo;
   private final RequestParser parser = new RequestParser();
-  private final Set<ProxyConnection> clients = new HashSet<>();
+  private final Set<ProxyConnection> clients = new LinkedHashSet<>();
   private List<ProxyConnection> touched = new ArrayList<>();
   private List<ProxyConnection> flushing = new ArrayList<>();
 
@@ -84,8 +89,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   private CommandBatch batch = new CommandBatch().enableLargeValues();
 
   private final Runnable flushTask = this::flush;
-  private final Runnable tickTask = new PeriodicTask("proxy timer", this::tick);
-  private final Runnable probe = new PeriodicTask("upstream connection probe", this::probe);
+  private final Runnable tickTask = guard("proxy timer", this::tick);
+  private final Runnable probe = guard("upstream connection probe", this::probe);
   private long probeAgainMs;
   private volatile boolean hasClients;
   private volatile List<String> unreachableShards = List.of();
@@ -101,9 +106,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   ProxyLoop(
       Transport transport,
       EventLoop loop,
-      ProxyConfig config,
+      MemoryLedger ledger,
       ProxyProcessInfo processInfo,
       UpstreamHandshake handshake) {
+    ProxyConfig config = processInfo.config();
     this.dialer = new Dialer(transport, loop);
     this.loop = loop;
     this.coalescing = RequestCoalescing.of(loop);
@@ -114,7 +120,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     this.handshake = handshake;
     this.processInfo = processInfo;
     this.registry = processInfo.clients();
-    this.core = new ProxyCore(bufferLimit(config), this);
+    this.core = new ProxyCore(bufferLimit(config), ledger, this);
     core.subscribers().setClosesOnLoss(config.closesSubscribersOnLoss());
     this.local = new LocalCommands(core, processInfo, loop);
     this.users = local.users();
@@ -324,7 +330,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public Runnable after(long delayMs, Runnable task) {
-    Runnable guarded = new PeriodicTask("delayed proxy task", task);
+    Runnable guarded = guard("delayed proxy task", task);
     Future<?> later =
         loop.schedule(
             () -> {
@@ -390,7 +396,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private void drainClients(HandoffSender handoff, Promise<Void> gone) {
     updateClock();
-    new PeriodicTask("client connection handoff", () -> handoff.tick(clients, core.nowMs())).run();
+    guard("client connection handoff", () -> handoff.tick(clients, core.nowMs())).run();
     if (clients.isEmpty()) {
       gone.trySuccess(null);
     } else {
@@ -449,8 +455,16 @@ final class ProxyLoop implements ProxyCore.Shell {
         upstream.sharesSockets()
             && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;
     UpstreamChannelHandler connection = new UpstreamChannelHandler(this, upstream);
-    connection.dial(dialer, mayShare ? handshake.muxLogin() : Optional.empty());
+    connection.dial(mayShare ? handshake.muxLogin() : Optional.empty());
     return connection;
+  }
+
+  Runnable dial(Dialer.Call call, OutboundHandler handler) {
+    return dialer.dial(call, handler);
+  }
+
+  Runnable guard(String name, Runnable task) {
+    return new PeriodicTask(name, task);
   }
 
   @Override

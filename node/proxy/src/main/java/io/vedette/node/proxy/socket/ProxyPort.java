@@ -25,6 +25,7 @@ import io.vedette.node.proxy.local.ProxyMetrics;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ConnectionLimiter;
@@ -146,7 +147,8 @@ public final class ProxyPort implements AutoCloseable {
         new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
-      loops.put(loop, new ProxyLoop(transport, loop, config, processInfo, handshake));
+      loops.put(
+          loop, new ProxyLoop(transport, loop, MemoryLedger.ofProcess(), processInfo, handshake));
     }
     List<ProxyLoop> all = List.copyOf(loops.values());
     all.forEach(each -> each.setLoops(all));

@@ -14,7 +14,6 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.runtime.memory.MemoryKind;
-import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.mux.Dialer;
@@ -78,10 +77,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   /** Begins to connect; see {@link Dialer.Call#muxLogin}. */
-  void dial(Dialer dialer, Optional<byte[]> muxLogin) {
+  void dial(Optional<byte[]> muxLogin) {
     int timeoutMs = (int) ShardConnection.CONNECT_TIMEOUT_MS;
-    closeConnection =
-        dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
+    closeConnection = loop.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
   }
 
   @Override
@@ -211,7 +209,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   /** Counts a large array, because the replies of several shards can arrive at once. */
   private void setInput(byte[] array) {
     if (array != in) {
-      MemoryLedger.ofProcess().add(MemoryKind.INTERNAL, countedBytes(array) - countedBytes(in));
+      loop.core().ledger().add(MemoryKind.INTERNAL, countedBytes(array) - countedBytes(in));
       in = array;
     }
   }
@@ -227,7 +225,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     // The next read may make the array double.
     if (!isSkipping
         && in.length - (limit - start) < KEEP_BYTES
-        && !MemoryLedger.ofProcess().hasHeapFor(2L * in.length)) {
+        && !loop.core().ledger().hasHeapFor(2L * in.length)) {
       if (in[start] == '>') {
         throw new ProtocolException("a push message exceeds the proxy's free memory");
       }

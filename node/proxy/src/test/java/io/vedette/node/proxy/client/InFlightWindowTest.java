@@ -2,10 +2,11 @@ package io.vedette.node.proxy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.runtime.memory.MemoryLedger;
 import org.junit.jupiter.api.Test;
 
 class InFlightWindowTest {
-  private final InFlightWindow window = new InFlightWindow();
+  private final InFlightWindow window = new InFlightWindow(MemoryLedger.ofProcess());
 
   @Test
   void smallRepliesGrowTheWindowUpToTheLimit() {

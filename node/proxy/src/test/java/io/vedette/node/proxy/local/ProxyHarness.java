@@ -29,6 +29,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.CpuList;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -145,7 +146,9 @@ public final class ProxyHarness implements ProxyCore.Shell {
             new LongAdder(),
             new CommandCounter(),
             () -> 6379);
-    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), this);
+    core =
+        new ProxyCore(
+            new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), MemoryLedger.ofProcess(), this);
     local = new LocalCommands(core, facts, Runnable::run);
     router = new CommandRouter(core, CommandTable.standard(), local);
     core.updateClock(nowMs * 1_000_000);

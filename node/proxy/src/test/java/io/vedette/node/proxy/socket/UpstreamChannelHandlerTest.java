@@ -16,6 +16,7 @@ import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.upstream.link.SocketOwner;
 import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.transport.Transport;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ class UpstreamChannelHandlerTest {
     return new ProxyLoop(
         Transport.NIO,
         channel.eventLoop(),
-        config,
+        MemoryLedger.ofProcess(),
         process,
         new UpstreamHandshake("proxy", config.masterAuth(), true));
   }
