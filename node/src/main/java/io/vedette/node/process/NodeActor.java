@@ -230,14 +230,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
    */
   static Consumer<ControlMessage> receiver(ActorRef<Command> node, HeartbeatResponders responders) {
     return message -> {
-      if (message instanceof Heartbeat heartbeat) {
-        responders.onHeartbeat(heartbeat, ShardClock.SYSTEM.leaseMs());
-      } else if (message instanceof HealthCheck check) {
-        if (!responders.tryAnswer(check, ShardClock.SYSTEM.leaseMs())) {
-          node.tell(new Received(check));
-        }
-      } else if (message instanceof ToMember forActor) {
-        responders.observe(forActor, ShardClock.SYSTEM.leaseMs());
+      if (message instanceof ToMember forActor
+          && !responders.tryAnswer(forActor, ShardClock.SYSTEM.leaseMs())) {
         node.tell(new Received(forActor));
       }
     };

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Answers a sentinel's checks of one shard copy without the copy's thread. The copy publishes its
@@ -83,6 +84,7 @@ public final class HeartbeatResponder {
   private boolean hasOtherMaster;
 
   private final Predicate<Thread> isRunning;
+  private final Supplier<LoopWriteMonitor> monitorOfLoop;
   private Thread publisher;
   private boolean isSuspended;
   private long publishedMs;
@@ -95,13 +97,19 @@ public final class HeartbeatResponder {
 
   /** For a simulation, which decides whether the copy's thread runs or is blocked. */
   public HeartbeatResponder(Predicate<Thread> isRunning) {
+    this(isRunning, LoopWriteMonitor::ofCurrentThread);
+  }
+
+  /** For a simulation in which several event loops share a thread. */
+  public HeartbeatResponder(Predicate<Thread> isRunning, Supplier<LoopWriteMonitor> monitorOfLoop) {
     this.isRunning = isRunning;
+    this.monitorOfLoop = monitorOfLoop;
   }
 
   /** Records the copy's current report and returns its revision. */
   public synchronized long publish(HealthReport report) {
     publisher = Thread.currentThread();
-    writes = LoopWriteMonitor.ofCurrentThread();
+    writes = monitorOfLoop.get();
     missedFenceEpoch = 0;
     hasOtherMaster = false;
     publishedMs = report.clockMs();

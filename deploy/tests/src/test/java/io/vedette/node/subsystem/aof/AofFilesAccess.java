@@ -28,6 +28,11 @@ public final class AofFilesAccess {
     return done;
   }
 
+  /** Whether a write is unlikely to block the event loop. */
+  public boolean isCheap(AofTask.Write write, LoopWritePolicyAccess loop) {
+    return new TimedAofFiles(files, loop.policy).isCheap(write);
+  }
+
   public long completedFsyncs() {
     return files.completedFsyncs();
   }

@@ -255,6 +255,22 @@ class InSyncSimTest {
     increment();
   }
 
+  /** The master cannot answer the fence, so its node must stop answering heartbeats for it. */
+  @Test
+  void aMasterWhoseWriteBlocksItsEventLoopIsReplaced() {
+    start(3);
+    SimNode blocked = master();
+    blocked.hangDiskSuddenly();
+    client.call(List.of(List.of("SET", "waiting", "1")), 100);
+    long ticks = blocked.ticks(shard().name());
+    assertThat(scheduler.runUntil(() -> master() != blocked, 5_000)).isTrue();
+    assertThat(blocked.ticks(shard().name())).isEqualTo(ticks);
+    increment();
+    blocked.setDiskHung(false);
+    heal();
+    increment();
+  }
+
   @Test
   void anExcludedCopyDoesNotReplaceAMasterWithOlderFiles() {
     start(2);

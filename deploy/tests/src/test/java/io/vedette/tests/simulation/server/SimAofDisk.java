@@ -1,10 +1,12 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.node.subsystem.aof.AofDisk;
 import io.vedette.node.subsystem.aof.AofFilesAccess;
 import io.vedette.node.subsystem.aof.AofTask;
 import io.vedette.node.subsystem.aof.AofTaskResult;
+import io.vedette.node.subsystem.aof.LoopWritePolicyAccess;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import java.nio.file.Path;
 
 /** Runs the tasks of the real append-only file on the simulated disk, with latency. */
@@ -13,11 +15,14 @@ final class SimAofDisk implements AofDisk {
 
   private final SimCopy copy;
   private final AofFilesAccess files;
+  private final LoopWritePolicyAccess policy;
+  private int runningTasks;
   private long timers;
   private long completedFsyncs;
 
   SimAofDisk(SimCopy copy, Path directory) {
     this.copy = copy;
+    this.policy = copy.node().loopWrites().policy();
     this.files =
         new AofFilesAccess(
             directory.resolve("appendonlydir"),
@@ -33,22 +38,71 @@ final class SimAofDisk implements AofDisk {
     long syncUs = isSynced ? copy.node().fsyncUs() + copy.node().fsyncStallUs() : 0;
     long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
-if (isSynced) { copy.node().network().report(new ProtocolEvent(ProtocolEvent.Kind.FSYNC, copy.node(), copy.node(), copy.shard())); }
+    runningTasks++;
+    if (isSynced) {
+      copy.node()
+          .network()
+          .report(
+              new ProtocolEvent(ProtocolEvent.Kind.FSYNC, copy.node(), copy.node(), copy.shard()));
+    }
     copy.afterDiskAccess(
         WRITE_US + syncUs,
         () -> {
           // The disk has its own thread, so a long command does not make an fsync look slow.
           long lateUs = copy.node().scheduler().nowUs() - dueUs;
           long waitedForLoopUs = copy.node().totalBusyUs() - loopBusyUs;
-          long stalledUs = isSynced ? Math.max(0, lateUs - waitedForLoopUs) : 0;
+          long stalledUs = Math.max(0, lateUs - waitedForLoopUs);
+          if (!isSynced && task instanceof AofTask.Write write) {
+            policy.onWritten(write, copy.monotonicNs() - stalledUs * 1000, copy.monotonicNs());
+          }
           long fsyncsBefore = files.completedFsyncs();
           AofTaskResult done = files.run(chain, task);
           if (done.separateSync() != null) {
             submit(chain, done.separateSync());
           }
           afterFsyncs(
-              files.completedFsyncs() - fsyncsBefore, () -> complete(done, syncUs + stalledUs));
+              files.completedFsyncs() - fsyncsBefore,
+              () -> {
+                runningTasks--;
+                complete(done, isSynced ? syncUs + stalledUs : 0);
+              });
         });
+  }
+
+  /** Follows {@code AofAdapter}: a master sends a block to its replicas before it writes it. */
+  @Override
+  public boolean trySubmitToLoop(long chain, AofTask.Write write) {
+    if (runningTasks > 0 || !isCheap(write)) {
+      return false;
+    }
+    Replication stream = copy.parts().replication();
+    if (!stream.isReplica() && stream.hasEverHadReplicas()) {
+      copy.node().schedule(WRITE_US, () -> writeIfCheap(chain, write));
+    } else {
+      writeIfCheap(chain, write);
+    }
+    return true;
+  }
+
+  private boolean isCheap(AofTask.Write write) {
+    return copy.node().allowsLoopWrites() && files.isCheap(write, policy);
+  }
+
+  private void writeIfCheap(long chain, AofTask.Write write) {
+    if (!isCheap(write)) {
+      submit(chain, write);
+      return;
+    }
+    long startNs = copy.monotonicNs();
+    copy.node()
+        .loopWrites()
+        .run(
+            copy,
+            () -> {
+              AofTaskResult done = files.run(chain, write);
+              policy.onWritten(write, startNs, copy.monotonicNs());
+              copy.execute(() -> complete(done, 0));
+            });
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.vedette.tests.simulation.server;
 
+import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
-import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -77,6 +77,7 @@ public final class SimNode extends SimStatefulProcess {
   private MemoryShare memory;
   private SpaceShortages spaceShortages;
   private HeartbeatResponders outbox;
+  private SimLoopWrites loopWrites;
   private Topology topology;
   private StoredTopology stored;
   private SimShutdown shutdown;
@@ -85,6 +86,7 @@ public final class SimNode extends SimStatefulProcess {
   private long slowFsyncUs;
   private long slowFsyncsEndMs;
   private boolean isDiskHung;
+  private boolean mayBlockLoop;
   private boolean sendsPersistenceReports;
   private long diskChangedMs;
   private boolean isTicking = true;
@@ -121,6 +123,10 @@ public final class SimNode extends SimStatefulProcess {
 
   SpaceShortages spaceShortages() {
     return spaceShortages;
+  }
+
+  SimLoopWrites loopWrites() {
+    return loopWrites;
   }
 
   MemoryShare memory() {
@@ -262,13 +268,28 @@ public final class SimNode extends SimStatefulProcess {
     return isDiskHung;
   }
 
-  /** While the disk hangs, no AOF task, snapshot or load completes. A restart does not end it. */
+  /**
+   * While the disk hangs, no AOF task, snapshot or load completes. A restart does not end it. The
+   * event loop keeps running, as if a slow write had moved all writes to the disk threads.
+   */
   public void setDiskHung(boolean isHung) {
     isDiskHung = isHung;
+    mayBlockLoop = false;
     diskChangedMs = scheduler.nowMs();
     if (!isHung && isAlive()) {
+      scheduleOnControlThread(0, loopWrites::resume);
       copies.values().forEach(copy -> copy.execute(copy::runDiskTasks));
     }
+  }
+
+  /** Like {@link #setDiskHung}, but the next write on the event loop blocks all copies. */
+  public void hangDiskSuddenly() {
+    setDiskHung(true);
+    mayBlockLoop = true;
+  }
+
+  boolean allowsLoopWrites() {
+    return !isDiskHung || mayBlockLoop;
   }
 
   public void setDiskFull(boolean isFull) {
@@ -360,7 +381,10 @@ public final class SimNode extends SimStatefulProcess {
         new StoredTopology(
             identity(), new SimLineStore(this, disk.directory(DIRECTORY).resolve("topology")));
     memory = MemoryShareAccess.ofHeap(heapBytes);
-    outbox = new HeartbeatResponders(this::sendToSentinel);
+    loopWrites = new SimLoopWrites(this);
+    outbox =
+        new HeartbeatResponders(
+            this::sendToSentinel, () -> new HeartbeatResponder(_ -> true, loopWrites::monitor));
     config = new ConfigSet(DIRECTIVES);
     try {
       config.change(layout.directives(), true);
@@ -380,13 +404,11 @@ public final class SimNode extends SimStatefulProcess {
 
   @Override
   protected void onControlMessage(ControlMessage message) {
+    if (outbox.tryAnswer((ToMember) message, monotonicMs())) {
+      return;
+    }
     switch (message) {
-      case Heartbeat heartbeat -> outbox.onHeartbeat(heartbeat, monotonicMs());
-      case HealthCheck check -> {
-        if (!outbox.tryAnswer(check, monotonicMs())) {
-          forward(check.shard(), check);
-        }
-      }
+      case HealthCheck check -> forward(check.shard(), check);
       case Fence fence -> forward(fence.shard(), fence);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case TopologyUpdate update -> {

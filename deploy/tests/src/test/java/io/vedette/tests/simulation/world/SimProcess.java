@@ -35,6 +35,7 @@ public class SimProcess {
   private State state = State.KILLED;
   private long incarnation;
   private int unfinishedWork;
+  private boolean isLoopBlocked;
   private long busyUntilUs;
   private long totalBusyUs;
   private long resumedMs;
@@ -93,9 +94,13 @@ public class SimProcess {
     return state == State.FROZEN;
   }
 
-  /** The latest time at which the process was stopped, frozen or busy with a long command. */
+  /**
+   * The latest time at which the process was stopped, frozen, blocked or busy with a long command.
+   */
   final long lastImpairedMs() {
-    return state == State.RUNNING ? Math.max(resumedMs, busyUntilUs / 1000) : scheduler.nowMs();
+    return state == State.RUNNING && !isLoopBlocked
+        ? Math.max(resumedMs, busyUntilUs / 1000)
+        : scheduler.nowMs();
   }
 
   final boolean hasPower() {
@@ -148,6 +153,7 @@ public class SimProcess {
     incarnation = 0;
     deferred.clear();
     unfinishedWork = 0;
+    isLoopBlocked = false;
     busyUntilUs = 0;
     network.closeAll(this);
   }
@@ -176,6 +182,19 @@ public class SimProcess {
           unfinishedWork--;
           dispatchDeferred();
         });
+  }
+
+  /**
+   * Blocks the event loop after its current task, as a system call can. The control thread runs.
+   */
+  public final void blockEventLoop() {
+    isLoopBlocked = true;
+  }
+
+  public final void unblockEventLoop() {
+    resumedMs = scheduler.nowMs();
+    isLoopBlocked = false;
+    dispatchDeferred();
   }
 
   /** The sum of all times for which the event loop was occupied. */
@@ -271,6 +290,7 @@ public class SimProcess {
   }
 
   private boolean isRunnable(Task task) {
-    return state == State.RUNNING && (task.thread == ProcessThread.CONTROL || unfinishedWork == 0);
+    return state == State.RUNNING
+        && (task.thread == ProcessThread.CONTROL || unfinishedWork == 0 && !isLoopBlocked);
   }
 }
