@@ -42,6 +42,8 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.world.SimEventLoop;
@@ -73,7 +75,8 @@ public final class SimNode extends SimStatefulProcess {
   private final Map<String, Report> reports = new HashMap<>();
   private final Set<String> forcedFullSyncs = new HashSet<>();
   private ConfigSet config;
-  private long heapBytes = Runtime.getRuntime().maxMemory();
+  private MemoryBudgets budgets =
+      MemoryBudgets.of(new HeapCapacity(Runtime.getRuntime().maxMemory()), 0);
   private MemoryShare memory;
   private SpaceShortages spaceShortages;
   private HeartbeatResponders outbox;
@@ -135,7 +138,12 @@ public final class SimNode extends SimStatefulProcess {
 
   /** Sets the heap size that the node assumes from its next start. */
   void limitHeap(long bytes) {
-    heapBytes = bytes;
+    setBudgets(MemoryBudgets.of(new HeapCapacity(bytes), 0));
+  }
+
+  /** Sets the memory budgets for the next start. */
+  void setBudgets(MemoryBudgets budgets) {
+    this.budgets = budgets;
   }
 
   boolean isTicking() {
@@ -380,7 +388,7 @@ public final class SimNode extends SimStatefulProcess {
     stored =
         new StoredTopology(
             identity(), new SimLineStore(this, disk.directory(DIRECTORY).resolve("topology")));
-    memory = MemoryShareAccess.ofHeap(heapBytes);
+    memory = MemoryShareAccess.of(budgets);
     loopWrites = new SimLoopWrites(this);
     outbox =
         new HeartbeatResponders(

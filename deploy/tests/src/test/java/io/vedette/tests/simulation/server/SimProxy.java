@@ -41,11 +41,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private static final int ANNOUNCE_MS = 200;
   private static final long TICK_US = 5_000;
   private static final long MAX_PROBE_PAUSE_MS = 1_000;
-  private static final long PARK_MAX_BYTES = 1 << 20;
 
   private final SimClusterLayout layout;
   private final Set<ProxySession> sessions = new LinkedHashSet<>();
   private long parkTimeoutMs = 3_000;
+  private long parkMaxBytes = 1 << 20;
   private boolean hasAtomicCommands = true;
   private ProxyCore core;
   private ProxyAccess routing;
@@ -89,6 +89,11 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   /** Sets {@code proxy-park-timeout-ms} for the next start. */
   public void setParkTimeoutMs(long timeoutMs) {
     parkTimeoutMs = timeoutMs;
+  }
+
+  /** Sets {@code proxy-park-max-bytes} for the next start. */
+  void setParkMaxBytes(long bytes) {
+    parkMaxBytes = bytes;
   }
 
   /** Sets {@code proxy-atomic-commands} for the next start. */
@@ -149,7 +154,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             0,
             511,
             parkTimeoutMs,
-            PARK_MAX_BYTES,
+            parkMaxBytes,
             hasAtomicCommands,
             false,
             0,
@@ -169,7 +174,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
       core = realLoop.core();
       network.listen(address(), realLoop::accept);
     } else {
-      core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, parkTimeoutMs), ledger, this);
+      core = new ProxyCore(new FailoverBufferLimit(parkMaxBytes, parkTimeoutMs), ledger, this);
       core.updateClock(monotonicNs());
       routing = new ProxyAccess(info, core, this::execute);
       network.listen(address(), socket -> new SimProxyConnection(this, socket));
