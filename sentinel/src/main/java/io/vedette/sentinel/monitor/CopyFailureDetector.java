@@ -66,6 +66,10 @@ public final class CopyFailureDetector {
   private boolean refused;
   private long refusedAtSeq;
   private boolean isRefusalOutdated;
+
+  /** Whether the pending attempt to connect may have begun before the known process listened. */
+  private boolean isAttemptOutdated;
+
   private long appointedAtSeq;
   private long downSinceMs = -1;
   private int eagerChecks = EAGER_CHECKS;
@@ -194,6 +198,7 @@ public final class CopyFailureDetector {
     masterSinceEpoch = appointed.epoch();
     // A sentinel that was cut off has seen only the end of an earlier process.
     isRefusalOutdated = report.isEmpty() || isRestartedMaster(appointed);
+    isAttemptOutdated |= isRefusalOutdated;
     appointedAtSeq = seq;
     return true;
   }
@@ -220,9 +225,10 @@ public final class CopyFailureDetector {
     }
     boolean wasReady =
         isRunning() && !isLoading() && report.get().incarnation() == newReport.incarnation();
+    boolean sameProcess =
+        report.isPresent() && report.get().incarnation() == newReport.incarnation();
+    isAttemptOutdated |= !sameProcess;
     if (refused) {
-      boolean sameProcess =
-          report.isPresent() && report.get().incarnation() == newReport.incarnation();
       if (sameProcess && newReport.seq() <= refusedAtSeq) {
         return false;
       }
@@ -336,6 +342,11 @@ public final class CopyFailureDetector {
   void onOpened() {
     seenAlive = true;
     refused = false;
+    isAttemptOutdated = false;
+  }
+
+  void onClosed() {
+    isAttemptOutdated = false;
   }
 
   /**
@@ -343,6 +354,10 @@ public final class CopyFailureDetector {
    * the copy has been seen alive, because it may still be starting.
    */
   boolean onRefused() {
+    if (isAttemptOutdated) {
+      isAttemptOutdated = false;
+      return false;
+    }
     isRefusalOutdated = false;
     if (!seenAlive || refused) {
       return false;

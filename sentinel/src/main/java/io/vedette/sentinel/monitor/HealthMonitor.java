@@ -356,6 +356,7 @@ public final class HealthMonitor {
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
   public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
     for (CopyFailureDetector copy : at(endpoint)) {
+      copy.onClosed();
       ledger
           .committed()
           .shard(copy.shard())

@@ -104,6 +104,8 @@ class LeasePromiseTest {
     Shard restarted = SOURCE.withMaster("a", 2, 2);
     commit(restarted);
     assertThat(monitor.isMasterDead(restarted)).isFalse();
+    monitor.onLivenessConnectionRefused(port);
+    assertThat(monitor.isMasterDead(restarted)).as("an attempt that was in flight").isFalse();
 
     monitor.onLivenessConnectionRefused(port);
     assertThat(monitor.isMasterDead(restarted)).isTrue();

@@ -73,8 +73,18 @@ class CopyFailureDetectorTest {
   }
 
   @Test
+  void aRefusalThatTheFirstReportHasOvertakenProvesNothing() {
+    report(100);
+    copy.onRefused();
+    assertThat(copy.isDeadMaster(SHARD)).isFalse();
+    copy.onRefused();
+    assertThat(copy.isDeadMaster(SHARD)).isTrue();
+  }
+
+  @Test
   void aReportFromBeforeARefusalDoesNotReviveTheProcess() {
     report(100);
+    copy.onOpened();
     copy.nextSeq(200);
     copy.onRefused();
     assertThat(copy.onReport(answer(copy.nextSeq(210) - 1), 220, 220)).isFalse();
