@@ -102,6 +102,18 @@ class OverdueMessagesSimTest {
   }
 
   @Test
+  void aResetDoesNotLetMessagesOvertakeThoseOfAWatchedTransaction() {
+    runSeeds(
+        run -> {
+          run.delayFirstSender();
+          run.publish("WATCH {b}n|MULTI|INCR {b}n|PUBLISH news #|EXEC");
+          run.call("WATCH {b}n");
+          run.call("RESET");
+          run.publish("PUBLISH news #");
+        });
+  }
+
+  @Test
   void otherWritesAndBlockedClientsDoNotWait() {
     runSeeds(
         run -> {

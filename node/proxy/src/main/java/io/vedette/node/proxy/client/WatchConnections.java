@@ -242,6 +242,14 @@ public final class WatchConnections {
     session.info().watchedKeys = 0;
     List<UpstreamConnection> dropped = List.copyOf(upstreams.values());
     clear();
-    dropped.forEach(upstream -> upstream.shard().dropWatchUpstream(upstream));
+    for (UpstreamConnection upstream : dropped) {
+      if (upstream.lastMessageGate() != null && !session.hasUnanswered()) {
+        // Closing it now would let later messages overtake its overdue ones.
+        upstream.watch().markBroken();
+        upstream.shard().returnWatchUpstream(session.queue(), upstream);
+      } else {
+        upstream.shard().dropWatchUpstream(upstream);
+      }
+    }
   }
 }

@@ -242,7 +242,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     pipeline.forwarding().pauseUntil(gate);
   }
 
-  MessageGate lastMessageGate() {
+  public MessageGate lastMessageGate() {
     return pipeline.forwarding().lastGate();
   }
 
