@@ -14,7 +14,8 @@ public record WaiterId(Owner owner, long sessionId, long number) {
     CLIENT,
     PROXY,
     CONFIRMATION,
-    TRANSACTION
+    TRANSACTION,
+    SLOT_FENCE
   }
 
   public static WaiterId withoutSession(Owner owner, long number) {

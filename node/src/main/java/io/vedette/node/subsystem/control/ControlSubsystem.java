@@ -76,6 +76,7 @@ public final class ControlSubsystem implements Subsystem {
   private final ControlOutbox outbox;
   private final HeartbeatResponder responder;
   private final CopyRoleController control;
+  private final SlotFenceGate slotFences;
   private final DownReports down = new DownReports();
   private final DatabaseGuard database = new DatabaseGuard();
 
@@ -128,6 +129,10 @@ public final class ControlSubsystem implements Subsystem {
     this.silentProxies = new SilentProxies(copy.clients(), clock.monotonicMs());
     this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
+    this.slotFences =
+        new SlotFenceGate(
+            replication,
+            fence -> copy.ports().inbox().tell(new CopyControlMessage.Received(fence)));
     this.responder = membership.outbox().of(membership.shard());
     this.control =
         new CopyRoleController(
@@ -435,13 +440,21 @@ public final class ControlSubsystem implements Subsystem {
       subscribers.onFenced(ack.epoch());
     }
     // A copy that has released its data reloads its files first, and answers a later fence.
-    if (!replication.replicaRole().released().isReloadPending() && !awaitsMessages(fence)) {
+    if (!replication.replicaRole().released().isReloadPending()
+        && !awaitsReplicas(fence)
+        && !awaitsMessages(fence)) {
       if (control.isHandingOver()) {
         replication.ackGate().onFenceAnswered();
       }
       outbox.send(fence.from(), ack);
     }
     fenceListener.run();
+  }
+
+  private boolean awaitsReplicas(Fence fence) {
+    return fence.mayMoveSlots()
+        && control.isHandingOver()
+        && !slotFences.tryPass(fence, conditions.condition(), clock.monotonicMs());
   }
 
   /** Tells the successor which proxies to wait for, in the last entry before the fence. */

@@ -439,7 +439,7 @@ final class SlotImport {
             && reachedOffset >= offset;
     if (has) {
       // The request of an earlier leader can arrive late.
-promisedEpoch = Math.max(promisedEpoch, epoch);
+      promisedEpoch = Math.max(promisedEpoch, epoch);
     }
     return has;
   }

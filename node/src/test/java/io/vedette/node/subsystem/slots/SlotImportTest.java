@@ -304,7 +304,7 @@ class SlotImportTest {
   void theImportDoesNotRestartDuringASlotHandover() {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
-assertThat(copying.promise(HISTORY, 100, 6)).as("a late request of an earlier leader").isTrue();
+    assertThat(copying.promise(HISTORY, 100, 6)).as("a late request of an earlier leader").isTrue();
     copying.onFlushed();
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     assertThat(copying.promise(HISTORY, 100, 7)).isFalse();
