@@ -1,10 +1,9 @@
 package io.vedette.sentinel;
 
-import io.vedette.control.message.CancelMigrations;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.CancelMigrations;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.DownVotes;
@@ -19,6 +18,7 @@ import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
@@ -153,7 +153,7 @@ public final class SentinelCore {
         leader.ifPresent(l -> l.onAccepted(m, nowMs));
       }
       case TopologyUpdate m -> onTopologyUpdate(m, nowMs);
-case CancelMigrations m -> onCancelMigrations(m, nowMs);
+      case CancelMigrations m -> onCancelMigrations(m, nowMs);
     }
     return switch (message) {
       // With many shards, thousands of these arrive per second. The next tick acts on them soon.
@@ -364,19 +364,24 @@ case CancelMigrations m -> onCancelMigrations(m, nowMs);
   /** Requests that all slot migrations be canceled. Their slots stay with the current owners. */
   public void cancelReshard(long nowMs) {
     Topology topology = ledger.committed();
-if (topology.moves().isEmpty()) { return; }
-reconciler.reshardRequests().requestCancel(nowMs);
-if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
- CancelMigrations cancel = new CancelMigrations(config.control(), topology.moves().getFirst().since().epoch());
- monitor.peers().forEach(peer -> out.toSentinel(peer.control(), cancel));
-}
-}
+    if (topology.moves().isEmpty()) {
+      return;
+    }
+    reconciler.reshardRequests().requestCancel(nowMs);
+    if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+      CancelMigrations cancel =
+          new CancelMigrations(config.control(), topology.moves().getFirst().since().epoch());
+      monitor.peers().forEach(peer -> out.toSentinel(peer.control(), cancel));
+    }
+  }
 
-private void onCancelMigrations(CancelMigrations cancel, long nowMs) {
- if (monitor.sentinels().isKnown(cancel.from()) && ledger.committed().moves().stream().anyMatch(move -> move.since().epoch() == cancel.plannedEpoch())) {
-  reconciler.reshardRequests().requestCancel(nowMs);
- }
-}
+  private void onCancelMigrations(CancelMigrations cancel, long nowMs) {
+    if (monitor.sentinels().isKnown(cancel.from())
+        && ledger.committed().moves().stream()
+            .anyMatch(move -> move.since().epoch() == cancel.plannedEpoch())) {
+      reconciler.reshardRequests().requestCancel(nowMs);
+    }
+  }
 
   /** Applies the current database settings, keyed by directive name. */
   public void onSettings(Map<String, String> settings) {

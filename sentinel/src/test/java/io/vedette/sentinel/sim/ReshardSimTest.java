@@ -98,20 +98,24 @@ class ReshardSimTest {
   }
 
   @Test
-void aCancelAtASentinelThatDoesNotLeadStopsTheReshard() {
- for (long seed : Seeds.range(5)) {
-  Cluster cluster = ready(seed, 1);
-  reshard(cluster, 5);
-  SimSentinel follower = List.copyOf(cluster.sentinels.values()).getLast();
-  for (int ms = 0; ms < WAIT_TIMEOUT_MS && follower.durable().committed().moves().isEmpty(); ms++) { cluster.world.runFor(1); }
-  follower.core.cancelReshard(follower.clockMs());
-  awaitRest(cluster);
-  assertThat(cluster.topology().shards()).as("seed %d", seed).hasSize(1);
-  everythingIsWhereItBelongs(cluster);
- }
-}
+  void aCancelAtASentinelThatDoesNotLeadStopsTheReshard() {
+    for (long seed : Seeds.range(5)) {
+      Cluster cluster = ready(seed, 1);
+      reshard(cluster, 5);
+      SimSentinel follower = List.copyOf(cluster.sentinels.values()).getLast();
+      for (int ms = 0;
+          ms < WAIT_TIMEOUT_MS && follower.durable().committed().moves().isEmpty();
+          ms++) {
+        cluster.world.runFor(1);
+      }
+      follower.core.cancelReshard(follower.clockMs());
+      awaitRest(cluster);
+      assertThat(cluster.topology().shards()).as("seed %d", seed).hasSize(1);
+      everythingIsWhereItBelongs(cluster);
+    }
+  }
 
-@Test
+  @Test
   void reshardingLosesNoDataUnderRandomFaults() {
     for (long seed : Seeds.range(SEEDS)) {
       run(seed);

@@ -1,12 +1,13 @@
 package io.vedette.cluster.view;
-import java.util.List;
-import java.util.function.Function;
-import java.io.IOException;
+
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.RespClient;
-import java.util.Map;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Detects progress in the replacement of shard copies: a new copy, a new voter, or more data in a
@@ -14,12 +15,15 @@ import java.util.HashMap;
  */
 final class CopyProgress {
   private static final int TIMEOUT_MS = 2_000;
-  private static final List<String> COUNTERS = List.of("master_sync_read_bytes", "current_save_keys_processed");
+  private static final List<String> COUNTERS =
+      List.of("master_sync_read_bytes", "current_save_keys_processed");
 
   private final Function<Address, Map<String, String>> infoOf;
   private final Map<String, Long> maxima = new HashMap<>();
 
-  CopyProgress(Function<Address, Map<String, String>> infoOf) { this.infoOf = infoOf; }
+  CopyProgress(Function<Address, Map<String, String>> infoOf) {
+    this.infoOf = infoOf;
+  }
 
   /** Returns the INFO fields of a copy; none if it does not answer. */
   static Map<String, String> info(Address copy, ClientAccess access) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class NodeLeave {
   private static final int POLL_MS = 100;
-private static final int SYNC_POLL_MS = 5_000;
+  private static final int SYNC_POLL_MS = 5_000;
   private static final int PROBE_TIMEOUT_MS = 1_000;
 
   /** A process announces its shutdown shortly before it exits and releases its ports. */
@@ -33,7 +33,7 @@ private static final int SYNC_POLL_MS = 5_000;
   private final SentinelCaller sentinels;
   private final Timeout timeout;
   private final Consumer<String> progress;
-private final CopyProgress copies;
+  private final CopyProgress copies;
 
   /** Whether the node was unreachable when it was asked to leave. */
   private boolean isLost;
@@ -45,7 +45,7 @@ private final CopyProgress copies;
     this.sentinels = new SentinelCaller(inventory, timeout, progress);
     this.timeout = timeout;
     this.progress = progress;
-this.copies = new CopyProgress(copy -> CopyProgress.info(copy, inventory.access()));
+    this.copies = new CopyProgress(copy -> CopyProgress.info(copy, inventory.access()));
   }
 
   /** Requests the removal. Throws if it is rejected. */
@@ -83,7 +83,7 @@ this.copies = new CopyProgress(copy -> CopyProgress.info(copy, inventory.access(
   public void await(String node) {
     long startMs = nowMs();
     long movedMs = startMs;
-long polledMs = startMs;
+    long polledMs = startMs;
     List<String> lastReported = List.of();
     while (true) {
       Map<String, Reply> topology = sentinels.topology();
@@ -111,10 +111,12 @@ long polledMs = startMs;
         movedMs = nowMs();
       }
       if (nowMs() - polledMs >= SYNC_POLL_MS) {
- if (pollReplicas(topology)) { movedMs = nowMs(); }
- polledMs = nowMs();
-}
-if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
+        if (pollReplicas(topology)) {
+          movedMs = nowMs();
+        }
+        polledMs = nowMs();
+      }
+      if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
         throw new ClusterException(
             node
                 + (left.isEmpty()
@@ -129,21 +131,22 @@ if (timeout.hasExpired(nowMs() - startMs, nowMs() - movedMs)) {
   }
 
   /** Returns whether the replicas on the running nodes have advanced since the last call. */
-private boolean pollReplicas(Map<String, Reply> topology) {
- boolean hasAdvanced = false;
- for (Reply shard : topology.getOrDefault("shards", new Reply.Nil()).items()) {
-  for (Reply replica : shard.fields().get("replicas").items()) {
-   Map<String, Reply> copy = replica.fields();
-   if (isAlive(copy.get("node").text(), topology)) {
-    Address address = new Address(copy.get("ip").text(), Integer.parseInt(copy.get("port").text()));
-    hasAdvanced |= copies.update(address, new Reply.Number(1).equals(copy.get("voter")));
-   }
+  private boolean pollReplicas(Map<String, Reply> topology) {
+    boolean hasAdvanced = false;
+    for (Reply shard : topology.getOrDefault("shards", new Reply.Nil()).items()) {
+      for (Reply replica : shard.fields().get("replicas").items()) {
+        Map<String, Reply> copy = replica.fields();
+        if (isAlive(copy.get("node").text(), topology)) {
+          Address address =
+              new Address(copy.get("ip").text(), Integer.parseInt(copy.get("port").text()));
+          hasAdvanced |= copies.update(address, new Reply.Number(1).equals(copy.get("voter")));
+        }
+      }
+    }
+    return hasAdvanced;
   }
- }
- return hasAdvanced;
-}
 
-/**
+  /**
    * Returns whether a process holds a connection to this port open, as a stalled one does. A port
    * that this host cannot reach counts as closed.
    */

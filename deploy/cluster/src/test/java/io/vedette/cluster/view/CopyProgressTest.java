@@ -1,11 +1,12 @@
 package io.vedette.cluster.view;
-import io.vedette.client.Address;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.HashMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.client.Address;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class CopyProgressTest {
   private static final Address COPY = new Address("db4", 7000);
@@ -20,7 +21,8 @@ class CopyProgressTest {
 
   @Test
   void aLongSyncIsProgressButAStalledOrRepeatedOneIsNot() {
-    assertThat(Stream.of(0, 0, 100, 200, 200, 0, 150, 250).map(this::receive)).containsExactly(true, false, true, true, false, false, false, true);
+    assertThat(Stream.of(0, 0, 100, 200, 200, 0, 150, 250).map(this::receive))
+        .containsExactly(true, false, true, true, false, false, false, true);
     assertThat(progress.update(COPY, true)).isTrue();
     assertThat(progress.update(COPY, true)).isFalse();
   }

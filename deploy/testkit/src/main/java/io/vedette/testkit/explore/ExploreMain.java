@@ -1,11 +1,11 @@
 package io.vedette.testkit.explore;
 
-import java.util.ArrayList;
 import io.vedette.testkit.worker.WorkerJvm;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -83,9 +83,11 @@ final class ExploreMain {
     return null;
   }
 
-  static long newSeed() { return ThreadLocalRandom.current().nextLong(MAX_SEED); }
+  static long newSeed() {
+    return ThreadLocalRandom.current().nextLong(MAX_SEED);
+  }
 
-static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration timeLeft)
+  static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration timeLeft)
       throws IOException {
     boolean isLast = timeLeft.compareTo(MAX_RUN_TIME) < 0;
     SeedRunner.Request request = new SeedRunner.Request(test.selector(), seed);
@@ -107,13 +109,13 @@ static SeedResult run(WorkerJvm jvm, ExploredTest test, long seed, Duration time
   private static String describe(ExploredTest test, long seed, String message) {
     StringBuilder text = new StringBuilder("FAILED " + test.name() + " with seed " + seed);
     // A simulation lists its faults, and names the violation before or after them.
-List<String> lines = new ArrayList<>(message.lines().toList());
-if (lines.size() > 2 * MAX_MESSAGE_LINES) {
- lines.subList(MAX_MESSAGE_LINES, lines.size() - MAX_MESSAGE_LINES).clear();
- lines.add(MAX_MESSAGE_LINES, "...");
-}
-lines.forEach(
-            line -> text.append("\n  ").append(line, 0, Math.min(line.length(), MAX_LINE_LENGTH)));
+    List<String> lines = new ArrayList<>(message.lines().toList());
+    if (lines.size() > 2 * MAX_MESSAGE_LINES) {
+      lines.subList(MAX_MESSAGE_LINES, lines.size() - MAX_MESSAGE_LINES).clear();
+      lines.add(MAX_MESSAGE_LINES, "...");
+    }
+    lines.forEach(
+        line -> text.append("\n  ").append(line, 0, Math.min(line.length(), MAX_LINE_LENGTH)));
     return text.append("\n  replay: ").append(test.replayCommand(seed)).toString();
   }
 }

@@ -1,20 +1,20 @@
 package io.vedette.testkit.explore;
-import java.util.Locale;
-import java.util.List;
+
 import io.vedette.testkit.Checkout;
-import java.io.IOException;
 import io.vedette.testkit.worker.WorkerJvm;
-import java.util.concurrent.ExecutionException;
+import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Optional;
-import java.util.concurrent.Future;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.ArrayList;
-import java.util.Map;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Measures the random simulations of a whole cluster: plants one {@link Mutant} at a time, and runs
@@ -23,17 +23,19 @@ import java.util.concurrent.Callable;
  */
 final class MutantsMain {
   /** Scripted scenarios are left out, because they guard only the rules that are known. */
-  private static final List<String> SIMULATIONS = List.of(
-      "ClusterSimTest#guaranteesHoldUnderAimedFaults",
-      "ClusterSimTest#guaranteesHoldUnderRandomFaults",
-      "HealingSimTest#theClusterHealsItselfAndKeepsItsReplicas",
-      "RecoverySimTest#recoveryKeepsTheWritesThatStillExist",
-      "PlacementSimTest#changingTheRulesLosesNoKey",
-      "StandbySimTest#aPromotedStandbyHoldsAStateOfThePrimary");
+  private static final List<String> SIMULATIONS =
+      List.of(
+          "ClusterSimTest#guaranteesHoldUnderAimedFaults",
+          "ClusterSimTest#guaranteesHoldUnderRandomFaults",
+          "HealingSimTest#theClusterHealsItselfAndKeepsItsReplicas",
+          "RecoverySimTest#recoveryKeepsTheWritesThatStillExist",
+          "PlacementSimTest#changingTheRulesLosesNoKey",
+          "StandbySimTest#aPromotedStandbyHoldsAStateOfThePrimary");
 
-  private static final Duration MAX_CPU_TIME = Duration.ofSeconds(Long.getLong("mutants.seconds", 150));
+  private static final Duration MAX_CPU_TIME =
+      Duration.ofSeconds(Long.getLong("mutants.seconds", 150));
   private static final int SEEDS_PER_TURN = 6;
-private static final Duration NO_DEADLINE = Duration.ofDays(1);
+  private static final Duration NO_DEADLINE = Duration.ofDays(1);
 
   private final Path directory;
   private final List<ExploredTest> tests;
@@ -43,7 +45,16 @@ private static final Duration NO_DEADLINE = Duration.ofDays(1);
     this.directory = Files.createDirectories(directory);
     this.unchanged = unchanged;
     List<ExploredTest> all = ExploredTest.findAll();
-    tests = SIMULATIONS.stream().map(name -> all.stream().filter(it -> it.name().equals(name)).findAny().orElseThrow(() -> new IllegalArgumentException("no test is named " + name))).toList();
+    tests =
+        SIMULATIONS.stream()
+            .map(
+                name ->
+                    all.stream()
+                        .filter(it -> it.name().equals(name))
+                        .findAny()
+                        .orElseThrow(
+                            () -> new IllegalArgumentException("no test is named " + name)))
+            .toList();
   }
 
   static void main(String[] arguments) throws InterruptedException, ExecutionException {
@@ -59,60 +70,96 @@ private static final Duration NO_DEADLINE = Duration.ofDays(1);
   }
 
   private static List<Mutant> select(List<String> names) throws IOException {
-    List<Mutant> all = Mutant.parseAll(Files.readString(Checkout.resolve(System.getProperty("mutants.file", Mutant.FILE))));
-    return names.isEmpty() ? all : names.stream().map(name -> all.stream().filter(it -> it.name().equals(name)).findAny().orElseThrow(() -> new IllegalArgumentException("no mutant is named '" + name + "'"))).toList();
+    List<Mutant> all =
+        Mutant.parseAll(
+            Files.readString(Checkout.resolve(System.getProperty("mutants.file", Mutant.FILE))));
+    return names.isEmpty()
+        ? all
+        : names.stream()
+            .map(
+                name ->
+                    all.stream()
+                        .filter(it -> it.name().equals(name))
+                        .findAny()
+                        .orElseThrow(
+                            () ->
+                                new IllegalArgumentException("no mutant is named '" + name + "'")))
+            .toList();
   }
 
-  private int run(List<Mutant> mutants) throws IOException, InterruptedException, ExecutionException {
+  private int run(List<Mutant> mutants)
+      throws IOException, InterruptedException, ExecutionException {
     List<Callable<Boolean>> searches = new ArrayList<>();
     for (Mutant mutant : mutants) {
       Path classes = Files.createDirectories(directory.resolve(mutant.name()));
       mutant.compileTo(classes);
       searches.add(() -> search(mutant, classes));
     }
-    System.out.println("Searching for each mutant for up to " + MAX_CPU_TIME.toSeconds() + " s of CPU time");
+    System.out.println(
+        "Searching for each mutant for up to " + MAX_CPU_TIME.toSeconds() + " s of CPU time");
     printRow("mutant", "seeds", "CPU s", "result");
     int found = 0;
     int missed = 0;
-    try (ExecutorService workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+    try (ExecutorService workers =
+        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
       List<Future<Boolean>> results = workers.invokeAll(searches);
       for (int i = 0; i < mutants.size(); i++) {
-        if (results.get(i).get()) { found++; } else if (mutants.get(i).coveredBy().isEmpty()) { missed++; }
+        if (results.get(i).get()) {
+          found++;
+        } else if (mutants.get(i).coveredBy().isEmpty()) {
+          missed++;
+        }
       }
     }
-    System.out.println(found + " found, " + missed + " missed, " + (mutants.size() - found - missed) + " covered by another rule");
+    System.out.println(
+        found
+            + " found, "
+            + missed
+            + " missed, "
+            + (mutants.size() - found - missed)
+            + " covered by another rule");
     return missed == 0 ? 0 : 1;
   }
 
   /** Returns whether a seed fails with the mutant and passes without it. */
   private boolean search(Mutant mutant, Path classes) throws IOException {
-    
+
     int seeds = 0;
     try (WorkerJvm jvm = new WorkerJvm(SeedRunner.class, List.of(), Map.of(), List.of(classes))) {
-      
-      while (jvm.cpuTime().compareTo(MAX_CPU_TIME) < 0 ) {
+
+      while (jvm.cpuTime().compareTo(MAX_CPU_TIME) < 0) {
         ExploredTest test = testOfSeed(++seeds);
         long seed = ExploreMain.newSeed();
         SeedResult result = ExploreMain.run(jvm, test, seed, NO_DEADLINE);
-        
+
         if (result instanceof SeedResult.Failed(String message) && runUnchanged(test, seed)) {
           Files.writeString(classes.resolve("failure.txt"), message);
           printRow(mutant.name(), seeds, jvm.cpuTime().toSeconds(), "found by " + test.name());
           return true;
         }
       }
-      printRow(mutant.name(), seeds, jvm.cpuTime().toSeconds(), mutant.coveredBy().isEmpty() ? "MISSED" : "covered: " + mutant.coveredBy());
+      printRow(
+          mutant.name(),
+          seeds,
+          jvm.cpuTime().toSeconds(),
+          mutant.coveredBy().isEmpty() ? "MISSED" : "covered: " + mutant.coveredBy());
       return false;
     }
   }
 
   /** The first simulation gets most of the seeds, and the others take turns. */
-private ExploredTest testOfSeed(int number) { return tests.get(number % SEEDS_PER_TURN > 0 ? 0 : 1 + number / SEEDS_PER_TURN % (tests.size() - 1)); }
+  private ExploredTest testOfSeed(int number) {
+    return tests.get(
+        number % SEEDS_PER_TURN > 0 ? 0 : 1 + number / SEEDS_PER_TURN % (tests.size() - 1));
+  }
 
-/** Returns whether the seed passes. */
+  /** Returns whether the seed passes. */
   private synchronized boolean runUnchanged(ExploredTest test, long seed) throws IOException {
-    boolean hasPassed = ExploreMain.run(unchanged, test, seed, NO_DEADLINE) instanceof SeedResult.Passed;
-    if (!hasPassed) { System.out.println("FAILED without a mutant: " + test.replayCommand(seed)); }
+    boolean hasPassed =
+        ExploreMain.run(unchanged, test, seed, NO_DEADLINE) instanceof SeedResult.Passed;
+    if (!hasPassed) {
+      System.out.println("FAILED without a mutant: " + test.replayCommand(seed));
+    }
     return hasPassed;
   }
 

@@ -42,7 +42,12 @@ final class SuiteMain {
             Tier.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
             Stream.of(arguments).skip(2).map(TestPattern::new).toList());
     try {
-      List<TestClass> classes = TestQueue.part(selection.filter(TestClass.findAll()), ExpectedDurations.read(), Integer.getInteger("test.part", 1), Integer.getInteger("test.parts", 1));
+      List<TestClass> classes =
+          TestQueue.part(
+              selection.filter(TestClass.findAll()),
+              ExpectedDurations.read(),
+              Integer.getInteger("test.part", 1),
+              Integer.getInteger("test.parts", 1));
       System.exit(new SuiteMain(selection, logs, classes).run());
     } catch (IllegalArgumentException e) {
       System.err.println("vedette: " + e.getMessage());

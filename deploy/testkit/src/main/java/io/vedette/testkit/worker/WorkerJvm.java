@@ -1,8 +1,6 @@
 package io.vedette.testkit.worker;
 
 import java.io.File;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.Writer;
@@ -14,12 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,13 +50,21 @@ public final class WorkerJvm implements AutoCloseable {
   private final ProcessBuilder builder;
   private Process process;
 
-  public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) { this(mainClass, options, environment, List.of()); }
+  public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) {
+    this(mainClass, options, environment, List.of());
+  }
 
-/**
- * @param overrides directories whose classes replace those of the class path
- */
-public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment, List<Path> overrides) {
-String classPath = overrides.stream().map(it -> it + File.pathSeparator).collect(Collectors.joining()) + System.getProperty("java.class.path");
+  /**
+   * @param overrides directories whose classes replace those of the class path
+   */
+  public WorkerJvm(
+      Class<?> mainClass,
+      List<String> options,
+      Map<String, String> environment,
+      List<Path> overrides) {
+    String classPath =
+        overrides.stream().map(it -> it + File.pathSeparator).collect(Collectors.joining())
+            + System.getProperty("java.class.path");
     List<String> command = new ArrayList<>();
     command.add(JDK_PROGRAMS.resolve("java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -130,9 +138,13 @@ String classPath = overrides.stream().map(it -> it + File.pathSeparator).collect
   }
 
   /** Returns the CPU time of the current JVM, including that of its compiler. */
-public Duration cpuTime() { return Optional.ofNullable(process).flatMap(it -> it.info().totalCpuDuration()).orElse(Duration.ZERO); }
+  public Duration cpuTime() {
+    return Optional.ofNullable(process)
+        .flatMap(it -> it.info().totalCpuDuration())
+        .orElse(Duration.ZERO);
+  }
 
-/** Returns the running processes that the worker has started, directly or indirectly. */
+  /** Returns the running processes that the worker has started, directly or indirectly. */
   public List<ProcessHandle> startedProcesses() {
     if (process == null) {
       return List.of();

@@ -52,13 +52,15 @@ class TestQueueTest {
   }
 
   @Test
-void partsAreDisjointAndKeepASharedFixtureTogether() {
- ExpectedDurations durations = new ExpectedDurations(Map.of());
- assertThat(TestQueue.part(List.of(simulation, other, last, first), durations, 1, 2)).containsExactly(last, first);
- assertThat(TestQueue.part(List.of(first, last, other, simulation), durations, 2, 2)).containsExactly(other, simulation);
-}
+  void partsAreDisjointAndKeepASharedFixtureTogether() {
+    ExpectedDurations durations = new ExpectedDurations(Map.of());
+    assertThat(TestQueue.part(List.of(simulation, other, last, first), durations, 1, 2))
+        .containsExactly(last, first);
+    assertThat(TestQueue.part(List.of(first, last, other, simulation), durations, 2, 2))
+        .containsExactly(other, simulation);
+  }
 
-@Test
+  @Test
   void aWorkerGetsOnlyTheClassesThatItAccepts() {
     assertThat(queue.take(TestClass::isSimulation)).containsExactly(simulation);
     assertThat(queue.take(TestClass::isSimulation)).isEmpty();

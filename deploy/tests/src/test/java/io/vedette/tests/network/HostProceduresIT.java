@@ -121,11 +121,14 @@ class HostProceduresIT {
   }
 
   private static void leave(String node) {
- ExternalProgram.Output output = vedette("leave", node, "--timeout", Long.toString(WAIT_TIMEOUT.toSeconds() - 30));
- assertThat(output.status()).as(() -> output.text() + vedette("status").text() + vedette("events").text()).isZero();
-}
+    ExternalProgram.Output output =
+        vedette("leave", node, "--timeout", Long.toString(WAIT_TIMEOUT.toSeconds() - 30));
+    assertThat(output.status())
+        .as(() -> output.text() + vedette("status").text() + vedette("events").text())
+        .isZero();
+  }
 
-/** Returns the nodes of all shard copies in a status report. */
+  /** Returns the nodes of all shard copies in a status report. */
   private static List<String> copies(String status) {
     return status
         .lines()

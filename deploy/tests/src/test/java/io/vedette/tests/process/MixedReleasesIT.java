@@ -4,9 +4,6 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.Gatherers;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
@@ -24,8 +21,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests a rolling upgrade from the previous release and a rollback to it, under writes and with
@@ -44,9 +44,9 @@ class MixedReleasesIT {
   private long transfers;
 
   /** It restarts 17 processes in turn, and each wait has its own timeout. */
-@Test
-@Timeout(value = 18, unit = TimeUnit.MINUTES)
-void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
+  @Test
+  @Timeout(value = 18, unit = TimeUnit.MINUTES)
+  void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
     Path dir = TestDirectory.of("mixed-releases");
     ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
     assertThat(up.status()).as(up.text()).isZero();
@@ -278,7 +278,10 @@ void aClusterKeepsServingDuringARollingUpgradeAndARollback() throws Exception {
       publish(client, when);
       assertThat(client.call("WAIT", "1", "60000")).as(when).isEqualTo(new Reply.Number(1));
       for (List<String> keys : confirmed.stream().gather(Gatherers.windowFixed(WRITES)).toList()) {
-assertThat(client.callAll(keys.stream().map(key -> List.of("GET", key)).toList())).as(when).isEqualTo(keys.stream().map(Reply.Text::new).toList()); }
+        assertThat(client.callAll(keys.stream().map(key -> List.of("GET", key)).toList()))
+            .as(when)
+            .isEqualTo(keys.stream().map(Reply.Text::new).toList());
+      }
     }
   }
 

@@ -80,7 +80,7 @@ final class PlacementOperator {
     if (willCancel && !topology.moves().isEmpty() && scheduler.random().nextInt(15) == 0) {
       willCancel = false;
       log.add("cancel the reshard at " + sentinel.host());
-sentinel.cancelReshard();
+      sentinel.cancelReshard();
     } else if (conflictsLeft > 0
         && topology.shards().size() == 1
         && scheduler.random().nextBoolean()) {

@@ -2,8 +2,6 @@ package io.vedette.tests.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.tests.simulation.invariant.ClusterInvariants;
-import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
 import io.vedette.client.Reply;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
@@ -12,6 +10,8 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.tests.simulation.bystander.Bystanders;
+import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
+import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
@@ -96,10 +96,11 @@ final class PlacementSimulation {
     AppendWorkload appends =
         new AppendWorkload(scheduler, history, true, keys("list", AppendWorkload.KEYS));
     AcknowledgedAppends acknowledged = new AcknowledgedAppends(cluster, clients, () -> true);
-new ClusterInvariants(cluster, acknowledged).start();
-workloads =
+    new ClusterInvariants(cluster, acknowledged).start();
+    workloads =
         List.of(
-            appends, acknowledged,
+            appends,
+            acknowledged,
             new QueueWorkload(scheduler, history, keys("queue", 4)),
             new SessionWorkload(scheduler, history, this::connect, keys("session", 4)),
             TransferWorkload.moves(scheduler, history, keys("ring", 5)),

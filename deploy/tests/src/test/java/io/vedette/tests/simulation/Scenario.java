@@ -29,19 +29,27 @@ record Scenario(
       List.of(SimFault.POWER_LOSS, SimFault.HUNG_DISK);
 
   /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
-  static Scenario draw(Scheduler scheduler) { return draw(scheduler, 
-            SimSeeds.choices(
-                    "sim.faults", Stream.of(SimFault.values()).filter(it -> it != SimFault.AIMED).map(SimFault::name).toList())
-                .stream()
-                .map(SimFault::valueOf)
-                .toList());
-    }
+  static Scenario draw(Scheduler scheduler) {
+    return draw(
+        scheduler,
+        SimSeeds.choices(
+                "sim.faults",
+                Stream.of(SimFault.values())
+                    .filter(it -> it != SimFault.AIMED)
+                    .map(SimFault::name)
+                    .toList())
+            .stream()
+            .map(SimFault::valueOf)
+            .toList());
+  }
 
-static Scenario drawAimed(Scheduler scheduler) { return draw(scheduler, List.of(SimFault.AIMED)); }
+  static Scenario drawAimed(Scheduler scheduler) {
+    return draw(scheduler, List.of(SimFault.AIMED));
+  }
 
-private static Scenario draw(Scheduler scheduler, List<SimFault> faults) {
-List<SimFault> mix = new ArrayList<>(faults);
-String policy =
+  private static Scenario draw(Scheduler scheduler, List<SimFault> faults) {
+    List<SimFault> mix = new ArrayList<>(faults);
+    String policy =
         scheduler.pick(
             SimSeeds.choices(
                 "sim.policies", List.of("no", "in-sync", "in-sync", "majority", "majority-disk")));
@@ -69,9 +77,11 @@ String policy =
         Stream.generate(() -> scheduler.pick(mix)).limit(FAULTS_PER_RUN).toList());
   }
 
-  boolean isAimed() { return faults.contains(SimFault.AIMED); }
+  boolean isAimed() {
+    return faults.contains(SimFault.AIMED);
+  }
 
-boolean isAppendOnly() {
+  boolean isAppendOnly() {
     return !appendFsync.equals(OFF);
   }
 

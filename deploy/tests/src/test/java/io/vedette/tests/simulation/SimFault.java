@@ -4,8 +4,8 @@ package io.vedette.tests.simulation;
 enum SimFault {
   /** No fault: only the workload runs. */
   NONE,
-/** A round of {@link AimedFaults}. */
-AIMED,
+  /** A round of {@link AimedFaults}. */
+  AIMED,
   /** A node is killed or loses power, and restarts before or after the failover. */
   CRASH,
   /** A master is cut off from its replicas, continues to serve, and then crashes. */

@@ -2,7 +2,6 @@ package io.vedette.tests.simulation;
 
 import static io.vedette.tests.simulation.world.SimProcess.hosts;
 
-import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -15,6 +14,7 @@ import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimViolation;
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -42,8 +42,8 @@ final class SimFaultInjector {
   private final Scheduler scheduler;
   private final SimNetwork network;
   private final SimFaultLog log;
-private final FaultScheduler timing;
-private final AimedFaults aimed;
+  private final FaultScheduler timing;
+  private final AimedFaults aimed;
   private final Set<SimNode> slowDisks = new HashSet<>();
   private boolean isLossless = true;
   private boolean areClocksJumping;
@@ -62,8 +62,8 @@ private final AimedFaults aimed;
     this.scheduler = operator.scheduler();
     this.network = operator.network();
     this.log = new SimFaultLog(scheduler);
-this.timing = new FaultScheduler(network);
-this.aimed = new AimedFaults(scenario, cluster, timing, log);
+    this.timing = new FaultScheduler(network);
+    this.aimed = new AimedFaults(scenario, cluster, timing, log);
   }
 
   /** Whether the policy promises that the faults so far lose no acknowledged write. */
@@ -80,7 +80,7 @@ this.aimed = new AimedFaults(scenario, cluster, timing, log);
     switch (fault) {
       case NONE -> runBetween(100, 500);
       case AIMED -> injectAimed();
-case CRASH -> crash();
+      case CRASH -> crash();
       case LOST_TAIL -> loseTail();
       case FROZEN_REPLICAS -> freezeReplicas();
       case HANDOVER -> handOver();
@@ -103,11 +103,18 @@ case CRASH -> crash();
         jumpClocks();
       }
     }
-    if (fault != SimFault.AIMED) { runBetween(20, 300); } }
+    if (fault != SimFault.AIMED) {
+      runBetween(20, 300);
+    }
+  }
 
-private void injectAimed() { awaitHealthy(); isLossless &= scenario.confirmsWrites(); aimed.runRound(); }
+  private void injectAimed() {
+    awaitHealthy();
+    isLossless &= scenario.confirmsWrites();
+    aimed.runRound();
+  }
 
-private void crash() {
+  private void crash() {
     awaitHealthy();
     stopNode(scheduler.pick(cluster.nodes()));
     runBetween(10, 1_200);
@@ -326,7 +333,11 @@ private void crash() {
     }
     slowDisks.add(master);
     note("hang the disk of " + master.host());
-    master.setDiskHung(true);
+    if (scheduler.random().nextBoolean()) {
+      master.hangDiskSuddenly();
+    } else {
+      master.setDiskHung(true);
+    }
     runBetween(3_000, 5_000);
     note("repair the disk of " + master.host());
     master.setDiskHung(false);
@@ -432,7 +443,7 @@ private void crash() {
 
   private void runBetween(int minMs, int maxMs) {
     scheduler.runFor(minMs);
-timing.pause(scheduler.random().nextInt(maxMs - minMs));
+    timing.pause(scheduler.random().nextInt(maxMs - minMs));
   }
 
   private void note(String event) {

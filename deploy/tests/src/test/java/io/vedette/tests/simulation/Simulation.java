@@ -1,10 +1,9 @@
 package io.vedette.tests.simulation;
 
-import java.util.function.Function;
-import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
-import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.client.Reply;
 import io.vedette.tests.simulation.bystander.Bystanders;
+import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
+import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.workload.AppendWorkload;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** One run: starts a cluster, injects faults under load, heals the cluster and checks it. */
 final class Simulation {
@@ -64,12 +64,12 @@ final class Simulation {
   private final SimClients clients;
   private final History history;
   private final AppendWorkload appends;
-private final AcknowledgedAppends acknowledged;
+  private final AcknowledgedAppends acknowledged;
   private final List<SimWorkload> workloads;
   private final SimFaultInjector faults;
   private final List<String> keys;
   private final SimBackups backups;
-private final boolean takesBackups;
+  private final boolean takesBackups;
   private final Bystanders bystanders;
 
   private Simulation(long seed, Function<Scheduler, Scenario> draw) {
@@ -81,9 +81,10 @@ private final boolean takesBackups;
     history = new History(scheduler, key -> cluster.shardOf(key).name());
     appends = new AppendWorkload(scheduler, history, !scenario.probesUnrelatedKeys());
     acknowledged = new AcknowledgedAppends(cluster, clients, this::isLinearizable);
-workloads =
+    workloads =
         List.of(
-            appends, acknowledged,
+            appends,
+            acknowledged,
             new QueueWorkload(scheduler, history),
             new SessionWorkload(scheduler, history, this::connectToAnyProxy),
             new PipelineWorkload(scheduler, history, scenario.isExactlyOnce()),
@@ -91,13 +92,14 @@ workloads =
             TransferWorkload.renames(scheduler, history));
     keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
     backups = new SimBackups(cluster, clients, history, keys);
-takesBackups = !scenario.isAimed() || scheduler.random().nextInt(4) == 0;
+    takesBackups = !scenario.isAimed() || scheduler.random().nextInt(4) == 0;
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
     bystanders = new Bystanders(cluster);
     faults = new SimFaultInjector(scenario, cluster, clients, probe, bystanders);
   }
 
-  static Result run(long seed, Function<Scheduler, Scenario> draw) { Simulation simulation = new Simulation(seed, draw);
+  static Result run(long seed, Function<Scheduler, Scenario> draw) {
+    Simulation simulation = new Simulation(seed, draw);
     History history = simulation.history;
     try {
       simulation.start();
@@ -122,24 +124,40 @@ takesBackups = !scenario.isAimed() || scheduler.random().nextInt(4) == 0;
         simulation.scheduler.fingerprint());
   }
 
-  private boolean isLinearizable() { return scenario.confirmsWrites() && faults.isLossless(); }
+  private boolean isLinearizable() {
+    return scenario.confirmsWrites() && faults.isLossless();
+  }
 
-private SimRespConnection connectToAnyProxy() {
+  private SimRespConnection connectToAnyProxy() {
     return new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address());
   }
 
   private void start() {
     new ClusterInvariants(cluster, acknowledged).start();
-clients.start();
+    if (scheduler.random().nextInt(4) == 0) {
+      faults.log().add("real handlers over bounded sockets");
+      cluster.useRealHandlers();
+    }
+    clients.start();
     cluster.startAll();
     awaitStable();
     writeInitialData();
-    if (scenario.isAimed()) { acknowledged.startOwnClients(); } else { bystanders.start(); }
-// Each seed has its own mix. All have appends, whose history is checked most strictly.
-List<SimWorkload> mix = new ArrayList<>(scheduler.pick(workloads, scheduler.random().nextInt(workloads.size())));
-mix.addAll(List.of(appends, acknowledged));
-    clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix, scheduler.random().nextInt(1, scenario.isAimed() ? 3 : 5));
-    if (takesBackups) { backups.start(); }
+    if (scenario.isAimed()) {
+      acknowledged.startOwnClients();
+    } else {
+      bystanders.start();
+    }
+    // Each seed has its own mix. All have appends, whose history is checked most strictly.
+    List<SimWorkload> mix =
+        new ArrayList<>(scheduler.pick(workloads, scheduler.random().nextInt(workloads.size())));
+    mix.addAll(List.of(appends, acknowledged));
+    clients.run(
+        cluster.proxies().stream().map(SimProxy::address).toList(),
+        mix,
+        scheduler.random().nextInt(1, scenario.isAimed() ? 3 : 5));
+    if (takesBackups) {
+      backups.start();
+    }
     scheduler.runFor(200);
   }
 
@@ -171,7 +189,7 @@ mix.addAll(List.of(appends, acknowledged));
       history.report(SimViolation.Kind.NO_PROGRESS, "no backup of the healed cluster succeeds");
     }
     backups.stop();
-acknowledged.stopOwnClients();
+    acknowledged.stopOwnClients();
     if (!clients.finish(TIMEOUT_MS)) {
       history.report(
           SimViolation.Kind.CLIENT_HANGS,

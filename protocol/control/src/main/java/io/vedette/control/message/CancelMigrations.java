@@ -1,4 +1,5 @@
 package io.vedette.control.message;
+
 import io.vedette.protocol.topology.Endpoint;
 
 /**

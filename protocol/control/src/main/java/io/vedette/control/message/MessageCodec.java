@@ -35,7 +35,7 @@ public final class MessageCodec {
   private static final int CLUSTER_STATUS = 15;
   private static final int HEARTBEAT = 16;
   private static final int HEARTBEAT_REPLY = 17;
-private static final int CANCEL_MIGRATIONS = 18;
+  private static final int CANCEL_MIGRATIONS = 18;
 
   private MessageCodec() {}
 
@@ -78,7 +78,7 @@ private static final int CANCEL_MIGRATIONS = 18;
         TopologyCodec.writeAdditions(out, m.topology());
       }
       case CancelMigrations m -> start(out, CANCEL_MIGRATIONS, m).writeLong(m.plannedEpoch());
-case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
+      case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
       case ClusterStatus m -> ClusterStatus.write(start(out, CLUSTER_STATUS, m), m);
@@ -157,7 +157,7 @@ case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case TOPOLOGY_UPDATE ->
           new TopologyUpdate(from, TopologyCodec.readAdditions(in, TopologyCodec.readTopology(in)));
       case CANCEL_MIGRATIONS -> new CancelMigrations(from, in.readLong());
-case CATCH_UP -> MemberMessages.readCatchUp(from, in);
+      case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
       case CLUSTER_STATUS -> ClusterStatus.read(from, in);

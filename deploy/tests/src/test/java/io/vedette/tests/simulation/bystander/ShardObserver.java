@@ -104,7 +104,7 @@ final class ShardObserver {
 
   private void observeReplicas(SimNode master) {
     List<Long> votersImpairedMs = new ArrayList<>();
-List<Long> membersImpairedMs = new ArrayList<>();
+    List<Long> membersImpairedMs = new ArrayList<>();
     for (CopyLocation copy : shard.copies()) {
       SimNode node = cluster.node(copy.node());
       if (node.disk().isLimited()) {
@@ -116,25 +116,29 @@ List<Long> membersImpairedMs = new ArrayList<>();
         if (shard.voters().contains(copy.node())) {
           votersImpairedMs.add(impairedMs);
         }
-if (shard.voters().isMember(copy.node())) { membersImpairedMs.add(impairedMs); }
+        if (shard.voters().isMember(copy.node())) {
+          membersImpairedMs.add(impairedMs);
+        }
       }
     }
     // During a change of the voters, a write needs two majorities, and so possibly every replica.
-    
+
     if (shard.voters().isChanging()) {
       record(Impairment.NO_QUORUM, lastSeenMs.getOrDefault(Impairment.REPLICA, 0L));
     }
-recordMajority(votersImpairedMs);
-if (cluster.layout().directives().stream().anyMatch(it -> it.startsWith("majority"))) {
-// These policies also count the copies that are out of sync.
-recordMajority(membersImpairedMs); }
-}
+    recordMajority(votersImpairedMs);
+    if (cluster.layout().directives().stream().anyMatch(it -> it.startsWith("majority"))) {
+      // These policies also count the copies that are out of sync.
+      recordMajority(membersImpairedMs);
+    }
+  }
 
-private void recordMajority(List<Long> replicasImpairedMs) {
- if (!replicasImpairedMs.isEmpty()) {
- Collections.sort(replicasImpairedMs);
- record(Impairment.NO_QUORUM, replicasImpairedMs.get((replicasImpairedMs.size() - 1) / 2)); }
-}
+  private void recordMajority(List<Long> replicasImpairedMs) {
+    if (!replicasImpairedMs.isEmpty()) {
+      Collections.sort(replicasImpairedMs);
+      record(Impairment.NO_QUORUM, replicasImpairedMs.get((replicasImpairedMs.size() - 1) / 2));
+    }
+  }
 
   private long lastImpairedMs(SimNode master, SimNode replica) {
     if (!cluster.isInSync(shard, replica)) {

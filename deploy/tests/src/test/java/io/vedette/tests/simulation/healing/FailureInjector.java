@@ -155,7 +155,9 @@ final class FailureInjector {
   private void separate(SimProcess process, List<? extends SimProcess> peers) {
     List<? extends SimProcess> others = peers.stream().filter(peer -> peer != process).toList();
     record("cut " + process.host() + " off from " + SimProcess.hosts(others));
-    partitionRepairs.computeIfAbsent(process, _ -> new ArrayList<>()).add(network.partition(process, others));
+    partitionRepairs
+        .computeIfAbsent(process, _ -> new ArrayList<>())
+        .add(network.partition(process, others));
   }
 
   void reconnect(SimProcess process) {
@@ -164,8 +166,6 @@ final class FailureInjector {
       partitionRepairs.remove(process).forEach(Runnable::run);
     }
   }
-
-  
 
   /** Reconnects and starts every process. */
   void repairAll() {

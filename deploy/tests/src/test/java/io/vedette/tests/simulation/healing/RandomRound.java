@@ -1,11 +1,11 @@
 package io.vedette.tests.simulation.healing;
 
-import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class RandomRound {
   private final SimCluster cluster;
   private final FailureInjector failures;
   private final SlownessInjector slowness;
-private final FaultScheduler timing;
+  private final FaultScheduler timing;
 
   /** The repairs that have not run yet. */
   private final List<Runnable> repairs = new ArrayList<>();
@@ -36,7 +36,7 @@ private final FaultScheduler timing;
     this.cluster = simulation.cluster();
     this.failures = simulation.failures();
     this.slowness = simulation.slowness();
-this.timing = new FaultScheduler(simulation.network());
+    this.timing = new FaultScheduler(simulation.network());
   }
 
   static void run(HealingSimulation simulation) {

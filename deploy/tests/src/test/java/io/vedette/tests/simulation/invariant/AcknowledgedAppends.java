@@ -1,28 +1,29 @@
 package io.vedette.tests.simulation.invariant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Topology;
-import java.nio.charset.StandardCharsets;
-import io.vedette.tests.simulation.world.Scheduler;
-import java.util.function.BooleanSupplier;
-import io.vedette.tests.simulation.server.SimCluster;
-import java.util.List;
-import java.util.function.Consumer;
-import io.vedette.tests.simulation.server.CopyInspector;
-import java.util.Map;
-import java.util.HashMap;
-import io.vedette.protocol.topology.Shard;
-import io.vedette.client.Reply;
-import io.vedette.tests.simulation.workload.SimWorkload;
-import io.vedette.tests.simulation.server.SimNode;
-import java.util.LinkedHashMap;
-import io.vedette.tests.simulation.world.SimProcess;
-import io.vedette.tests.simulation.workload.SimRespConnection;
-import java.util.Set;
-import io.vedette.tests.simulation.world.ProtocolEvent;
 
 import static io.vedette.tests.simulation.invariant.ClusterInvariants.require;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.tests.simulation.server.CopyInspector;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.workload.SimWorkload;
+import io.vedette.tests.simulation.world.ProtocolEvent;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Appends to lists and reads their lengths with single commands. Each reply must include the
@@ -30,9 +31,9 @@ import static io.vedette.tests.simulation.invariant.ClusterInvariants.require;
  */
 public final class AcknowledgedAppends implements SimWorkload {
   private static final int KEYS = 5;
-private static final String PADDING = ".".repeat(20_000);
+  private static final String PADDING = ".".repeat(20_000);
   private static final int MAX_PAUSE_US = 120_000;
-private static final int MIGRATION_PAUSE_US = 15_000;
+  private static final int MIGRATION_PAUSE_US = 15_000;
 
   /** How long a direct client stays with a master that does not serve it. */
   private static final int RECONNECT_MS = 700;
@@ -50,8 +51,8 @@ private static final int MIGRATION_PAUSE_US = 15_000;
   private final BooleanSupplier isPromised;
   private final Map<String, Known> lists = new LinkedHashMap<>();
   private final List<DirectClient> readers = new ArrayList<>();
-private Topology topology = Topology.none();
-private int lastValue;
+  private Topology topology = Topology.none();
+  private int lastValue;
   private boolean isStopped;
 
   /**
@@ -62,11 +63,14 @@ private int lastValue;
     this.clients = clients;
     this.isPromised = isPromised;
     scheduler = clients.scheduler();
-    SimWorkload.keyNames("acknowledged", KEYS, scheduler.random()).forEach(key -> lists.put(key, new Known()));
+    SimWorkload.keyNames("acknowledged", KEYS, scheduler.random())
+        .forEach(key -> lists.put(key, new Known()));
   }
 
   @Override
-  public List<String> keys() { return List.copyOf(lists.keySet()); }
+  public List<String> keys() {
+    return List.copyOf(lists.keySet());
+  }
 
   @Override
   public void start(SimRespConnection connection, Runnable done) {
@@ -76,82 +80,149 @@ private int lastValue;
   /** Starts clients that stay with a master after it is replaced, and writers of migrating keys. */
   public void startOwnClients() {
     Set<String> shards = new HashSet<>();
-for (String key : keys()) {
- if (shards.add(cluster.shardOf(key).name())) {
-  new DirectClient(key, true).next();
-  readers.add(new DirectClient(key, false));
-  readers.getLast().next();
- }
-}
-keys().forEach(key -> writeWhileMigrating(key, null));
+    for (String key : keys()) {
+      if (shards.add(cluster.shardOf(key).name())) {
+        new DirectClient(key, true).next();
+        readers.add(new DirectClient(key, false));
+        readers.getLast().next();
+      }
+    }
+    keys().forEach(key -> writeWhileMigrating(key, null));
   }
 
   /** Keeps a write in flight whenever the key's slot is about to change its owner. */
-private void writeWhileMigrating(String key, SimRespConnection previous) {
- if (isStopped) { return; }
- int slot = slotOf(key);
- if (topology.moves().stream().anyMatch(it -> it.slots().contains(slot) && it.from().equals(shardOf(key).name()))) {
-  SimRespConnection connection = previous == null || previous.isLost() ? new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address()) : previous;
-  send(connection, key, true, _ -> clients.schedule(MIGRATION_PAUSE_US, () -> writeWhileMigrating(key, connection)));
- } else {
-  clients.schedule(MAX_PAUSE_US, () -> writeWhileMigrating(key, previous));
- }
-}
+  private void writeWhileMigrating(String key, SimRespConnection previous) {
+    if (isStopped) {
+      return;
+    }
+    int slot = slotOf(key);
+    if (topology.moves().stream()
+        .anyMatch(it -> it.slots().contains(slot) && it.from().equals(shardOf(key).name()))) {
+      SimRespConnection connection =
+          previous == null || previous.isLost()
+              ? new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address())
+              : previous;
+      send(
+          connection,
+          key,
+          true,
+          _ -> clients.schedule(MIGRATION_PAUSE_US, () -> writeWhileMigrating(key, connection)));
+    } else {
+      clients.schedule(MAX_PAUSE_US, () -> writeWhileMigrating(key, previous));
+    }
+  }
 
-public void stopOwnClients() { isStopped = true; }
+  public void stopOwnClients() {
+    isStopped = true;
+  }
 
-  private void send(SimRespConnection connection, String key, boolean isWrite, Consumer<Boolean> onResult) {
+  private void send(
+      SimRespConnection connection, String key, boolean isWrite, Consumer<Boolean> onResult) {
     Known known = lists.get(key);
+    Topology atRequest = topology;
     int minLength = known.length + (isWrite ? 1 : 0);
     // A large write that is lost leaves the old master with a higher offset than its successor.
-String value = "a" + ++lastValue + (isMasterCutOff(key) ? PADDING : "");
+    String value = "a" + ++lastValue + (isMasterCutOff(key) ? PADDING : "");
     List<String> command = isWrite ? List.of("RPUSH", key, value) : List.of("LLEN", key);
-    connection.send(List.of(command), replies -> {
-      if (replies.getFirst() instanceof Reply.Number(long length)) {
-        require(length >= minLength || !isPromised.getAsBoolean(), "%s returns %s instead of at least %s", command.subList(0, 2), length, minLength);
-        known.length = Math.max(known.length, (int) length);
-        if (isWrite && length - 1 > known.lastIndex) {
-          known.lastIndex = (int) length - 1;
-          known.lastValue = value;
-        }
-        Shard shard = cluster.shardOf(key);
-        SimNode master = cluster.node(shard.master());
-        cluster.network().report(new ProtocolEvent(ProtocolEvent.Kind.CLIENT_ACK, master, master, shard.name()));
-      }
-      onResult.accept(replies.getFirst() instanceof Reply.Number);
-    });
+    connection.send(
+        List.of(command),
+        replies -> {
+          if (replies.getFirst() instanceof Reply.Number(long length)) {
+            require(
+                length >= minLength || !isPromised.getAsBoolean(),
+                "%s returns %s instead of at least %s",
+                command.subList(0, 2),
+                length,
+                minLength);
+            known.length = Math.max(known.length, (int) length);
+            if (isWrite && length - 1 > known.lastIndex) {
+              known.lastIndex = (int) length - 1;
+              known.lastValue = value;
+            }
+            if (isWrite) {
+              checkDisks(key, (int) length - 1, atRequest);
+            }
+            Shard shard = cluster.shardOf(key);
+            SimNode master = cluster.node(shard.master());
+            cluster
+                .network()
+                .report(
+                    new ProtocolEvent(ProtocolEvent.Kind.CLIENT_ACK, master, master, shard.name()));
+          }
+          onResult.accept(replies.getFirst() instanceof Reply.Number);
+        });
+  }
+
+  /** Samples the writes that the policy promises to fsync, because loading the files is slow. */
+  private void checkDisks(String key, int index, Topology atRequest) {
+    Shard shard = shardOf(key);
+    List<String> directives = cluster.layout().directives();
+    boolean isSampled =
+        directives.contains("majority-disk")
+            ? index % 30 == 5
+            : directives.contains("in-sync") && shard.voters().isMasterAlone() && index % 3 == 0;
+    if (isSampled && topology == atRequest && isPromised.getAsBoolean()) {
+      require(
+          !ShardCopies.of(cluster, topology)
+              .isUnsynced(shard.name(), copy -> copy.element(key, index).isPresent()),
+          "a write to %s would not survive a power failure",
+          key);
+    }
   }
 
   private boolean isMasterCutOff(String key) {
- Shard shard = cluster.shardOf(key);
- return shard.voters().nodes().size() > 1 && shard.replicas().stream().noneMatch(it -> cluster.network().isReachable(cluster.node(shard.master()), it.endpoint()));
-}
+    Shard shard = cluster.shardOf(key);
+    return shard.voters().nodes().size() > 1
+        && shard.replicas().stream()
+            .noneMatch(
+                it -> cluster.network().isReachable(cluster.node(shard.master()), it.endpoint()));
+  }
 
-private int slotOf(String key) { return topology.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII)); }
+  private int slotOf(String key) {
+    return topology.placement().slotOf(key.getBytes(StandardCharsets.US_ASCII));
+  }
 
-private Shard shardOf(String key) { return topology.shardOfSlot(slotOf(key)).orElseThrow(); }
+  private Shard shardOf(String key) {
+    return topology.shardOfSlot(slotOf(key)).orElseThrow();
+  }
 
-void follow(Topology committed) {
- if (topology != committed) { topology = committed; readers.forEach(DirectClient::readIfReplaced); }
-}
+  void follow(Topology committed) {
+    if (topology != committed) {
+      topology = committed;
+      readers.forEach(DirectClient::readIfReplaced);
+    }
+  }
 
-void checkElectable(ShardCopies copies) {
+  void checkElectable(ShardCopies copies) {
     Map<String, List<CopyInspector>> electable = new HashMap<>();
-    lists.forEach((key, known) -> {
-      if (known.length > 0 && isPromised.getAsBoolean()) {
-        
-        for (CopyInspector copy : electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
-          require(copy.element(key, known.length - 1).isPresent() && (known.lastIndex < 0 || copy.element(key, known.lastIndex).orElseThrow().equals(known.lastValue)),
-              "%s could be elected, but lacks some of the %s elements of %s that clients have seen", copy, known.length, key);
-        }
-      }
-    });
+    lists.forEach(
+        (key, known) -> {
+          if (known.length > 0 && isPromised.getAsBoolean()) {
+
+            for (CopyInspector copy :
+                electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
+              require(
+                  copy.element(key, known.length - 1).isPresent()
+                      && (known.lastIndex < 0
+                          || copy.element(key, known.lastIndex)
+                              .orElseThrow()
+                              .equals(known.lastValue)),
+                  "%s could be elected, but lacks some of the %s elements of %s that clients have seen",
+                  copy,
+                  known.length,
+                  key);
+            }
+          }
+        });
   }
 
   @Override
   public void check(Map<String, List<String>> content, boolean isLossless) {
     for (String key : keys()) {
-      require(Set.copyOf(content.get(key)).size() == content.get(key).size(), "a write to %s ran twice", key);
+      require(
+          Set.copyOf(content.get(key)).size() == content.get(key).size(),
+          "a write to %s ran twice",
+          key);
     }
   }
 
@@ -168,30 +239,42 @@ void checkElectable(ShardCopies copies) {
     DirectClient(String key, boolean isWriter) {
       this.key = key;
       this.isWriter = isWriter;
-      
+
       connect();
     }
 
     private void connect() {
       master = shardOf(key).masterCopy().endpoint();
-connection = new SimRespConnection(clients, master);
+      connection = new SimRespConnection(clients, master);
       hasWritten = false;
     }
 
     void next() {
-      if (!isStopped) { send(connection, key, isWriter || !hasWritten, this::onResult); }
+      if (!isStopped) {
+        send(connection, key, isWriter || !hasWritten, this::onResult);
+      }
     }
 
     /** A replaced master cannot know what its successor has written, so it must not answer. */
-void readIfReplaced() {
- Topology atRequest = topology;
- Endpoint former = master;
- if (hasWritten && !isStopped && !former.equals(shardOf(key).masterCopy().endpoint())) {
-  send(connection, key, false, isServed -> require(!isServed || topology != atRequest || !isPromised.getAsBoolean(), "%s answers a read of %s after topology %s has replaced it", former, key, topology.version()));
- }
-}
+    void readIfReplaced() {
+      Topology atRequest = topology;
+      Endpoint former = master;
+      if (hasWritten && !isStopped && !former.equals(shardOf(key).masterCopy().endpoint())) {
+        send(
+            connection,
+            key,
+            false,
+            isServed ->
+                require(
+                    !isServed || topology != atRequest || !isPromised.getAsBoolean(),
+                    "%s answers a read of %s after topology %s has replaced it",
+                    former,
+                    key,
+                    topology.version()));
+      }
+    }
 
-private void onResult(boolean isServed) {
+    private void onResult(boolean isServed) {
       if (isServed) {
         hasWritten = true;
         servedAtMs = scheduler.nowMs();

@@ -1,23 +1,24 @@
 package io.vedette.tests.simulation.invariant;
-import io.vedette.tests.simulation.world.Scheduler;
-import io.vedette.tests.simulation.server.SimCluster;
-import java.util.List;
-import io.vedette.protocol.topology.SlotSet;
-import io.vedette.tests.simulation.server.CopyInspector;
-import io.vedette.node.subsystem.transaction.message.PeerMessage;
-import java.util.Map;
-import java.util.Locale;
-import io.vedette.tests.simulation.workload.SimViolation;
-import java.util.HashMap;
-import io.vedette.control.message.FenceAck;
-import io.vedette.tests.simulation.server.SimSentinel;
+
 import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.tests.simulation.SimulationAborted;
+import io.vedette.tests.simulation.server.CopyInspector;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.world.ProtocolEvent;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
- * Checks the safety invariants of a cluster at each protocol event, and every few milliseconds.
- * A violation ends the run. The sentinels must keep their directories.
+ * Checks the safety invariants of a cluster at each protocol event, and every few milliseconds. A
+ * violation ends the run. The sentinels must keep their directories.
  */
 public final class ClusterInvariants {
   private static final long PERIOD_US = 50_000;
@@ -25,6 +26,7 @@ public final class ClusterInvariants {
   private final SimCluster cluster;
   private final Scheduler scheduler;
   private final ConsensusInvariants consensus;
+  private final TransactionInvariants transactions = new TransactionInvariants();
   private final AcknowledgedAppends appends;
 
   /** For each copy, the epoch of the last fence outside a handover that was sent to it. */
@@ -40,7 +42,10 @@ public final class ClusterInvariants {
   }
 
   static void require(boolean isMet, String violation, Object... arguments) {
-    if (!isMet) { throw new SimulationAborted(SimViolation.Kind.INVARIANT, String.format(Locale.ROOT, violation, arguments)); }
+    if (!isMet) {
+      throw new SimulationAborted(
+          SimViolation.Kind.INVARIANT, String.format(Locale.ROOT, violation, arguments));
+    }
   }
 
   /** Call this before the cluster starts. */
@@ -59,9 +64,14 @@ public final class ClusterInvariants {
       checkMessage(event);
     } catch (SimulationAborted e) {
       // The sender's code must not get to handle the exception.
-      scheduler.after(0, () -> { throw e; });
+      scheduler.after(
+          0,
+          () -> {
+            throw e;
+          });
     }
-    if (!isCheckScheduled && (!event.kind().isRoutine() || event.kind() == ProtocolEvent.Kind.CLIENT_ACK)) {
+    if (!isCheckScheduled
+        && (!event.kind().isRoutine() || event.kind() == ProtocolEvent.Kind.CLIENT_ACK)) {
       isCheckScheduled = true;
       scheduler.after(0, this::checkState);
     }
@@ -72,9 +82,13 @@ public final class ClusterInvariants {
       consensus.onSent(sentinel, event.receiver(), event.message());
     }
     switch (event.message()) {
-      case PeerMessage message -> TransactionInvariants.onSent(event, message, copies());
-      case Fence fence when !fence.handover() -> failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
-      case FenceAck ack when ack.epoch() == ack.asked() && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) -> checkMasterHasStopped(ack);
+      case PeerMessage message -> transactions.onSent(event, message, copies());
+      case Fence fence when !fence.handover() ->
+          failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
+      case FenceAck ack
+          when ack.epoch() == ack.asked()
+              && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
+          checkMasterHasStopped(ack);
       case null, default -> {}
     }
   }
@@ -84,8 +98,17 @@ public final class ClusterInvariants {
     ShardCopies copies = copies();
     // The answer no longer counts once a later leader has committed.
     if (copies.topology().version().epoch() < ack.asked()) {
-      copies.of(ack.shard()).filter(copies::isAppointed).forEach(master ->
-          require(!master.mayAcknowledge(), "%s answers the fence of epoch %s while %s may confirm writes", ack.node(), ack.asked(), master));
+      copies
+          .of(ack.shard())
+          .filter(copies::isAppointed)
+          .forEach(
+              master ->
+                  require(
+                      !master.mayAcknowledge(),
+                      "%s answers the fence of epoch %s while %s may confirm writes",
+                      ack.node(),
+                      ack.asked(),
+                      master));
     }
   }
 
@@ -95,12 +118,21 @@ public final class ClusterInvariants {
     ShardCopies copies = copies();
     for (CopyInspector copy : copies.all()) {
       SlotSet served = copy.servedSlots();
-      require(served.isEmpty() || copies.isAppointed(copy) && served.without(copies.topology().shard(copy.shard()).orElseThrow().slots()).isEmpty(),
-          "%s serves slots that topology %s gives to another master", copy, copies.topology().version());
+      require(
+          served.isEmpty()
+              || copies.isAppointed(copy)
+                  && served
+                      .without(copies.topology().shard(copy.shard()).orElseThrow().slots())
+                      .isEmpty(),
+          "%s serves slots that topology %s gives to another master",
+          copy,
+          copies.topology().version());
     }
     appends.follow(copies.topology());
-appends.checkElectable(copies);
+    appends.checkElectable(copies);
   }
 
-  private ShardCopies copies() { return ShardCopies.of(cluster, consensus.committed()); }
+  private ShardCopies copies() {
+    return ShardCopies.of(cluster, consensus.committed());
+  }
 }

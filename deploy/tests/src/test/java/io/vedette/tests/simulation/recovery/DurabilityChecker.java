@@ -75,12 +75,12 @@ final class DurabilityChecker {
         filesBefore.put(copy, locator.inFiles(copy));
         held.or(filesBefore.get(copy));
         BitSet unwritten = locator.inMemory(copy);
-held.or(unwritten);
-if (scenario.persistence() == Persistence.AOF) {
-// The copy has not acknowledged these writes, so an election may do without them.
-unwritten.andNot(filesBefore.get(copy));
-replicated.andNot(unwritten);
-}
+        held.or(unwritten);
+        if (scenario.persistence() == Persistence.AOF) {
+          // The copy has not acknowledged these writes, so an election may do without them.
+          unwritten.andNot(filesBefore.get(copy));
+          replicated.andNot(unwritten);
+        }
       }
     }
     step.run();

@@ -20,8 +20,6 @@ final class RecoveryFaultInjector {
 
   private record DirectoryBackup(long atMs, Runnable restore) {}
 
-  
-
   private final SimCluster cluster;
   private final SimNetwork network;
   private final Scheduler scheduler;
@@ -29,7 +27,6 @@ final class RecoveryFaultInjector {
   private final DurabilityChecker checker;
   private final SimFaultLog log;
   private final Map<SimProcess, List<DirectoryBackup>> backups = new HashMap<>();
-  
 
   RecoveryFaultInjector(
       SimCluster cluster,
@@ -191,10 +188,14 @@ final class RecoveryFaultInjector {
   }
 
   private List<Runnable> partition(SimNode node, List<SimProcess> processes) {
-log.add("cut " + node.host() + " off from " + SimProcess.hosts(processes));
-Runnable repair = network.partition(node, processes);
-return List.of(() -> { log.add("reconnect " + node.host()); repair.run(); });
-}
+    log.add("cut " + node.host() + " off from " + SimProcess.hosts(processes));
+    Runnable repair = network.partition(node, processes);
+    return List.of(
+        () -> {
+          log.add("reconnect " + node.host());
+          repair.run();
+        });
+  }
 
   private List<Runnable> lose(SimNode node) {
     if (cluster.nodes().size() == 1) {

@@ -1,6 +1,5 @@
 package io.vedette.tests.simulation.recovery;
 
-import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.SimSeeds;
@@ -9,6 +8,7 @@ import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.workload.SimViolation;
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -57,7 +57,7 @@ final class RecoverySimulation {
   private final DurabilityChecker checker;
   private final SimOperator operator;
   private final RecoveryFaultInjector faults;
-private final FaultScheduler timing;
+  private final FaultScheduler timing;
   private final List<SimViolation> violations = new ArrayList<>();
 
   RecoverySimulation(long seed, Function<Scheduler, RecoveryScenario> drawScenario) {
@@ -73,7 +73,8 @@ private final FaultScheduler timing;
     checker = new DurabilityChecker(scenario, locator);
     operator = new SimOperator(cluster, clients, checker, log);
     faults = new RecoveryFaultInjector(cluster, network, operator, checker, log);
-timing = new FaultScheduler(network); }
+    timing = new FaultScheduler(network);
+  }
 
   /** Runs the scenario that a seed selects. */
   static Result runRandom(long seed) {

@@ -54,9 +54,11 @@ public final class SimCluster {
     return nodes;
   }
 
-  public SimClusterLayout layout() { return layout; }
+  public SimClusterLayout layout() {
+    return layout;
+  }
 
-public List<SimProxy> proxies() {
+  public List<SimProxy> proxies() {
     return proxies;
   }
 

@@ -49,7 +49,6 @@ import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimNetwork;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -202,19 +201,24 @@ public final class SimNode extends SimStatefulProcess {
    * @param directory relative to the node's directory, such as the name of a shard
    */
   public Map<String, List<String>> storedLists(String directory, List<String> keys) {
-    // The loader truncates a torn AOF, so it must not run on the node's own disk.
-    Path path = disk.copy().directory(DIRECTORY).resolve(directory);
-    Optional<LoadRequest> request = CopyRecovery.files(path, config, true);
     Map<String, List<String>> lists = new HashMap<>();
+    load(disk.copy(), directory)
+        .ifPresent(stored -> keys.forEach(key -> lists.put(key, SimCopy.list(stored, key))));
+    return lists;
+  }
+
+  /** The loader truncates a torn AOF, so it must run on a copy of the node's disk. */
+  Optional<Keyspace> load(SimDisk copy, String directory) {
+    Optional<LoadRequest> request =
+        CopyRecovery.files(copy.directory(DIRECTORY).resolve(directory), config, true);
     try {
       if (request.isPresent()) {
-        Keyspace stored = new DataLoader(request.get(), LoadObserver.NO_OP).load().keyspace();
-        keys.forEach(key -> lists.put(key, SimCopy.list(stored, key)));
+        return Optional.of(new DataLoader(request.get(), LoadObserver.NO_OP).load().keyspace());
       }
     } catch (LoadException e) {
       scheduler.trace(() -> host() + " has files that cannot be loaded: " + e.getMessage());
     }
-    return lists;
+    return Optional.empty();
   }
 
   /** Does what SIGTERM does. The process exits later, unless a copy cannot prepare to stop. */

@@ -1,14 +1,14 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
-import io.vedette.node.subsystem.transaction.peer.PeerLinks;
-import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.resp.CommandBatch;
-import java.io.ByteArrayOutputStream;
 import io.vedette.node.subsystem.transaction.peer.PeerConnector;
+import io.vedette.node.subsystem.transaction.peer.PeerLinks;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.SimSocket;
+import java.io.ByteArrayOutputStream;
 
 /** Carries a master's transaction messages to the RESP ports of other masters. */
 final class SimPeerConnector implements PeerConnector {
@@ -29,8 +29,8 @@ final class SimPeerConnector implements PeerConnector {
     private final Listener listener;
     private final SimSocket socket;
     private final CommandReader reader = new CommandReader();
-private final ByteArrayOutputStream chunks = new ByteArrayOutputStream();
-private boolean isClosed;
+    private final ByteArrayOutputStream chunks = new ByteArrayOutputStream();
+    private boolean isClosed;
 
     PeerConnection(Endpoint to, Listener listener) {
       this.listener = listener;
@@ -40,7 +40,7 @@ private boolean isClosed;
     @Override
     public void send(byte[] bytes) {
       socket.send(bytes);
-reader.read(bytes).ifPresent(this::reportMessages);
+      reader.read(bytes).ifPresent(this::reportMessages);
       // Like DeadPeerDetector, close a connection whose segments stay unacknowledged.
       if (socket.isCutOff()) {
         copy.node()
@@ -55,20 +55,27 @@ reader.read(bytes).ifPresent(this::reportMessages);
     }
 
     private void reportMessages(CommandBatch command) {
- int last = command.argumentCount(0) - 1;
- String marker = last > 0 ? RespArrayBuilder.text(command.copy(0, last - 1, Integer.MAX_VALUE)) : "";
- if (marker.equals("MORE") || marker.equals(PeerLinks.LAST)) { chunks.writeBytes(command.copy(0, last, Integer.MAX_VALUE)); }
- if (marker.equals(PeerLinks.LAST)) {
-  RespArrayBuilder.Reader messages = new RespArrayBuilder.Reader(chunks.toByteArray());
-  chunks.reset();
-  while (messages.nextArray()) {
-   PeerMessage message = PeerMessage.decode(messages);
-   ProtocolEvent.Kind.of(message).map(kind -> new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), message)).ifPresent(copy.node().network()::report);
-  }
- }
-}
+      int last = command.argumentCount(0) - 1;
+      String marker =
+          last > 0 ? RespArrayBuilder.text(command.copy(0, last - 1, Integer.MAX_VALUE)) : "";
+      if (marker.equals("MORE") || marker.equals(PeerLinks.LAST)) {
+        chunks.writeBytes(command.copy(0, last, Integer.MAX_VALUE));
+      }
+      if (marker.equals(PeerLinks.LAST)) {
+        RespArrayBuilder.Reader messages = new RespArrayBuilder.Reader(chunks.toByteArray());
+        chunks.reset();
+        while (messages.nextArray()) {
+          PeerMessage message = PeerMessage.decode(messages);
+          ProtocolEvent.Kind.of(message)
+              .map(
+                  kind ->
+                      new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), message))
+              .ifPresent(copy.node().network()::report);
+        }
+      }
+    }
 
-@Override
+    @Override
     public long unsentBytes() {
       return 0;
     }

@@ -46,14 +46,14 @@ public final class SimSentinel extends SimStatefulProcess {
   private Consumer<Topology> commitListener = _ -> {};
   private SentinelCore core;
   private int quorum;
-private long tickAtMs;
+  private long tickAtMs;
   private long slowFsyncUs;
 
   SimSentinel(SimNetwork network, int index, SimClusterLayout layout) {
     super(network, layout.sentinels().get(index).host());
     this.id = formatId(index + 1);
     this.layout = layout;
-this.quorum = layout.sentinels().size() / 2 + 1;
+    this.quorum = layout.sentinels().size() / 2 + 1;
   }
 
   /** The newest topology that this sentinel has stored as committed. */
@@ -62,9 +62,11 @@ this.quorum = layout.sentinels().size() / 2 + 1;
   }
 
   /** What this sentinel has on its disk. */
-public LedgerState ledger() { return ledger; }
+  public LedgerState ledger() {
+    return ledger;
+  }
 
-/** The changes that this sentinel has recorded itself. */
+  /** The changes that this sentinel has recorded itself. */
   List<HistoryEntry> history() {
     return history.entries();
   }
@@ -95,9 +97,11 @@ public LedgerState ledger() { return ledger; }
   }
 
   /** Sets the directive {@code quorum} for the next start. */
-public void setQuorum(int sentinels) { quorum = sentinels; }
+  public void setQuorum(int sentinels) {
+    quorum = sentinels;
+  }
 
-/** Sets the directive {@code together} for the next start. */
+  /** Sets the directive {@code together} for the next start. */
   public void setInitialPlacement(KeyPlacement placement) {
     initialPlacement = placement;
   }

@@ -1,10 +1,10 @@
 package io.vedette.tests.simulation.site;
 
-import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
+import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -32,14 +32,14 @@ final class SiteFaultInjector {
   private final Scheduler scheduler;
   private final SimNetwork network;
   private final FaultScheduler timing;
-private final boolean hasFiles;
+  private final boolean hasFiles;
   private int active;
 
   SiteFaultInjector(SimNetwork network, boolean hasFiles) {
     this.scheduler = network.scheduler();
     this.network = network;
     this.hasFiles = hasFiles;
-this.timing = new FaultScheduler(network);
+    this.timing = new FaultScheduler(network);
   }
 
   boolean isIdle() {
@@ -59,11 +59,13 @@ this.timing = new FaultScheduler(network);
     }
     Fault fault = scheduler.pick(choices);
     active++;
-    timing.within(scheduler.random().nextInt(MAX_START_MS),
+    timing.within(
+        scheduler.random().nextInt(MAX_START_MS),
         () -> {
           site.log(fault + " begins");
           Runnable repair = begin(fault, site);
-          timing.within(scheduler.random().nextInt(MAX_DURATION_MS),
+          timing.within(
+              scheduler.random().nextInt(MAX_DURATION_MS),
               () -> {
                 site.log(fault + " ends");
                 repair.run();

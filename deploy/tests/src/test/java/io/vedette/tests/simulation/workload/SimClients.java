@@ -7,7 +7,6 @@ import java.util.List;
 
 /** The application: clients that each run one random operation after the other through a proxy. */
 public final class SimClients extends SimProcess {
-  private static final int CLIENTS_PER_PROXY = 4;
 
   /** Clients work in bursts: short pauses cause conflicts, and long ones keep a run cheap. */
   private static final int MAX_SHORT_PAUSE_US = 2_000;
@@ -23,10 +22,6 @@ public final class SimClients extends SimProcess {
   }
 
   /** Starts the clients. Each operation comes from a random entry of the workloads. */
-  public void run(List<Endpoint> proxies, List<SimWorkload> workloads) {
-    run(proxies, workloads, CLIENTS_PER_PROXY);
-  }
-
   public void run(List<Endpoint> proxies, List<SimWorkload> workloads, int clientsPerProxy) {
     for (Endpoint proxy : proxies) {
       for (int i = 0; i < clientsPerProxy; i++) {

@@ -5,7 +5,7 @@ public record SimViolation(Kind kind, String detail) {
   /** The guarantees that the simulation checks. */
   public enum Kind {
     INVARIANT,
-TORN_TRANSACTION,
+    TORN_TRANSACTION,
     LOST_WRITE,
     LOST_SAVED_WRITE,
     DESTROYED_SNAPSHOT,

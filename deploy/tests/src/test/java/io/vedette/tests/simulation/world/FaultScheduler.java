@@ -1,12 +1,13 @@
 package io.vedette.tests.simulation.world;
-import java.util.EnumSet;
-import java.util.stream.Stream;
+
+import io.vedette.tests.simulation.world.ProtocolEvent.Kind;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.concurrent.atomic.AtomicBoolean;
-import io.vedette.tests.simulation.world.ProtocolEvent.Kind;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Decides when the faults and repairs of a simulation happen. Most of a run is spent between the
@@ -37,26 +38,45 @@ public final class FaultScheduler {
   public FaultScheduler(SimNetwork network) {
     scheduler = network.scheduler();
     routineKinds = scheduler.pick(Stream.of(Kind.values()).filter(Kind::isRoutine).toList(), 3);
-    recoveryKinds = scheduler.pick(Stream.of(Kind.values()).filter(it -> !it.isRoutine()).toList(), scheduler.random().nextInt(2, 7));
+    recoveryKinds =
+        scheduler.pick(
+            Stream.of(Kind.values()).filter(it -> !it.isRoutine()).toList(),
+            scheduler.random().nextInt(2, 7));
     network.observe(this::onEvent);
   }
 
   /** Runs an action at a step of a write or a transaction. Returns the action that cancels it. */
   public Runnable atRoutineEvent(Consumer<ProtocolEvent> action) {
-    return add(new Trigger(routineKinds, scheduler.random().nextInt(MAX_SKIPPED_ROUTINE_EVENTS), action));
+    return add(
+        new Trigger(routineKinds, scheduler.random().nextInt(MAX_SKIPPED_ROUTINE_EVENTS), action));
   }
 
   /** Like {@link #atRoutineEvent}, but waits for a step of an election, a resync or a migration. */
   public Runnable atRecoveryEvent(Consumer<ProtocolEvent> action) {
-    return add(new Trigger(scheduler.pick(recoveryKinds, 2), scheduler.random().nextInt(scheduler.pick(List.of(2, 4, 16))), action));
+    return add(
+        new Trigger(
+            scheduler.pick(recoveryKinds, 2),
+            scheduler.random().nextInt(scheduler.pick(List.of(2, 4, 16))),
+            action));
   }
 
   /** Runs an action after a delay. One in three runs earlier, if it meets a step of a recovery. */
   public void within(long delayMs, Runnable action) {
     AtomicBoolean hasRun = new AtomicBoolean();
-    Runnable once = () -> { if (!hasRun.getAndSet(true)) { action.run(); } };
-    Runnable cancel = scheduler.random().nextInt(3) == 0 ? atRecoveryEvent(_ -> once.run()) : () -> {};
-    scheduler.after(delayMs * 1000, () -> { cancel.run(); once.run(); });
+    Runnable once =
+        () -> {
+          if (!hasRun.getAndSet(true)) {
+            action.run();
+          }
+        };
+    Runnable cancel =
+        scheduler.random().nextInt(3) == 0 ? atRecoveryEvent(_ -> once.run()) : () -> {};
+    scheduler.after(
+        delayMs * 1000,
+        () -> {
+          cancel.run();
+          once.run();
+        });
   }
 
   /** Runs the simulation until the moment that {@link #within} selects. */
@@ -68,7 +88,10 @@ public final class FaultScheduler {
 
   private Runnable add(Trigger trigger) {
     triggers.add(trigger);
-    return () -> { triggers.remove(trigger); trigger.kinds.clear(); };
+    return () -> {
+      triggers.remove(trigger);
+      trigger.kinds.clear();
+    };
   }
 
   private void onEvent(ProtocolEvent event) {
@@ -77,9 +100,13 @@ public final class FaultScheduler {
       if (trigger.kinds.contains(event.kind()) && trigger.skips-- == 0) {
         triggers.remove(i);
         // Without a delay, the message is still in flight. With one, it may have been handled.
-        scheduler.after(scheduler.random().nextInt(scheduler.pick(List.of(1, 1, 500, 5_000))), () -> {
-          if (!trigger.kinds.isEmpty()) { trigger.action.accept(event); }
-        });
+        scheduler.after(
+            scheduler.random().nextInt(scheduler.pick(List.of(1, 1, 500, 5_000))),
+            () -> {
+              if (!trigger.kinds.isEmpty()) {
+                trigger.action.accept(event);
+              }
+            });
       }
     }
   }

@@ -1,12 +1,13 @@
 package io.vedette.tests.simulation.world;
-import io.vedette.control.message.CaughtUp;
-import io.vedette.control.message.TopologyUpdate;
+
 import io.vedette.control.message.Accepted;
-import io.vedette.control.message.Propose;
-import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.Fence;
-import io.vedette.control.message.Vote;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.Propose;
 import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.Vote;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
 import java.util.Optional;
 

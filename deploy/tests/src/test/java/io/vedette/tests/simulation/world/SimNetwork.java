@@ -1,11 +1,10 @@
 package io.vedette.tests.simulation.world;
 
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.ArrayList;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -30,7 +30,7 @@ public final class SimNetwork {
   /** One direction between two machines. */
   static final class Route {
     /** The partitions that block this route. */
-private final Set<Object> partitions = new HashSet<>();
+    private final Set<Object> partitions = new HashSet<>();
 
     private long extraLatencyUs;
     private double lossRate;
@@ -45,9 +45,12 @@ private final Set<Object> partitions = new HashSet<>();
 
     private long lastResetMs;
 
-    private boolean isBlocked() { return !partitions.isEmpty(); }
+    private boolean isBlocked() {
+      return !partitions.isEmpty();
+    }
 
-private boolean isImpaired() { return isBlocked() || extraLatencyUs > 0 || lossRate > 0 || bytesPerSecond > 0;
+    private boolean isImpaired() {
+      return isBlocked() || extraLatencyUs > 0 || lossRate > 0 || bytesPerSecond > 0;
     }
 
     /** Records that the current fault, if there is one, has an effect until this time. */
@@ -71,7 +74,7 @@ private boolean isImpaired() { return isBlocked() || extraLatencyUs > 0 || lossR
   private BiConsumer<SimSocket, byte[]> readListener = (_, _) -> {};
   private BiPredicate<SimProcess, ControlMessage> isDropped = (_, _) -> false;
   private final List<Consumer<ProtocolEvent>> observers = new ArrayList<>();
-private int connections;
+  private int connections;
 
   public SimNetwork(Scheduler scheduler, int maxLatencyUs) {
     this.scheduler = scheduler;
@@ -119,8 +122,8 @@ private int connections;
     Route route = route(from, target);
     route.lastMessageDueUs = Math.max(route.lastMessageDueUs, scheduler.nowUs() + latencyUs(route));
     long receiver = target.incarnation();
-Optional<ProtocolEvent.Kind> kind = ProtocolEvent.Kind.of(message);
-kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "", message)));
+    Optional<ProtocolEvent.Kind> kind = ProtocolEvent.Kind.of(message);
+    kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "", message)));
     scheduler.after(
         route.lastMessageDueUs - scheduler.nowUs(),
         () -> {
@@ -128,7 +131,7 @@ kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "", message)));
               && target.incarnation() == receiver
               && !isDropped.test(target, message)) {
             target.receive(message);
-kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "")));
+            kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "")));
           }
         });
   }
@@ -139,26 +142,39 @@ kind.ifPresent(it -> report(new ProtocolEvent(it, from, target, "")));
   }
 
   /** Adds an observer. It runs in the middle of a process's task, so it must change no process. */
-public void observe(Consumer<ProtocolEvent> observer) { observers.add(observer); }
+  public void observe(Consumer<ProtocolEvent> observer) {
+    observers.add(observer);
+  }
 
-public void report(ProtocolEvent event) { observers.forEach(observer -> observer.accept(event)); }
+  public void report(ProtocolEvent event) {
+    observers.forEach(observer -> observer.accept(event));
+  }
 
-// ---- faults
+  // ---- faults
 
   /** Blocks one direction between two machines. Returns the action that ends only this fault. */
-public Runnable block(SimProcess from, SimProcess to) {
- Route route = route(from, to);
- Object partition = new Object();
- route.partitions.add(partition);
- return () -> { route.extendImpairment(scheduler.nowUs()); route.partitions.remove(partition); retransmit(); };
-}
+  public Runnable block(SimProcess from, SimProcess to) {
+    Route route = route(from, to);
+    Object partition = new Object();
+    route.partitions.add(partition);
+    return () -> {
+      route.extendImpairment(scheduler.nowUs());
+      route.partitions.remove(partition);
+      retransmit();
+    };
+  }
 
-/** Blocks both directions between a machine and others. Returns the action that ends this. */
-public Runnable partition(SimProcess process, List<? extends SimProcess> peers) {
- List<Runnable> repairs = new ArrayList<>();
- for (SimProcess peer : peers) { if (peer != process) { repairs.add(block(process, peer)); repairs.add(block(peer, process)); } }
- return () -> repairs.forEach(Runnable::run);
-}
+  /** Blocks both directions between a machine and others. Returns the action that ends this. */
+  public Runnable partition(SimProcess process, List<? extends SimProcess> peers) {
+    List<Runnable> repairs = new ArrayList<>();
+    for (SimProcess peer : peers) {
+      if (peer != process) {
+        repairs.add(block(process, peer));
+        repairs.add(block(peer, process));
+      }
+    }
+    return () -> repairs.forEach(Runnable::run);
+  }
 
   /** Drops the control messages that pass a test of their receiver and content. */
   public void dropMessages(BiPredicate<SimProcess, ControlMessage> selected) {
@@ -173,7 +189,7 @@ public Runnable partition(SimProcess process, List<? extends SimProcess> peers) 
   /** Adds latency to one direction between two machines. */
   public void delay(SimProcess from, SimProcess to, long extraMs) {
     route(from, to).extendImpairment(scheduler.nowUs());
-route(from, to).extraLatencyUs = extraMs * 1000;
+    route(from, to).extraLatencyUs = extraMs * 1000;
   }
 
   /** Loses a share of the segments in one direction. Each loss stalls its connection. */
@@ -226,15 +242,20 @@ route(from, to).extraLatencyUs = extraMs * 1000;
   }
 
   /** Resets the selected sockets. Their peers still receive the bytes that are in flight. */
-public void resetOneEnd(Predicate<SimSocket> selected) { reset(selected, SimSocket::resetThisEnd); }
+  public void resetOneEnd(Predicate<SimSocket> selected) {
+    reset(selected, SimSocket::resetThisEnd);
+  }
 
-private void reset(Predicate<SimSocket> selected, Consumer<SimSocket> action) {
- for (SimSocket socket : List.copyOf(open)) { if (selected.test(socket)) {
-  route(socket.owner(), socket.remote()).lastResetMs = scheduler.nowMs();
-  action.accept(socket); } }
-}
+  private void reset(Predicate<SimSocket> selected, Consumer<SimSocket> action) {
+    for (SimSocket socket : List.copyOf(open)) {
+      if (selected.test(socket)) {
+        route(socket.owner(), socket.remote()).lastResetMs = scheduler.nowMs();
+        action.accept(socket);
+      }
+    }
+  }
 
-// ---- for sockets and processes
+  // ---- for sockets and processes
 
   Route route(SimProcess from, SimProcess to) {
     return routes.computeIfAbsent(new Ends(from.host(), to.host()), _ -> new Route());
