@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -231,8 +232,11 @@ public final class LocalCluster {
   public ClusterStateFile restart(List<String> names, Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
-          List<ClusterMember> chosen = require().named(names);
+          ClusterStateFile before = require();
+          List<ClusterMember> chosen = new ArrayList<>(before.named(names));
           ClusterStateFile state = reviveAndAwait(timeout, progress);
+          // A process that was not running has just been started.
+          chosen.removeIf(member -> state.idOf(member).pid() != before.idOf(member).pid());
           SaveOnShutdown.ask(state);
           return new RollingRestart(this, state, timeout, progress).run(chosen);
         });

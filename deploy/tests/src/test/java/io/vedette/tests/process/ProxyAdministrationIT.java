@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.PreviousCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +129,17 @@ class ProxyAdministrationIT {
                 }
               });
     }
+  }
+
+  @Test
+  void restartStartsADeadProxyOnce() {
+    cluster.kill(cluster.state().members(ProcessRole.PROXY).getFirst());
+    List<String> progress = new ArrayList<>();
+    cluster.cluster().restart(List.of("proxy-1"), Timeout.whileProgressing(), progress::add);
+    cluster.revive();
+    assertThat(progress)
+        .filteredOn(line -> line.contains("restarted"))
+        .containsExactly("proxy-1 was not running and has been restarted");
   }
 
   private static Set<String> overrides(RespClient client) throws IOException {
