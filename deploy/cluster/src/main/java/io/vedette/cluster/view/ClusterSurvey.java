@@ -20,6 +20,7 @@ import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -193,6 +194,11 @@ public final class ClusterSurvey {
       String pong = client.call("PING").text();
       if (!hasMasters.getAsBoolean()) {
         return pong.equals("PONG") ? "waiting for masters" : pong;
+      }
+      String version = client.call("INFO", "replication").infoFields().get("topology_version");
+      if (TopologyVersion.NONE.toString().equals(version)) {
+        // The proxy would hold DBSIZE.
+        return "waiting for the topology";
       }
       // The proxy answers PING itself, while DBSIZE needs every shard's master.
       return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;

@@ -71,7 +71,7 @@ class ProxyAdmissionTest {
         ControlTransport wire = ControlTransport.open(control, List.of("127.0.0.1"), 1, peers);
         Socket early = new Socket("127.0.0.1", proxy.port())) {
       proxy.join(wire);
-      assertThat(send(early, "AUTH retired")).isEqualTo("+OK");
+      assertThat(send(early, "AUTH retired\r\nFLUSHALL")).isEqualTo("+OK");
       wire.users()
           .publish(User.DEFAULT, Users.withPassword("current").defaultUser().user().rules());
       assertThat(readLine(early)).isNull();

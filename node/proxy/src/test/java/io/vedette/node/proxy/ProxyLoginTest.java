@@ -38,7 +38,10 @@ class ProxyLoginTest {
   void acceptsManyArgumentsPipelinedAfterAuth() throws IOException {
     client.send("AUTH password\r\n" + ELEVEN_WORDS + LONG_WORD);
     assertThat(client.reply()).isEqualTo("+OK");
-    assertThat(client.reply()).startsWith("-LOADING");
+    try (ScriptedShard shard = new ScriptedShard()) {
+      proxy.onTopology(ProxyPorts.topology(List.of(shard), 1));
+      assertThat(client.reply()).isEqualTo("-ERR not in the script");
+    }
     assertThat(client.reply()).hasSize(20_000);
   }
 

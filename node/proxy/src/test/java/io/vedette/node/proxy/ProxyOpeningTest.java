@@ -90,7 +90,7 @@ class ProxyOpeningTest {
       int answered = 0;
       while (answered < COMMANDS) {
         String reply = client.ask("SET key:" + number + ":" + answered + " 1");
-        assertThat(reply).containsAnyOf("+OK", "-LOADING", "-UNKNOWN");
+        assertThat(reply).containsAnyOf("+OK", "-UNKNOWN");
         if (reply.equals("+OK")) {
           answered++;
         } else {

@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
  * has the same error.
  */
 public final class CommandErrors {
-  public static final String NO_TOPOLOGY =
-      "LOADING The proxy has not received the topology from the sentinels yet.";
   public static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
   public static final String BAD_NUMBER = "ERR value is not an integer or out of range";
 

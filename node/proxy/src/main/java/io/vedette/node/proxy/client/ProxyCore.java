@@ -83,6 +83,7 @@ public final class ProxyCore implements UpstreamContext {
   private final LoopMaintenanceNotifier maintenance;
 
   private final KnownShards shards = new KnownShards(this);
+  private final TopologyGate topologyGate = new TopologyGate(this);
   private final MisroutedCommandRouter misroutedRouter = new MisroutedCommandRouter(this);
   private final KnownScripts scripts = new KnownScripts();
   private ShardResolver shardResolver;
@@ -246,6 +247,10 @@ public final class ProxyCore implements UpstreamContext {
     return shards.get(index);
   }
 
+  public TopologyGate topologyGate() {
+    return topologyGate;
+  }
+
   public KnownShards shards() {
     return shards;
   }
@@ -296,6 +301,7 @@ public final class ProxyCore implements UpstreamContext {
     replicas.onTopology(topology);
     shards.applyTopology(topology, shell.sessions());
     subscribers.onTopology();
+    topologyGate.open();
     shell.scheduleFlush();
     shell.scheduleTick();
   }

@@ -66,6 +66,9 @@ public final class ProxySession implements SessionReads.Client {
   /** Whether a command may have reached a shard, also through an earlier proxy process. */
   boolean hasUsedShards;
 
+  /** Whether the {@link TopologyGate} has held a command. */
+  boolean hasAwaitedTopology;
+
   public final ProxyTransaction transaction;
   public final CrossShardState crossShard = new CrossShardState();
   private final CommandQueue queue;

@@ -37,8 +37,22 @@ import java.util.concurrent.Executor;
  * SELECT, AUTH and CLIENT. There is one instance per event loop.
  */
 public final class LocalCommands {
+  private static final Set<String> FORWARDED =
+      Set.of("command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo");
+
+  /**
+   * Commands that need the nodes or the database's users. Until the first topology arrives, a
+   * client can log in with a configured password that the database has since replaced.
+   */
   private static final Set<String> NEED_TOPOLOGY =
-      Set.of("acl|setuser", "acl|deluser", "config|set", "config|unset", "config|overrides");
+      Set.of(
+          "acl|setuser",
+          "acl|deluser",
+          "config|set",
+          "config|unset",
+          "config|overrides",
+          "config|rewrite",
+          "replconf");
 
   /** The limit of a reply to another proxy, which must fit into one control frame. */
   private static final int MAX_PEER_REPLY_BYTES = 4_000_000;
@@ -83,6 +97,14 @@ public final class LocalCommands {
             new ClusterSizeCommands(core, processInfo.settings(), loop));
   }
 
+  public static boolean needsTopology(CommandSpec spec) {
+    return NEED_TOPOLOGY.contains(spec.name()) || FORWARDED.contains(familyOf(spec));
+  }
+
+  private static String familyOf(CommandSpec spec) {
+    return spec.container() == null ? spec.name() : spec.container().name();
+  }
+
   public ProxyUsers users() {
     return users;
   }
@@ -112,7 +134,6 @@ public final class LocalCommands {
     ReplyBuffer out = core.scratch();
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
-    String family = spec.container() == null ? spec.name() : spec.container().name();
     // These may switch the client to other upstream connections, where later commands could
     // overtake earlier ones. The lines of MONITOR could overtake its reply.
     boolean needsQuiet =
@@ -125,7 +146,7 @@ public final class LocalCommands {
       return false;
     }
     try {
-      answer(call, family);
+      answer(call);
     } catch (ErrorReply e) {
       out.clear();
       out.error(e.getMessage());
@@ -186,7 +207,12 @@ public final class LocalCommands {
     return own.toByteArray();
   }
 
-  private void answer(LocalCall call, String family) {
+  private void answer(LocalCall call) {
+    String family = familyOf(call.spec());
+    if (FORWARDED.contains(family)) {
+      forwardToFirstShard(call);
+      return;
+    }
     ReplyBuffer out = call.out();
     ProxyClientInfo client = call.session().info();
     Login login = client.isReadOnly() ? replicaLogin : masterLogin;
@@ -205,20 +231,9 @@ public final class LocalCommands {
       case "time" -> time(call);
       case "role" -> role(call);
       case "client" -> clients.run(call);
-      case "command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo" ->
-          forwardToFirstShard(call);
       case "info" -> info.info(call);
-      case "config", "acl" -> {
-        // Until the first topology arrives, the client may have logged in with a password from the
-        // proxy's configuration file that the database has since replaced.
-        if (core.routing().shards() == 0 && NEED_TOPOLOGY.contains(call.spec().name())) {
-          call.error(CommandErrors.NO_TOPOLOGY);
-        } else if (family.equals("config")) {
-          config(call);
-        } else {
-          acl.answer(call.request(), client);
-        }
-      }
+      case "config" -> config(call);
+      case "acl" -> acl.answer(call.request(), client);
       case "save", "bgsave", "lastsave", "replconf", "sync" -> saves.run(call);
       case "module" -> out.array(0);
       case "monitor" -> monitors.add(call.session());
@@ -331,10 +346,6 @@ public final class LocalCommands {
 
   /** Forwards the request to one shard. Any shard will do, since all know the same commands. */
   private void forwardToFirstShard(LocalCall call) {
-    if (core.routing().shards() == 0) {
-      call.error(CommandErrors.NO_TOPOLOGY);
-      return;
-    }
     ReplyBuffer request = core.request(call.batch(), call.command());
     call.session()
         .begin(Kind.READ, request.size())

@@ -1,7 +1,6 @@
 package io.vedette.node.proxy.local;
 
 import io.vedette.control.BackupQueries;
-import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.config.DatabaseDirectives;
@@ -231,11 +230,7 @@ final class ProxyConfigCommands {
   }
 
   private void atEveryNode(LocalCall call, Optional<Consumer<byte[]>> publishAction) {
-    if (core.routing().shards() == 0) {
-      call.error(CommandErrors.NO_TOPOLOGY);
-    } else {
-      NodeBroadcast.ask(core, call.session(), request(call), publishAction);
-    }
+    NodeBroadcast.ask(core, call.session(), request(call), publishAction);
   }
 
   private byte[] request(LocalCall call) {

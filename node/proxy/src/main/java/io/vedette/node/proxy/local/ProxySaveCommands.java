@@ -28,10 +28,6 @@ final class ProxySaveCommands {
   }
 
   void run(LocalCall call) {
-    if (core.routing().shards() == 0) {
-      call.error(CommandErrors.NO_TOPOLOGY);
-      return;
-    }
     switch (call.spec().name()) {
       case "save" -> save(call, Acknowledgment.WHEN_SAVED);
       case "bgsave" -> save(call, Acknowledgment.WHEN_STARTED);

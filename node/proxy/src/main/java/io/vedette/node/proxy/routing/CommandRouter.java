@@ -123,6 +123,9 @@ public final class CommandRouter implements CommandDispatch {
       session.transaction.refuse(Refusals.READ_ONLY_REPLICA.reply());
       return true;
     }
+    if (core.routing().shards() == 0 && needsTopology(session, spec)) {
+      return !core.topologyGate().holdOrRefuse(session);
+    }
     if (local.paused().isActive()
         && local.paused().tryPostpone(session, RouteTable.writes(session, spec))) {
       return false;
@@ -138,6 +141,17 @@ public final class CommandRouter implements CommandDispatch {
       monitors.feed(core, spec, info, db, batch, command);
     }
     return hasStarted;
+  }
+
+  private boolean needsTopology(ProxySession session, CommandSpec spec) {
+    boolean isQueued = session.transaction.isOpen();
+    return switch (routes.of(spec)) {
+      case ALWAYS_LOCAL, IMPOSSIBLE -> false;
+      case TRANSACTION -> spec.name().equals("watch") || isQueued && spec.name().equals("unwatch");
+      case LOCAL -> isQueued || LocalCommands.needsTopology(spec);
+      case SUBSCRIBE -> !spec.name().endsWith("unsubscribe");
+      default -> true;
+    };
   }
 
   private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
@@ -198,9 +212,7 @@ public final class CommandRouter implements CommandDispatch {
       }
       case IMPOSSIBLE -> session.error(CommandErrors.impossible(spec, core.routing().topology()));
       case ONE_SHARD, ANY_SHARD, SORT, BLOCKING, PUBLISH, MANY_KEYS, ALL_SHARDS, SCAN, WAIT -> {
-        if (core.routing().shards() == 0) {
-          session.error(CommandErrors.NO_TOPOLOGY);
-        } else if (route == Route.ONE_SHARD) {
+        if (route == Route.ONE_SHARD) {
           return forward(session, batch, command, spec);
         } else if (route == Route.ANY_SHARD) {
           send(session, batch, command, spec, 0);

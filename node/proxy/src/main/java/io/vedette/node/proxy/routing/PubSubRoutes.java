@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.routing;
 
-import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.protocol.command.CommandSpec;
@@ -59,8 +58,6 @@ final class PubSubRoutes {
       core.subscribers().unsubscribe(session, kind, names, out);
       session.output.push(out.bytes(), 0, out.size());
       out.clear();
-    } else if (core.routing().shards() == 0) {
-      session.error(CommandErrors.NO_TOPOLOGY);
     } else {
       core.subscribers().subscribe(session, kind, names);
     }

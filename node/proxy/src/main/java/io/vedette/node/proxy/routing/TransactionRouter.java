@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.routing;
 
-import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.ProxyTransaction;
@@ -77,10 +76,6 @@ final class TransactionRouter {
 
   private boolean watch(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     ProxyTransaction transaction = session.transaction;
-    if (core.routing().shards() == 0) {
-      session.error(CommandErrors.NO_TOPOLOGY);
-      return true;
-    }
     if (session.hasUnanswered()
         && !transaction.isOpen()
         && !transaction.watchesOnlyAt(CommandShard.of(core.routing(), batch, command, spec))) {
@@ -93,10 +88,6 @@ final class TransactionRouter {
   /** Adds a command to the session's open transaction, or refuses it. */
   void queue(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     ProxyTransaction transaction = session.transaction;
-    if (core.routing().shards() == 0) {
-      transaction.refuse(CommandErrors.NO_TOPOLOGY);
-      return;
-    }
     switch (routes.queueModeOf(spec)) {
       case BLOCK -> queueInBlock(session, batch, command, spec);
       case READS_ALL_SHARDS -> transaction.queueForAllShards(batch, command, false, false);

@@ -142,8 +142,13 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
    * @param isLoginOutdated whether the client may have authenticated against outdated ACL users
    */
   void closeIfForbidden(boolean isLoginOutdated) {
-    if (session != null
-        && (session.info().isForbidden() || (isLoginOutdated && handoffSnapshot == null))) {
+    if (session == null) {
+      return;
+    }
+    if (isLoginOutdated && handoffSnapshot == null) {
+      // This also drops the commands that wait for the first topology.
+      session.closeNow();
+    } else if (session.info().isForbidden()) {
       channel.close();
     }
   }

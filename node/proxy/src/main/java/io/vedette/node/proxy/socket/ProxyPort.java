@@ -155,8 +155,7 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /**
-   * Starts accepting clients. Commands for shards are refused until the first {@link #onTopology
-   * topology}.
+   * Starts accepting clients. Commands for shards wait for the first {@link #onTopology topology}.
    *
    * @throws IOException if the address cannot be bound, usually because it is in use
    */

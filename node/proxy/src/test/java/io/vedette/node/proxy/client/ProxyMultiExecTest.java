@@ -170,8 +170,10 @@ class ProxyMultiExecTest {
 
   @Test
   void execEndsATransactionThatBeganBeforeTheShardsWereKnown() {
-    ProxyHarness.FakeClient early = new ProxyHarness().client();
+    ProxyHarness starting = new ProxyHarness();
+    ProxyHarness.FakeClient early = starting.client();
     early.send("MULTI", "SET foo 1", "EXEC", "MULTI", "EXEC");
+    starting.advance(ProxyHarness.PARK_TIMEOUT_MS);
     assertThat(early.replies())
         .isEqualTo(
             "+OK|-LOADING The proxy has not received the topology from the sentinels"

@@ -21,6 +21,7 @@ class LocalCommandsTest {
   @Test
   void withoutTopologyKeysAreRefused() {
     client.send("GET a", "DBSIZE", "WATCH a");
+    proxy.advance(ProxyHarness.PARK_TIMEOUT_MS);
     String loading = "-LOADING The proxy has not received the topology from the sentinels yet.";
     assertThat(client.replies()).isEqualTo(loading + "|" + loading + "|" + loading);
     client.send("INFO persistence");
@@ -264,6 +265,7 @@ class LocalCommandsTest {
   @Test
   void commandCountIsForwardedToAShard() {
     client.send("COMMAND COUNT");
+    proxy.advance(ProxyHarness.PARK_TIMEOUT_MS);
     assertThat(client.replies()).startsWith("-LOADING");
     proxy.topology(topology(2, 1, 1));
     client.send("COMMAND COUNT");

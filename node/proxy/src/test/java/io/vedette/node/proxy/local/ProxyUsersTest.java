@@ -20,8 +20,10 @@ class ProxyUsersTest {
 
   @Test
   void aProxyWithoutATopologyChangesNoUser() {
-    FakeClient early = new ProxyHarness().client();
+    ProxyHarness starting = new ProxyHarness();
+    FakeClient early = starting.client();
     early.send("ACL SETUSER x on nopass", "ACL DELUSER x", "CONFIG SET requirepass new");
+    starting.advance(ProxyHarness.PARK_TIMEOUT_MS);
     assertThat(early.replies().split("\\|")).hasSize(3).allMatch(it -> it.startsWith("-LOADING"));
   }
 

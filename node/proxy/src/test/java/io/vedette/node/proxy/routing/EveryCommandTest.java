@@ -8,6 +8,7 @@ import io.vedette.protocol.command.CommandTable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,19 @@ class EveryCommandTest {
         }
         client.leave();
       }
+    }
+  }
+
+  @Test
+  void noCommandReachesForAShardBeforeTheFirstTopology() {
+    for (CommandSpec spec : commands().toList()) {
+      ProxyHarness starting = new ProxyHarness();
+      for (int arguments = 0; arguments <= MAX_ARGUMENTS; arguments++) {
+        String command = spec.name().replace('|', ' ') + " 1".repeat(arguments);
+        assertThat(isTaken(starting.client(), command)).as(command).isTrue();
+        assertThat(isTaken(starting.client().send("MULTI"), command)).as(command).isTrue();
+      }
+      assertThat(starting.links).isEmpty();
     }
   }
 
