@@ -145,6 +145,9 @@ public final class CopyStatsSnapshot implements StatsSink {
 
   /** Returns why the copy cannot serve reads in its role; empty if it can. */
   public Optional<CopyProblem> problem() {
+    if (number("files_damaged") != 0) {
+      return Optional.of(CopyProblem.FILES_DAMAGED);
+    }
     if (number("loading") != 0) {
       return Optional.of(CopyProblem.LOADING);
     }

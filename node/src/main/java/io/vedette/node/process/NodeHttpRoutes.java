@@ -14,7 +14,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.copy.CopySubsystems;
 import io.vedette.node.metrics.CopyMetrics;
 import io.vedette.node.metrics.CopyStatsSnapshot;
-import io.vedette.node.metrics.MasterProblems;
+import io.vedette.node.metrics.NodeProblems;
 import io.vedette.node.metrics.NodeStatsJson;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.node.stats.StatsSink;
@@ -132,7 +132,10 @@ public final class NodeHttpRoutes {
     PeerQueries peerQueries = control.queries();
     peerQueries.answer(
         ProblemQuery.SUBJECT,
-        _ -> stats().thenApply(MasterProblems::of).thenApply(ProblemQuery::encode));
+        _ ->
+            stats()
+                .thenApply(all -> NodeProblems.of(node.name(), all))
+                .thenApply(ProblemQuery::encode));
     peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
     peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));

@@ -7,6 +7,7 @@ import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.stats.LatencyHistograms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -78,6 +79,16 @@ class CopyMetricsTest {
             "redis_master_link_up{master_host=\"10.0.0.3\",master_port=\"7001\",shard=\"shard-1\"} 1.0\n",
             "redis_cpu_user_seconds_total 7.0\n",
             "jvm_gc_collection_seconds_count{");
+  }
+
+  @Test
+  void damagedFilesAreReportedWithTheirShardAndNode() {
+    CopyStatsSnapshot replica = copy("shard-0", "slave").count("loading", 1);
+    assertThat(NodeProblems.of("node-1", List.of(replica))).isEmpty();
+    replica.metricOnly("files_damaged", 1);
+    assertThat(NodeProblems.of("node-1", List.of(replica)))
+        .containsExactly(
+            ProblemCode.FILES_DAMAGED.of("node-1", "shard-0 has damaged data files on node-1"));
   }
 
   @Test

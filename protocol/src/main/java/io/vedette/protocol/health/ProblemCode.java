@@ -10,6 +10,9 @@ import java.util.Locale;
 public enum ProblemCode {
   DISK_FAILED(Severity.CRITICAL, "free space, repair the disk, or replace the node"),
   SENTINEL_DISK_FAILED(Severity.CRITICAL, "free space on the sentinel's disk, or repair it"),
+  FILES_DAMAGED(
+      Severity.WARNING,
+      "wait for the resync; if no master is elected, repair the files or run 'vedette recover'"),
   PROCESS_DOWN(
       Severity.WARNING,
       "start or resume the process, repair its network, or remove it with 'vedette leave'"),

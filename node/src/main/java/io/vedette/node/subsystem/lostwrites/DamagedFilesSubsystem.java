@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The copy starts without data, and takes no part in elections. Its files stay untouched until
  * the current master's snapshot has arrived. That of a replaced master may lack writes that only
- * these files have. Without a master, the process exits, so that an operator can repair them.
- * Confined to the shard's thread.
+ * these files have. Without a master, the copy stays out of service while the node's other copies
+ * run. Confined to the shard's thread.
  */
 public final class DamagedFilesSubsystem implements Subsystem {
   private static final String METRICS =
@@ -36,9 +36,6 @@ public final class DamagedFilesSubsystem implements Subsystem {
       """;
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
-
-  /** The wait for a master. */
-  private static final long MAX_WAIT_MS = 30_000;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -59,7 +56,6 @@ public final class DamagedFilesSubsystem implements Subsystem {
   /** Why the files cannot be loaded; null unless the copy waits for a master's data. */
   private String damage;
 
-  private long deadlineMs;
   private long replaced;
 
   public DamagedFilesSubsystem(
@@ -86,7 +82,6 @@ public final class DamagedFilesSubsystem implements Subsystem {
         "Waiting for a master to replace damaged data files; repair them only if none does: {}",
         reason);
     damage = reason;
-    deadlineMs = copy.clock().monotonicMs() + MAX_WAIT_MS;
     replica.released().onFilesDamaged();
   }
 
@@ -105,18 +100,9 @@ public final class DamagedFilesSubsystem implements Subsystem {
 
   @Override
   public void tick() {
-    if (damage == null) {
-      return;
-    }
-    long nowMs = copy.clock().monotonicMs();
-    if (!replica.released().isReleased() && followsCurrentMaster.getAsBoolean()) {
+    if (damage != null && !replica.released().isReleased() && followsCurrentMaster.getAsBoolean()) {
       damage = null;
       moveFiles();
-    } else if (replica.isReplicating(nowMs)) {
-      deadlineMs = nowMs + MAX_WAIT_MS;
-    } else if (nowMs >= deadlineMs) {
-      deadlineMs = Long.MAX_VALUE;
-      host.fail(damage + ". No master has sent its data within " + MAX_WAIT_MS / 1000 + " s");
     }
   }
 
@@ -158,6 +144,7 @@ public final class DamagedFilesSubsystem implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.REPLICATION) {
       out.count("damaged_data_sets", replaced);
+      out.metricOnly("files_damaged", damage == null ? 0 : 1);
     }
   }
 }

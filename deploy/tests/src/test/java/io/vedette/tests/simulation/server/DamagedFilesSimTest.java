@@ -7,6 +7,7 @@ import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts copies whose data files are damaged. */
 @ExtendWith(QuietServerLogs.class)
@@ -53,11 +55,40 @@ class DamagedFilesSimTest {
         .containsExactly("a", "b", "c");
   }
 
+  @Test
+  void theOnlyCopyOfAShardExitsAndLeavesItsFiles() throws IOException {
+    start(1);
+    long epoch = shard().epoch();
+    Path file = crashAndDamage(cluster.nodes().getFirst(), "incr.aof");
+    byte[] damaged = Files.readAllBytes(file);
+
+    assertThatThrownBy(this::heal).hasMessageContaining("check-aof --fix");
+    assertThat(shard().epoch()).isEqualTo(epoch);
+    assertThat(file).hasBinaryContent(damaged);
+  }
+
+  @Test
+  void shardsWithOneDamagedCopyEachElectMastersAfterAPowerFailure() throws IOException {
+    start(3, 2, SimSentinelSettings.NEW_CLUSTER);
+    Bystanders bystanders = startBystanders();
+    cluster.nodes().forEach(SimNode::powerOff);
+    crashAndDamage(cluster.nodes().get(0), "shard-0", "base.rdb");
+    crashAndDamage(cluster.nodes().get(1), "shard-1", "base.rdb");
+
+    heal();
+    append("c");
+    bystanders.finish();
+    for (SimNode node : cluster.nodes()) {
+      assertThat(node.lists(cluster.shardOf("list").name(), List.of("list")).get("list"))
+          .containsExactly("a", "b", "c");
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource({"1,1", "3,2", "3,3"})
-  void withoutAMasterTheProcessExitsAndLeavesItsFiles(int copies, int damagedCopies)
-      throws IOException {
-    start(copies);
+  @ValueSource(ints = {2, 3})
+  void withoutAMasterTheFilesStayAndTheOtherShardServes(int damagedCopies) throws IOException {
+    start(3, 2, SimSentinelSettings.NEW_CLUSTER);
+    Bystanders bystanders = startBystanders();
     long epoch = shard().epoch();
     cluster.nodes().forEach(SimNode::kill);
     Map<Path, byte[]> damaged = new HashMap<>();
@@ -65,7 +96,11 @@ class DamagedFilesSimTest {
       Path file = crashAndDamage(node, "incr.aof");
       damaged.put(file, Files.readAllBytes(file));
     }
-    assertThatThrownBy(this::heal).hasMessageContaining("check-aof --fix");
+    cluster.startAll();
+    scheduler.runFor(TIMEOUT_MS);
+    assertThat(cluster.shardOf("list").name()).isEqualTo("shard-1");
+    append("c");
+    bystanders.stop();
     assertThat(shard().epoch()).isEqualTo(epoch);
     for (Path file : damaged.keySet()) {
       assertThat(Files.readAllBytes(file)).isEqualTo(damaged.get(file));
@@ -89,9 +124,21 @@ class DamagedFilesSimTest {
     assertThat(kept.resolve(file.getFileName())).hasBinaryContent(damaged);
   }
 
+  private Bystanders startBystanders() {
+    Bystanders bystanders = new Bystanders(cluster);
+    bystanders.start();
+    scheduler.runFor(3_000);
+    return bystanders;
+  }
+
   private static Path crashAndDamage(SimNode node, String suffix) throws IOException {
+    return crashAndDamage(node, "shard-0", suffix);
+  }
+
+  private static Path crashAndDamage(SimNode node, String shard, String suffix) throws IOException {
     node.kill();
-    try (Stream<Path> files = Files.list(node.disk().directory("node/shard-0/appendonlydir"))) {
+    try (Stream<Path> files =
+        Files.list(node.disk().directory("node/" + shard + "/appendonlydir"))) {
       Path file = files.filter(it -> it.toString().endsWith(suffix)).findFirst().orElseThrow();
       byte[] content = Files.readAllBytes(file);
       content[content.length / 2] ^= 1;
@@ -100,10 +147,15 @@ class DamagedFilesSimTest {
   }
 
   private void start(int copies) {
+    start(copies, 1, SimSentinelSettings.SHORT_TIMEOUTS);
+  }
+
+  private void start(int copies, int shards, SimSentinelSettings settings) {
     cluster =
         new SimCluster(
             network,
-            new SimClusterLayout(copies, 1, copies - 1, List.of(DIRECTIVES.split(" ")), 1_000));
+            new SimClusterLayout(
+                copies, shards, copies - 1, List.of(DIRECTIVES.split(" ")), 1_000, settings));
     SimProcess host = new SimProcess(network, "client");
     host.start();
     heal();

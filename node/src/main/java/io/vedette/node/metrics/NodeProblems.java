@@ -6,19 +6,25 @@ import io.vedette.protocol.topology.SiteRole;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports why a node's masters execute no writes, which its heartbeats do not show. */
-public final class MasterProblems {
-  private MasterProblems() {}
+/** Reports the problems of a node's copies that its heartbeats do not show. */
+public final class NodeProblems {
+  private NodeProblems() {}
 
-  public static List<Problem> of(List<CopyStatsSnapshot> copies) {
-    // A copy without a lease may not be the master anymore. The sentinels know whether it is.
-    return copies.stream()
-        .filter(copy -> copy.isMaster() && copy.problem().isEmpty())
-        .flatMap(master -> check(master).stream())
-        .toList();
+  public static List<Problem> of(String node, List<CopyStatsSnapshot> copies) {
+    return copies.stream().flatMap(copy -> check(node, copy).stream()).toList();
   }
 
-  private static Optional<Problem> check(CopyStatsSnapshot master) {
+  private static Optional<Problem> check(String node, CopyStatsSnapshot copy) {
+    // A copy without a lease may not be the master anymore. The sentinels know whether it is.
+    if (copy.isMaster() && copy.problem().isEmpty()) {
+      return checkMaster(copy);
+    }
+    return copy.problem()
+        .filter(CopyProblem.FILES_DAMAGED::equals)
+        .map(it -> ProblemCode.FILES_DAMAGED.of(node, it.describe(copy.shard()) + " on " + node));
+  }
+
+  private static Optional<Problem> checkMaster(CopyStatsSnapshot master) {
     String shard = master.shard();
     String refusal = master.text("write_refusal");
     if (!refusal.isEmpty() && !refusal.equals(SiteRole.STANDBY.writeRefusal().reply())) {
