@@ -129,10 +129,7 @@ public final class ControlSubsystem implements Subsystem {
     this.silentProxies = new SilentProxies(copy.clients(), clock.monotonicMs());
     this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
-    this.slotFences =
-        new SlotFenceGate(
-            replication,
-            fence -> copy.ports().inbox().tell(new CopyControlMessage.Received(fence)));
+    this.slotFences = new SlotFenceGate(replication, this::repeatFence);
     this.responder = membership.outbox().of(membership.shard());
     this.control =
         new CopyRoleController(
@@ -449,6 +446,12 @@ public final class ControlSubsystem implements Subsystem {
       outbox.send(fence.from(), ack);
     }
     fenceListener.run();
+  }
+
+  private void repeatFence(Fence fence) {
+    if (control.isHandingOver()) {
+      copy.ports().inbox().tell(new CopyControlMessage.Received(fence));
+    }
   }
 
   private boolean awaitsReplicas(Fence fence) {

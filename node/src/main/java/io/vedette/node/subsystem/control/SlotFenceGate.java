@@ -5,6 +5,7 @@ import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.Quorum;
 import io.vedette.node.engine.wait.ReplicatedStream;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
@@ -50,7 +51,7 @@ final class SlotFenceGate {
     // Moving slots away may be the only remedy for a full disk. Under a weak policy, the sentinels
     // never exclude the missing replicas.
     if (state.disk() == DiskHealth.FAILED
-        || !state.policy().countsCopies() && !stream.quorum().isMajorityOnline()) {
+        || !state.policy().countsCopies() && !hasWorkingMajority(nowMs)) {
       return true;
     }
     if (fence == null || received.epoch() > fence.epoch()) {
@@ -71,5 +72,12 @@ final class SlotFenceGate {
               nowMs);
     }
     return isDurable;
+  }
+
+  private boolean hasWorkingMajority(long nowMs) {
+    Quorum quorum = stream.quorum();
+    return quorum.isMajorityOnline()
+        && quorum.hasEnoughReplicas(ConfirmPolicy.IN_SYNC, nowMs)
+        && quorum.hasEnoughDisks(ConfirmPolicy.IN_SYNC);
   }
 }

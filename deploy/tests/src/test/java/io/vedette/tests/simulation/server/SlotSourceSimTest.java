@@ -13,9 +13,10 @@ import io.vedette.tests.simulation.world.SimProcess;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a slot migration whose source has replicas that lag or are stopped. */
+/** Tests a slot migration whose source has replicas that lag or have failed. */
 @ExtendWith(QuietServerLogs.class)
 class SlotSourceSimTest {
   private static final long TIMEOUT_MS = 30_000;
@@ -67,12 +68,24 @@ class SlotSourceSimTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"no", "in-sync"})
-  void aStoppedReplicaOfTheSourceDoesNotBlockTheMigration(String policy) {
+  @CsvSource({
+    "no,killed",
+    "no,frozen",
+    "no,full",
+    "in-sync,killed",
+    "in-sync,frozen",
+    "in-sync,full"
+  })
+  void aFailedReplicaOfTheSourceDoesNotBlockTheMigration(String policy, String failure) {
     start(policy);
-    replica.kill();
+    replica.enablePersistenceReports();
+    switch (failure) {
+      case "killed" -> replica.kill();
+      case "frozen" -> replica.freeze();
+      default -> replica.setDiskFull(true);
+    }
     connect().send(List.of(List.of("MSET", "a", "1", "b", "1")), _ -> {});
-    assertThat(scheduler.runUntil(this::hasMoved, 5_000)).isTrue();
+    assertThat(scheduler.runUntil(this::hasMoved, 8_000)).isTrue();
     assertThat(countKeys()).isEqualTo("2");
   }
 
