@@ -12,7 +12,8 @@ public enum ProblemCode {
   SENTINEL_DISK_FAILED(Severity.CRITICAL, "free space on the sentinel's disk, or repair it"),
   FILES_DAMAGED(
       Severity.WARNING,
-      "wait for the resync; if no master is elected, repair the files or run 'vedette recover'"),
+      "wait for the resync; if no master is elected, run 'vedette recover', or stop the node"
+          + " and repair the files"),
   PROCESS_DOWN(
       Severity.WARNING,
       "start or resume the process, repair its network, or remove it with 'vedette leave'"),

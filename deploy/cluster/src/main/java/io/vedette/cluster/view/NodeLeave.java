@@ -83,7 +83,7 @@ public final class NodeLeave {
   public void await(String node) {
     long startMs = nowMs();
     long movedMs = startMs;
-    long polledMs = startMs;
+    long polledMs = startMs - SYNC_POLL_MS;
     List<String> lastReported = List.of();
     while (true) {
       Map<String, Reply> topology = sentinels.topology();
