@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Appends to lists and reads their lengths with single commands. Each reply must include the
+ * Appends to lists with single commands, and reads their lengths. Each reply must include the
  * earlier ones, and every copy that could be elected must have what any client has seen.
  */
 public final class AcknowledgedAppends implements SimWorkload {
@@ -74,7 +74,25 @@ public final class AcknowledgedAppends implements SimWorkload {
 
   @Override
   public void start(SimRespConnection connection, Runnable done) {
-    send(connection, scheduler.pick(keys()), scheduler.random().nextInt(3) > 0, _ -> done.run());
+    if (scheduler.random().nextInt(5) == 0) {
+      readAll(connection, done);
+    } else {
+      send(connection, scheduler.pick(keys()), scheduler.random().nextInt(3) > 0, _ -> done.run());
+    }
+  }
+
+  private void readAll(SimRespConnection connection, Runnable done) {
+    List<String> keys = scheduler.pick(keys(), KEYS);
+    connection.send(
+        SimRespConnection.transaction(keys.stream().map(key -> List.of("LLEN", key)).toList()),
+        replies -> {
+          List<Reply> lengths = replies.getLast().items();
+          for (int i = 0; i < lengths.size(); i++) {
+            Known known = lists.get(keys.get(i));
+            known.length = Math.max(known.length, Integer.parseInt(lengths.get(i).text()));
+          }
+          done.run();
+        });
   }
 
   /** Starts clients that stay with a master after it is replaced, and writers of migrating keys. */

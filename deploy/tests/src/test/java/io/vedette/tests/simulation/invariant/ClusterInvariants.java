@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.invariant;
 
+import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.node.subsystem.transaction.message.PeerMessage;
@@ -31,6 +32,9 @@ public final class ClusterInvariants {
 
   /** For each copy, the epoch of the last fence outside a handover that was sent to it. */
   private final Map<List<String>, Long> failoverFences = new HashMap<>();
+
+  /** For each shard, the first answer of its master in the last handover. */
+  private final Map<String, FenceAck> handovers = new HashMap<>();
 
   private boolean isCheckScheduled;
 
@@ -89,6 +93,11 @@ public final class ClusterInvariants {
           when ack.epoch() == ack.asked()
               && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
           checkMasterHasStopped(ack);
+      case FenceAck ack
+          when ack.role() == CopyRole.MASTER
+              && ack.asked() > failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
+          handovers.merge(
+              ack.shard(), ack, (first, next) -> next.asked() > first.asked() ? next : first);
       case null, default -> {}
     }
   }
@@ -128,8 +137,29 @@ public final class ClusterInvariants {
           copy,
           copies.topology().version());
     }
+    handovers.values().forEach(ack -> checkSuccessor(ack, copies));
     appends.follow(copies.topology());
     appends.checkElectable(copies);
+  }
+
+  /** A handover loses no write under any policy. */
+  private static void checkSuccessor(FenceAck master, ShardCopies copies) {
+    if (copies
+        .topology()
+        .shard(master.shard())
+        .filter(it -> it.epoch() == master.asked())
+        .isPresent()) {
+      copies
+          .of(master.shard())
+          .filter(copies::isAppointed)
+          .forEach(
+              successor ->
+                  require(
+                      successor.progress().appliedOffset() >= master.progress().appliedOffset(),
+                      "%s lacks writes that %s had at its handover",
+                      successor,
+                      master.node()));
+    }
   }
 
   private ShardCopies copies() {
