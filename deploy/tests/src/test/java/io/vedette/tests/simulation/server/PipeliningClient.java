@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -103,7 +104,8 @@ final class PipeliningClient extends ChannelInboundHandlerAdapter implements Out
       String reply = new String(bytes, StandardCharsets.US_ASCII);
       String wanted = expected.remove();
       if (!reply.equals(wanted)) {
-        throw new AssertionError("%s got %.200s instead of %.40s".formatted(this, reply, wanted));
+        throw new AssertionError(
+            String.format(Locale.ROOT, "%s got %.200s instead of %.40s", this, reply, wanted));
       }
     }
     if (expected.isEmpty()) {
