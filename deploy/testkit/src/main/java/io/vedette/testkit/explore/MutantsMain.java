@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /**
  * Measures the random simulations of a whole cluster: plants one {@link Mutant} at a time, and runs
@@ -45,16 +47,7 @@ final class MutantsMain {
     this.directory = Files.createDirectories(directory);
     this.unchanged = unchanged;
     List<ExploredTest> all = ExploredTest.findAll();
-    tests =
-        SIMULATIONS.stream()
-            .map(
-                name ->
-                    all.stream()
-                        .filter(it -> it.name().equals(name))
-                        .findAny()
-                        .orElseThrow(
-                            () -> new IllegalArgumentException("no test is named " + name)))
-            .toList();
+    tests = findByName(SIMULATIONS, all, ExploredTest::name, "test");
   }
 
   static void main(String[] arguments) throws InterruptedException, ExecutionException {
@@ -73,18 +66,19 @@ final class MutantsMain {
     List<Mutant> all =
         Mutant.parseAll(
             Files.readString(Checkout.resolve(System.getProperty("mutants.file", Mutant.FILE))));
-    return names.isEmpty()
-        ? all
-        : names.stream()
-            .map(
-                name ->
-                    all.stream()
-                        .filter(it -> it.name().equals(name))
-                        .findAny()
-                        .orElseThrow(
-                            () ->
-                                new IllegalArgumentException("no mutant is named '" + name + "'")))
-            .toList();
+    return names.isEmpty() ? all : findByName(names, all, Mutant::name, "mutant");
+  }
+
+  private static <T> List<T> findByName(
+      List<String> names, List<T> all, Function<T, String> nameOf, String kind) {
+    List<T> found = new ArrayList<>();
+    for (String name : names) {
+      Optional<T> match = all.stream().filter(it -> nameOf.apply(it).equals(name)).findAny();
+      found.add(
+          match.orElseThrow(
+              () -> new IllegalArgumentException("no " + kind + " is named '" + name + "'")));
+    }
+    return found;
   }
 
   private int run(List<Mutant> mutants)
