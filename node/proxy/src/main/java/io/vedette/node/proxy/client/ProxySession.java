@@ -116,6 +116,11 @@ public final class ProxySession implements SessionReads.Client {
     return info;
   }
 
+  @Override
+  public String describe() {
+    return "client " + info.remoteAddress();
+  }
+
   public SnapshotOptions snapshotOptions() {
     if (snapshotOptions == null) {
       snapshotOptions = new SnapshotOptions();

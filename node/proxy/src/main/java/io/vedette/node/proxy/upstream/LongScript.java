@@ -10,6 +10,8 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.nio.charset.StandardCharsets;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records the long script that occupies a shared upstream connection. The master cannot reject the
@@ -17,6 +19,7 @@ import java.nio.charset.StandardCharsets;
  * none of them; see {@link ProxyCommands}.
  */
 final class LongScript {
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
   private static final byte[] HEAD =
       ReplyBytes.ascii(
           ">3\r\n$" + ProxyCommands.BUSY_PUSH.length() + "\r\n" + ProxyCommands.BUSY_PUSH + "\r\n");
@@ -36,6 +39,13 @@ final class LongScript {
     position = index;
     client = queue.get(index).client();
     error = new String(bytes, errorFrom, to - errorFrom - 2, StandardCharsets.UTF_8);
+  }
+
+  /** Logs the script's client, because the master sees only the proxy's connection. */
+  void log(String shard) {
+    if (client != null) {
+      LOG.warn("The master of {} is busy with a script of {}", shard, client.describe());
+    }
   }
 
   static boolean isBusyPush(byte[] bytes, int from, int to) {

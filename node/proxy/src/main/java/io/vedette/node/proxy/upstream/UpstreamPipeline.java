@@ -492,6 +492,8 @@ final class UpstreamPipeline {
 
   void onScriptBusy(byte[] bytes, int from, int to) {
     busyScript = new LongScript(queue, bytes, from, to);
+    queue.get(busyScript.position()).attempt().markBusyScript();
+    busyScript.log(upstream.shard().name());
     rejectBehindScript(busyScript.position() + 1);
   }
 

@@ -95,6 +95,19 @@ class CommandsBehindScriptTest {
   }
 
   @Test
+  void aBusyReadOnlyScriptIsNotResent() {
+    scripting.send("EVAL_RO s 0", "GET a");
+    connect().reply(busyPush(0));
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
+
+    proxy.topology(topology(1, 2, 2));
+    proxy.accept();
+
+    assertThat(proxy.link(0).received()).isEqualTo("GET a");
+    assertThat(scripting.replies()).startsWith("-UNKNOWN ").contains("script was busy");
+  }
+
+  @Test
   void aNewMasterGetsNewCommandsButNoRejectedOnes() {
     scripting.send("EVAL s 0");
     other.send("GET a");

@@ -247,6 +247,7 @@ public final class InDoubtResolver {
     }
     // Subscribers get a message before it is replicated, so a missing record proves nothing.
     if (reply != null
+        || pending.attempt().isBusyScript()
         || number <= outcomes.evictedNumber()
         || pending.isWrite() && (!outcomes.isComplete() || pending.request().publishes())) {
       return () -> failUnknown(pending);

@@ -14,6 +14,9 @@ public enum CommandFailure {
   READ_BEFORE_MIGRATED_WRITE(
       "UNKNOWN The master of %1$s failed during a slot migration: this read was not repeated, because it"
           + " might see a later write of its pipeline."),
+  BUSY_SCRIPT(
+      "UNKNOWN The master of %1$s failed or was replaced while this script was busy: it was not"
+          + " resent, and may or may not have been executed. Check it for an endless loop."),
   LOST_WHILE_BLOCKED(
       "UNBLOCKED The connection to the master of %1$s was lost while the command was blocked: it may or may"
           + " not have been executed."),

@@ -355,7 +355,8 @@ public final class CommandQueue {
     }
     if (command.attempt().number() != 0) {
       command.transitionTo(CommandState.IN_DOUBT, null);
-    } else if (command.state() == CommandState.SENT && command.isWrite()) {
+    } else if (command.state() == CommandState.SENT
+        && (command.isWrite() || command.attempt().isBusyScript())) {
       command.transitionTo(CommandState.IN_DOUBT, null);
       command.restartTimeout(loop.nowMs());
     } else if (neededLostSocket(command)) {
@@ -391,6 +392,9 @@ public final class CommandQueue {
         isUnreachable && command.isInDoubt() && command.isWrite()
             ? CommandFailure.unknownOutcomeOf(command)
             : cause;
+    if (command.isInDoubt() && command.attempt().isBusyScript()) {
+      reported = CommandFailure.BUSY_SCRIPT;
+    }
     command.fail(reported.error(command.route().carrier().shard().name(), loop.bufferLimit()));
   }
 

@@ -20,6 +20,11 @@ public interface Requester {
     return false;
   }
 
+  /** Identifies the requester in log messages. */
+  default String describe() {
+    return "a client";
+  }
+
   /** Returns the owner of the requester's submitted commands. */
   CommandQueue queue();
 

@@ -6,6 +6,7 @@ package io.vedette.node.proxy.upstream.queue;
 public final class SendAttempt {
   private int repliesToSkip;
   private boolean hasSkippedRefusal;
+  private boolean isBusyScript;
   private long number;
   private boolean isRepeatable;
   private long writesBefore;
@@ -24,6 +25,16 @@ public final class SendAttempt {
   public void expectReplies(int count) {
     repliesToSkip = count;
     hasSkippedRefusal = false;
+    isBusyScript = false;
+  }
+
+  public void markBusyScript() {
+    isBusyScript = true;
+  }
+
+  /** Whether the master has reported this attempt as busy. It would block the next master too. */
+  public boolean isBusyScript() {
+    return isBusyScript;
   }
 
   public int repliesToSkip() {
