@@ -27,6 +27,7 @@ import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.CrashRecordFile;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.control.RestartRecords;
+import io.vedette.node.subsystem.control.ScriptFailover;
 import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
@@ -301,6 +302,7 @@ public final class CopyAssembly {
               () -> control.control().role() == CopyRole.MASTER);
       control.setExpectsMessages(transactions::expectsMessages);
       add(new ExactlyOnceSubsystem(copy, internal));
+      add(new ScriptFailover(scriptScheduler, control, replication, copy.clock()));
       add(new SiteSubsystem(copy, control.control(), replication, memory::dataPercent));
       CutSubsystem cuts =
           add(
@@ -314,6 +316,7 @@ public final class CopyAssembly {
                   replicationSubsystem.snapshots()::isTaken));
       control.onTopology(
           topology -> {
+            script.onTopology(topology);
             cuts.onTopology(topology);
             transactions.onTopology(topology);
           });

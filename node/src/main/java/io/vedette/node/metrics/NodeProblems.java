@@ -15,6 +15,12 @@ public final class NodeProblems {
   }
 
   private static Optional<Problem> check(String node, CopyStatsSnapshot copy) {
+    String script = copy.text("overdue_script");
+    if (!script.isEmpty()) {
+      return Optional.of(
+          ProblemCode.SCRIPT_TIMEOUT.of(
+              copy.shard(), copy.shard() + " on " + node + ": " + script));
+    }
     // A copy without a lease may not be the master anymore. The sentinels know whether it is.
     if (copy.isMaster() && copy.problem().isEmpty()) {
       return checkMaster(copy);

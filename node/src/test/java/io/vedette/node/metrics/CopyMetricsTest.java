@@ -82,6 +82,14 @@ class CopyMetricsTest {
   }
 
   @Test
+  void anOverdueScriptIsReportedWithItsShardAndNode() {
+    CopyStatsSnapshot master = copy("shard-0", "master").text("overdue_script", "function f");
+
+    assertThat(NodeProblems.of("node-1", List.of(master)))
+        .containsExactly(ProblemCode.SCRIPT_TIMEOUT.of("shard-0", "shard-0 on node-1: function f"));
+  }
+
+  @Test
   void damagedFilesAreReportedWithTheirShardAndNode() {
     CopyStatsSnapshot replica = copy("shard-0", "slave").count("loading", 1);
     assertThat(NodeProblems.of("node-1", List.of(replica))).isEmpty();

@@ -10,6 +10,9 @@ import java.util.Locale;
 public enum ProblemCode {
   DISK_FAILED(Severity.CRITICAL, "free space, repair the disk, or replace the node"),
   SENTINEL_DISK_FAILED(Severity.CRITICAL, "free space on the sentinel's disk, or repair it"),
+  SCRIPT_TIMEOUT(
+      Severity.CRITICAL,
+      "if no replica takes over, send SHUTDOWN NOSAVE to the master and start its node again"),
   FILES_DAMAGED(
       Severity.WARNING,
       "wait for the resync; if no master is elected, run 'vedette recover', or stop the node"

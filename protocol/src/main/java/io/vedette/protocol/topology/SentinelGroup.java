@@ -30,6 +30,9 @@ public record SentinelGroup(
    */
   public static final String REDIRECT_FOREIGN_KEYS = "redirect-foreign-keys";
 
+  /** The setting that holds the database's default for the nodes' directive of the same name. */
+  public static final String SCRIPT_TIMEOUT = "script-timeout-ms";
+
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String LAYOUT_PENDING = "layout-pending";
   private static final String REBALANCING_HELD = "rebalancing-held";

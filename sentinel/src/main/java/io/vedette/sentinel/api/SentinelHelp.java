@@ -66,7 +66,7 @@ final class SentinelHelp {
         "    Cancel LEAVE, so that the node keeps its shard copies.",
         "TOPOLOGY",
         "    Show the current topology and the known processes.",
-        "UPGRADE HOLD | FINISH | DEFAULTS | REDIRECTS",
+        "UPGRADE HOLD | FINISH | DEFAULTS | REDIRECTS | SCRIPTS",
         "    Prevent or allow a raise of the feature level, or add new defaults. Use 'vedette upgrade'.");
   }
 }

@@ -246,7 +246,7 @@ final class SentinelSubcommands {
         return;
       }
     }
-    out.error("ERR SENTINEL UPGRADE takes HOLD, FINISH, DEFAULTS or REDIRECTS");
+    out.error("ERR SENTINEL UPGRADE takes HOLD, FINISH, DEFAULTS, REDIRECTS or SCRIPTS");
   }
 
   private void standby(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -27,8 +27,13 @@ public enum AgreedSetting {
   /** The value of a directive that a configuration leaves to the database. */
   public static final int UNSET = -1;
 
+  private static final int SCRIPT_TIMEOUT_MS = 60_000;
   private static final Map<String, Integer> NEW_DEFAULTS =
-      Map.of(MAJORITY_ELECTION_AFTER_MS.directive, 30_000);
+      Map.of(
+          MAJORITY_ELECTION_AFTER_MS.directive,
+          30_000,
+          SentinelGroup.SCRIPT_TIMEOUT,
+          SCRIPT_TIMEOUT_MS);
 
   private final String directive;
   private final ToIntFunction<SentinelConfig> configured;
@@ -49,7 +54,7 @@ public enum AgreedSetting {
 
   /** Adds the settings that only a new database gets, so that an upgrade changes no behavior. */
   public static SentinelGroup ofNewDatabase(SentinelGroup group) {
-    return withDefaults(group)
+    return withScriptTimeout(withDefaults(group))
         .withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1)
         .withSetting(SentinelGroup.REDIS_VERSION, RedisVersion.CURRENT.number());
   }
@@ -61,8 +66,14 @@ public enum AgreedSetting {
     return missing;
   }
 
+  public static SentinelGroup withScriptTimeout(SentinelGroup group) {
+    return group.withSetting(SentinelGroup.SCRIPT_TIMEOUT, SCRIPT_TIMEOUT_MS);
+  }
+
+  /** Adds the missing defaults except for the script timeout, which is adopted separately. */
   public static SentinelGroup withDefaults(SentinelGroup group) {
     Map<String, Integer> settings = missingDefaults(group);
+    settings.remove(SentinelGroup.SCRIPT_TIMEOUT);
     settings.putAll(group.settings());
     return new SentinelGroup(group.members(), group.changes(), group.changedAfter(), settings);
   }

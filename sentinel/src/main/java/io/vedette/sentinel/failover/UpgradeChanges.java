@@ -41,6 +41,8 @@ final class UpgradeChanges {
               group
                   .featureLevel()
                   .require(FeatureLevel.RELEASE_0_9, SentinelGroup.REDIRECT_FOREIGN_KEYS);
+          case SCRIPTS ->
+              group.featureLevel().require(FeatureLevel.RELEASE_0_9, SentinelGroup.SCRIPT_TIMEOUT);
           case HOLD, FINISH -> Optional.empty();
         };
     if (refusal.isEmpty()) {

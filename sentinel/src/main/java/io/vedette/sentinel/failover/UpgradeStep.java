@@ -12,13 +12,17 @@ public enum UpgradeStep {
   /** Adds the sentinels' defaults of a new database, where no value is set. */
   DEFAULTS,
   /** Makes the shards redirect the keys that they do not own. It deletes and hides no key. */
-  REDIRECTS;
+  REDIRECTS,
+
+  /** Limits the run time of scripts as in a new database. */
+  SCRIPTS;
 
   SentinelGroup applyTo(SentinelGroup group) {
     return switch (this) {
       case HOLD -> group.withUpgradeHeld(true);
       case FINISH -> group.withUpgradeHeld(false);
       case DEFAULTS -> AgreedSetting.withDefaults(group);
+      case SCRIPTS -> AgreedSetting.withScriptTimeout(group);
       case REDIRECTS -> group.withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1);
     };
   }

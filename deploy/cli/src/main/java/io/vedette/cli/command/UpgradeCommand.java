@@ -117,6 +117,9 @@ final class UpgradeCommand implements Runnable {
                 "majority-election-after-milliseconds",
                 "after a crash of most copies, a shard stops waiting for the absent ones"),
             Map.entry(
+                SentinelGroup.SCRIPT_TIMEOUT,
+                "a script that runs longer is killed, or its master is replaced"),
+            Map.entry(
                 SentinelGroup.REDIRECT_FOREIGN_KEYS,
                 "a shard's own port answers MOVED to the keys of other shards"));
 
@@ -179,7 +182,10 @@ final class UpgradeCommand implements Runnable {
         }
         requireLevel(view, FeatureLevel.RELEASE_0_7, "a change of the defaults");
         for (String directive : known.stream().filter(missing::containsKey).toList()) {
-          if (view.missingDefaults().containsKey(directive)) {
+          if (directive.equals(SentinelGroup.SCRIPT_TIMEOUT)) {
+            requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
+            sentinels.limitScripts();
+          } else if (view.missingDefaults().containsKey(directive)) {
             sentinels.addDefaults();
           } else if (directive.equals(SentinelGroup.REDIRECT_FOREIGN_KEYS)) {
             requireLevel(view, FeatureLevel.RELEASE_0_9, directive);

@@ -5,6 +5,7 @@ import static io.vedette.cluster.Timeout.nowMs;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -70,7 +71,14 @@ public final class UpgradeClient {
   }
 
   public void addDefaults() {
-    commit("DEFAULTS", it -> it.missingDefaults().isEmpty());
+    commit(
+        "DEFAULTS",
+        it ->
+            it.missingDefaults().keySet().stream().allMatch(SentinelGroup.SCRIPT_TIMEOUT::equals));
+  }
+
+  public void limitScripts() {
+    commit("SCRIPTS", it -> !it.missingDefaults().containsKey(SentinelGroup.SCRIPT_TIMEOUT));
   }
 
   /** Makes the shards redirect the keys that they do not own. */

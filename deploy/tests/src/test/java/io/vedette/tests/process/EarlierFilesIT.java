@@ -139,7 +139,9 @@ class EarlierFilesIT {
     ClusterInventory inventory = awaitUpgrade(dir);
     assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
         .contains(
-            "applied: confirm-writes in-sync", "applied: majority-election-after-milliseconds");
+            "applied: confirm-writes in-sync",
+            "applied: majority-election-after-milliseconds",
+            "applied: script-timeout-ms 60000");
     assertThat(Servers.call(proxy, "CONFIG", "GET", "confirm-writes").items().getLast().text())
         .isEqualTo("in-sync");
     assertThat(ClusterView.look(inventory).upgrade().orElseThrow().missingDefaults()).isEmpty();

@@ -161,7 +161,7 @@ final class CommandLoop {
   }
 
   private boolean mayServeBlocked() {
-    return blocking.hasWork() && !pause.holdsWrites();
+    return blocking.hasWork() && !pause.holdsWrites() && !scripts.isAborting();
   }
 
   /** Serves the blocked clients whose keys have become ready outside a client's command. */

@@ -3,6 +3,7 @@ package io.vedette.node.engine.dispatch;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
+import java.util.Optional;
 
 /**
  * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
@@ -14,6 +15,12 @@ public interface RunningScripts {
 
   /** Returns whether the running script has exceeded {@code busy-reply-threshold}. */
   boolean isBusy();
+
+  /** Describes the script if it has exceeded {@code script-timeout-ms} and cannot be killed. */
+  Optional<String> overdueScript();
+
+  /** Ends the running script by throwing. Only the action of {@link #onInterval} may call it. */
+  void abort();
 
   /** Returns the error for a command during a script; null if the command may run. */
   Refusal busyRefusal(CommandSpec spec, CommandBatch batch, int command);

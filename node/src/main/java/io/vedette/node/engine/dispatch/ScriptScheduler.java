@@ -15,6 +15,7 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
+import java.util.Optional;
 
 /**
  * Keeps a shard copy responsive during a long script. It pauses the script periodically and serves
@@ -46,6 +47,7 @@ public final class ScriptScheduler {
   private boolean wrote;
   private long shown;
   private boolean busy;
+  private boolean isAborting;
   private long yieldAtNs;
 
   /** Whether a pausable task is executing. */
@@ -106,9 +108,33 @@ public final class ScriptScheduler {
   }
 
   private void yieldIfDue() {
-    if (running && clock.monotonicNs() >= yieldAtNs) {
+    if (running && !isAborting && clock.monotonicNs() >= yieldAtNs) {
       PausableTask.pause();
     }
+    if (isAborting) {
+      scripts.abort();
+    }
+  }
+
+  /** Describes the paused script if it has exceeded its time limit and cannot be killed. */
+  public Optional<String> overdueScript() {
+    return isPaused() && busy ? scripts.overdueScript() : Optional.empty();
+  }
+
+  /**
+   * Ends the paused script and disconnects its client. The caller must discard the data and the
+   * log, which hold the script's partial writes.
+   */
+  public void abort() {
+    client.session().closeAfterReply(true);
+    client.session().socket().abort();
+    isAborting = true;
+    resume();
+    isAborting = false;
+  }
+
+  boolean isAborting() {
+    return isAborting;
   }
 
   private void suspendScript() {
@@ -129,6 +155,10 @@ public final class ScriptScheduler {
 
   /** Handles {@link ShardMessage.ResumeScript}. */
   public void resume() {
+    if (paused == null) {
+      // The script was aborted.
+      return;
+    }
     steps.enter(client.session());
     client.session().markActive(clock.wallMs());
     invoker.wrote(wrote);

@@ -32,6 +32,7 @@ import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.SubscribedProxies;
@@ -89,6 +90,7 @@ public final class ControlSubsystem implements Subsystem {
   /** The newest topology received before the copy could serve, or null. */
   private TopologyUpdate deferred;
 
+  private boolean isSilent;
   private boolean writesHeld;
   private boolean proxiesSendKeepalives;
 
@@ -310,8 +312,19 @@ public final class ControlSubsystem implements Subsystem {
    * wait for every copy that runs, and this one cannot answer them.
    */
   private boolean isUnavailable() {
-    return replication.replicaRole().released().hasDamagedFiles()
-        && !replication.replicaRole().isReplicating(clock.monotonicMs());
+    return isSilent
+        || replication.replicaRole().released().hasDamagedFiles()
+            && !replication.replicaRole().isReplicating(clock.monotonicMs());
+  }
+
+  /** A silent master sends no reports, so its lease expires and the sentinels replace it. */
+  void setSilent(boolean isOn) {
+    isSilent = isOn;
+  }
+
+  /** Returns the shard in the topology that the copy has not been able to apply yet. */
+  Optional<Shard> deferredShard() {
+    return Optional.ofNullable(deferred).flatMap(it -> it.topology().shard(control.shardName()));
   }
 
   public boolean followsCurrentMaster() {
@@ -490,7 +503,7 @@ public final class ControlSubsystem implements Subsystem {
     return copy.state().isLoading() || scriptPaused.getAsBoolean();
   }
 
-  private void takeDeferred() {
+  void takeDeferred() {
     if (deferred != null && !isDataInconsistent()) {
       TopologyUpdate update = deferred;
       deferred = null;

@@ -232,6 +232,18 @@ public final class CopyRoleController {
         .map(shard -> shard.masterCopy().endpoint());
   }
 
+  /** Drops the lease if the shard has another master, ahead of {@link #onTopology}. */
+  boolean tryResign(Shard shard) {
+    if (retired
+        || shard.epoch() <= epoch()
+        || shard.epoch() < promisedEpoch
+        || isAppointed(shard)) {
+      return false;
+    }
+    lease.revoke();
+    return true;
+  }
+
   private void becomeMaster(Shard shard, long nowMs) {
     if (role instanceof Master && role.epoch() == shard.epoch()) {
       return;

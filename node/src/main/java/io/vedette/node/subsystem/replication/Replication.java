@@ -309,6 +309,12 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
+  /** Ends a replaced master's waits and links, and then does {@link ReplicaRole#releaseData}. */
+  public void releaseData(long sharedBytes, Runnable beforeClear) {
+    roles.onRemoved();
+    replicaRole.releaseData(sharedBytes, beforeClear);
+  }
+
   @Override
   public boolean isDataReleased() {
     return released.isReleased();

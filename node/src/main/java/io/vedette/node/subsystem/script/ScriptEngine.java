@@ -18,6 +18,7 @@ import io.vedette.store.keyspace.scripts.ScriptCache;
 import io.vedette.store.script.ScriptFlag;
 import io.vedette.store.script.ScriptHeader;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -104,6 +105,20 @@ public final class ScriptEngine implements RunningScripts {
   /** Sets {@code busy-reply-threshold}. With 0 or less, other clients wait indefinitely. */
   public void busyAfterMs(long thresholdMs) {
     watch.busyAfterMs(thresholdMs);
+  }
+
+  void setTimeoutMs(long timeoutMs) {
+    watch.setTimeoutMs(timeoutMs);
+  }
+
+  @Override
+  public Optional<String> overdueScript() {
+    return watch.isOverdue() ? Optional.of(watch.describeTimeout()) : Optional.empty();
+  }
+
+  @Override
+  public void abort() {
+    throw new ScriptKilled(ScriptKilled.ABORTED);
   }
 
   @Override

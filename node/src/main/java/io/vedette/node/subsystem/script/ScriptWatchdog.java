@@ -5,14 +5,15 @@ import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Session;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs periodically during a long script. It lets the shard serve other clients, detects when
- * {@code busy-reply-threshold} is exceeded, and aborts a killed script or a library load that times
- * out.
+ * {@code busy-reply-threshold} is exceeded, and aborts a script that is killed or exceeds {@code
+ * script-timeout-ms}, and a library load that times out.
  */
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -24,6 +25,7 @@ final class ScriptWatchdog implements LuaHost {
   private final LongSupplier monotonicMs;
   private Runnable onInterval = () -> {};
   private long busyAfterMs = 5000;
+  private long timeoutMs;
   private long startedMs;
   private long loadingEndsMs = NEVER;
   private boolean warned;
@@ -40,6 +42,10 @@ final class ScriptWatchdog implements LuaHost {
 
   void busyAfterMs(long thresholdMs) {
     busyAfterMs = thresholdMs;
+  }
+
+  void setTimeoutMs(long limitMs) {
+    timeoutMs = limitMs;
   }
 
   /** Called for each script call. The clock is read only if the script runs long. */
@@ -100,6 +106,41 @@ final class ScriptWatchdog implements LuaHost {
       LOG.info("Lua script killed by user with SCRIPT KILL.");
       throw new ScriptKilled("ERR Script killed by user with SCRIPT KILL...");
     }
+    if (isKillable() && hasTimedOut()) {
+      LOG.warn("Killing a script: {}", describeTimeout());
+      if (run.host != null) {
+        run.host.kill();
+      }
+      throw new ScriptKilled("ERR Script killed because it exceeded script-timeout-ms.");
+    }
+  }
+
+  /** A cross-shard transaction keeps its writes private until it commits. */
+  private boolean isKillable() {
+    return run.host != null || !run.hasWritten;
+  }
+
+  private boolean hasTimedOut() {
+    return timeoutMs > 0
+        && elapsedMs() >= timeoutMs
+        && run.caller().session().kind() != ClientKind.MASTER;
+  }
+
+  /** Whether the script has exceeded its time limit and cannot be killed. */
+  boolean isOverdue() {
+    return run.isRunning() && !isKillable() && hasTimedOut();
+  }
+
+  String describeTimeout() {
+    Session client = run.caller().session();
+    return (run.isEval() ? "script " : "function ")
+        + run.name()
+        + (client.proxy() == null
+            ? " of client " + client.remoteAddress()
+            : " of a client of " + client.proxy().proxyName())
+        + " has exceeded script-timeout-ms ("
+        + timeoutMs
+        + ")";
   }
 
   /** Milliseconds since the script began to run long. */
@@ -108,7 +149,8 @@ final class ScriptWatchdog implements LuaHost {
   }
 
   boolean isBusy() {
-    if (!run.isRunning() || busyAfterMs <= 0 || elapsedMs() < busyAfterMs) {
+    // An overdue script is always busy, so that its proxy does not resend it.
+    if (!run.isRunning() || (busyAfterMs <= 0 || elapsedMs() < busyAfterMs) && !isOverdue()) {
       return false;
     }
     if (!warned) {

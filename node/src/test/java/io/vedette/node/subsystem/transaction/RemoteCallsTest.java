@@ -181,6 +181,18 @@ class RemoteCallsTest {
   }
 
   @Test
+  void anEndlessScriptIsRolledBackAtItsTimeLimit() throws Exception {
+    rig.shards.getFirst().config.change(List.of("script-timeout-ms", "5"), false);
+
+    client.send(
+        eval(
+            "call('set','c',1) while true do for i=1,1e5 do end call('incr','b') if call('memory','usage','a') then end end"));
+
+    assertThat(replyOf(client)).startsWith("-ERR Script killed");
+    assertThat(rig.call(client, "EXISTS b c")).isEqualTo(":0");
+  }
+
+  @Test
   void sortReadsItsPatternsOnAllShards() {
     rig.call(client, "RPUSH ids 1 2 3 4", "MSET w1 9 w2 3 w3 5", "HSET o1 n one", "HSET o2 n two");
     assertThat(rig.call(client, "SORT ids BY w* GET # GET o*->n LIMIT 1 3"))

@@ -51,6 +51,10 @@ public final class ProxySocket {
     this.proxyName = proxyName;
   }
 
+  public String proxyName() {
+    return proxyName;
+  }
+
   /** Whether a command only annotates the next one. */
   public static boolean isPreface(CommandSpec spec) {
     return spec != null

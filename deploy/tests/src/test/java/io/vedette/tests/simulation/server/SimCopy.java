@@ -58,6 +58,8 @@ final class SimCopy implements ShardClock, CopyHost {
    */
   private static final long MIN_TIMER_US = 20;
 
+  private static final long SCRIPT_SLICE_US = 100_000;
+
   private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
 
   /** Runs the code of a simulated adapter in order with the copy's other messages. */
@@ -139,7 +141,9 @@ final class SimCopy implements ShardClock, CopyHost {
   private Runnable schedule(long delayMs, ShardMessage message) {
     AtomicBoolean isCanceled = new AtomicBoolean();
     node.schedule(
-        Math.max(MIN_TIMER_US, delayMs * 1000),
+        message == ShardMessage.ResumeScript.INSTANCE
+            ? SCRIPT_SLICE_US
+            : Math.max(MIN_TIMER_US, delayMs * 1000),
         () -> {
           if (!isCanceled.get()) {
             tell(message);
@@ -287,7 +291,14 @@ final class SimCopy implements ShardClock, CopyHost {
 
   @Override
   public long monotonicNs() {
-    return node.monotonicNs();
+    return node.monotonicNs()
+        + (node.hasSlowScripts() && isYieldCheck() ? SCRIPT_SLICE_US * 1000 : 0);
+  }
+
+  /** Virtual time stands still during a task, so a script would never use up its time slice. */
+  private static boolean isYieldCheck() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.limit(4).anyMatch(it -> it.getMethodName().equals("yieldIfDue")));
   }
 
   @Override

@@ -99,6 +99,7 @@ public final class SimNode extends SimStatefulProcess {
 
   private SimEventLoop eventLoop;
   private Consumer<String> snapshotListener = _ -> {};
+  private boolean hasSlowScripts;
 
   SimNode(SimNetwork network, String name, SimClusterLayout layout) {
     super(network, name);
@@ -143,6 +144,15 @@ public final class SimNode extends SimStatefulProcess {
   /** Sets the memory budgets for the next start. */
   void setBudgets(MemoryBudgets budgets) {
     this.budgets = budgets;
+  }
+
+  /** Makes long scripts yield and take virtual time. */
+  void slowDownScripts() {
+    hasSlowScripts = true;
+  }
+
+  boolean hasSlowScripts() {
+    return hasSlowScripts;
   }
 
   boolean isTicking() {

@@ -94,11 +94,21 @@ final class DataReplacement {
   void releaseData(long sharedBytes, long reloadBytes) {
     port.logInfo(
         "Releasing " + keyspace.size() + " keys: the master's snapshot does not fit beside them");
+    releaseData(sharedBytes, reloadBytes, () -> {});
+  }
+
+  /**
+   * Frees the data and the log.
+   *
+   * @param beforeClear runs when nothing reads the log and no snapshot can start
+   */
+  void releaseData(long sharedBytes, long reloadBytes, Runnable beforeClear) {
     prepareReplacement(sharedBytes, false);
     releasedId = history.id();
     releasedOffset = state.log().offset();
-    clear();
     released.release(reloadBytes);
+    beforeClear.run();
+    clear();
     for (ReplicationListener listener : state.listeners()) {
       listener.onDataReleased();
     }

@@ -150,6 +150,12 @@ public final class ReplicaRole {
     replacement.clear();
   }
 
+  /** Frees the data and the log, after an action whose writes reach no file and no replica. */
+  public void releaseData(long sharedBytes, Runnable beforeClear) {
+    // The files need no memory beyond what this release frees.
+    replacement.releaseData(sharedBytes, 0, beforeClear);
+  }
+
   private MasterView master() {
     return copy.master();
   }

@@ -398,6 +398,12 @@ public final class TransactionExecution implements ScriptHost {
   }
 
   @Override
+  public void kill() {
+    steps.killedScripts().add(runningScript);
+    abort = new TransactionAbort(new Failure.Restart());
+  }
+
+  @Override
   public boolean isAborted() {
     return abort != null;
   }

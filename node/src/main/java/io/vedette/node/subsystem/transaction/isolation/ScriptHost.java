@@ -46,6 +46,9 @@ public interface ScriptHost {
   /** Lets the shard serve other clients during a long script. */
   void yieldThread();
 
+  /** Aborts the attempt. The next attempt answers the running script with an error. */
+  void kill();
+
   /** Whether the script must stop at once, because the attempt has ended. */
   boolean isAborted();
 }

@@ -1,0 +1,173 @@
+package io.vedette.tests.simulation.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.client.Reply;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.testkit.Seeds;
+import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.bystander.Bystanders;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs scripts that approach or exceed the time limit of a new cluster. */
+@ExtendWith(QuietServerLogs.class)
+class LongScriptSimTest {
+  private static final long TIMEOUT_MS = 20_000;
+  private static final String KEY = "list";
+  private static final String WRITE = "redis.call('RPUSH', KEYS[1], 'script') ";
+  private static final String LOOP = "while true do end";
+  private static final String DIRECTIVES =
+      "confirm-writes in-sync appendonly yes save  protected-mode no";
+
+  private final Scheduler scheduler = new Scheduler(Seeds.one());
+  private final SimNetwork network = new SimNetwork(scheduler, 500);
+  private final SimCluster cluster =
+      new SimCluster(
+          network,
+          new SimClusterLayout(
+              3, 2, 2, List.of(DIRECTIVES.split(" ")), 1_000, SimSentinelSettings.NEW_CLUSTER));
+  private final SimProcess host = new SimProcess(network, "client");
+  private final List<Reply> replies = new ArrayList<>();
+  private final Bystanders bystanders = new Bystanders(cluster);
+  private final Shard before;
+  private final SimNode master;
+
+  LongScriptSimTest() {
+    cluster.startAll();
+    host.start();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+    before = cluster.shardOf(KEY);
+    master = cluster.node(before.master());
+    cluster.nodes().forEach(SimNode::slowDownScripts);
+    bystanders.start();
+    scheduler.runFor(1_000);
+    // Like SAVE, a script blocks all clients of its shard.
+    bystanders.expectSaves(shard -> shard.name().equals(before.name()) && replies.isEmpty());
+  }
+
+  @Test
+  void aBusyScriptIsNotResentAfterItsMasterCrashes() {
+    sendBetweenWrites(WRITE + LOOP);
+    scheduler.runFor(6_000);
+
+    master.kill();
+
+    assertThat(awaitScriptReply()).contains("UNKNOWN", "script was busy");
+    assertAllCopiesHold("a", "b");
+  }
+
+  @Test
+  void aScriptOf45SecondsCompletesWithoutAFailover() {
+    // A time slice of 100 ms has 100,000 steps.
+    sendBetweenWrites(WRITE + "for i = 1, 46e6 do end");
+    scheduler.runFor(45_000);
+    assertThat(replies).isEmpty();
+
+    assertThat(awaitScriptReply()).doesNotContain("Failure");
+    assertAllCopiesHold("a", "script", "b");
+    assertThat(cluster.shardOf(KEY).epoch()).isEqualTo(before.epoch());
+  }
+
+  @Test
+  void anEndlessScriptThatHasWrittenIsDiscardedWithItsMaster() {
+    sendBetweenWrites(WRITE + LOOP);
+    scheduler.runFor(59_000);
+    assertThat(master.holdsLease(before)).isTrue();
+
+    assertThat(awaitScriptReply()).contains("UNKNOWN", "script was busy");
+    assertThat(master.storedLists(before.name(), List.of(KEY)).get(KEY)).doesNotContain("script");
+    assertAllCopiesHold("a", "b");
+  }
+
+  @Test
+  void anEndlessScriptWithoutWritesIsKilled() {
+    master.configure("script-timeout-ms", "1000");
+    sendBetweenWrites(LOOP);
+
+    assertThat(awaitScriptReply()).contains("exceeded script-timeout-ms");
+    assertAllCopiesHold("a", "b");
+    assertThat(cluster.shardOf(KEY).epoch()).isEqualTo(before.epoch());
+  }
+
+  @Test
+  void aWholeTransactionIsDiscardedAndServesNoBlockedClient() {
+    master.configure("script-timeout-ms", "1000");
+    master.configure("busy-reply-threshold", "0");
+    List<Reply> popped = new ArrayList<>();
+    new SimRespConnection(host, before.masterCopy().endpoint())
+        .send(List.of(List.of("BLPOP", "{list}jobs", "0")), popped::addAll);
+    scheduler.runFor(100);
+
+    send(
+        List.of(
+            push("a"),
+            List.of("MULTI"),
+            List.of("RPUSH", "{list}jobs", "phantom"),
+            eval(WRITE + LOOP),
+            eval(WRITE + LOOP),
+            push("x"),
+            List.of("EXEC"),
+            push("b")));
+
+    assertThat(awaitScriptReply()).contains("script was busy");
+    assertAllCopiesHold("a", "b");
+    assertThat(popped).allMatch(Reply.Failure.class::isInstance);
+  }
+
+  @Test
+  void aMasterWithoutASuccessorKeepsItsLeaseAndData() {
+    master.configure("script-timeout-ms", "5000");
+    sendBetweenWrites(WRITE + LOOP);
+    scheduler.runFor(1_000);
+    before.replicas().forEach(replica -> cluster.node(replica.node()).kill());
+
+    scheduler.runFor(10_000);
+
+    assertThat(master.holdsLease(before)).isTrue();
+    assertThat(master.lists(before.name(), List.of(KEY)).get(KEY)).startsWith("a");
+    assertThat(master.storedLists(before.name(), List.of(KEY)).get(KEY)).containsExactly("a");
+    bystanders.stop();
+  }
+
+  private void sendBetweenWrites(String script) {
+    send(List.of(push("a"), eval(script), push("b")));
+  }
+
+  private void send(List<List<String>> commands) {
+    new SimRespConnection(host, cluster.proxies().getFirst().address())
+        .send(commands, replies::addAll);
+  }
+
+  private static List<String> push(String element) {
+    return List.of("RPUSH", KEY, element);
+  }
+
+  private static List<String> eval(String script) {
+    return List.of("EVAL", script, "1", KEY);
+  }
+
+  private String awaitScriptReply() {
+    assertThat(scheduler.runUntil(() -> !replies.isEmpty(), TIMEOUT_MS)).as("answered").isTrue();
+    assertThat(List.of(replies.getFirst(), replies.getLast()))
+        .hasOnlyElementsOfType(Reply.Number.class);
+    return replies.get(replies.size() - 2).toString();
+  }
+
+  private void assertAllCopiesHold(String... elements) {
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).as("healthy").isTrue();
+    scheduler.runFor(2_000);
+    bystanders.finish();
+    for (SimNode node : cluster.nodes()) {
+      assertThat(node.lists(before.name(), List.of(KEY)).get(KEY)).containsExactly(elements);
+      assertThat(node.storedLists(before.name(), List.of(KEY)).get(KEY)).containsExactly(elements);
+    }
+  }
+}
