@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * The part of a {@link SiteStatus} that shows whether the sites can change their roles.
  *
  * @param restorableMs the time up to which a promotion keeps the writes; 0 if unknown
+ * @param lastWriteMs the time of the last applied cut that has changed the data; 0 if unknown
  * @param writableTerm the last term in which all masters were seen in the primary's role
  * @param obstacle why a standby cannot take over without harm; empty if it can
  * @param isPrimaryMissing whether a standby finds that no site writes the archive
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record SiteHealth(
     long restorableMs,
+    long lastWriteMs,
     long writableTerm,
     String obstacle,
     boolean isPrimaryMissing,
@@ -40,14 +42,15 @@ public record SiteHealth(
   }
 
   public static SiteHealth ofPrimary(long writableTerm, List<Standby> standbys) {
-    return new SiteHealth(0, writableTerm, "", false, false, standbys);
+    return new SiteHealth(0, 0, writableTerm, "", false, false, standbys);
   }
 
-  /** Reads INFO fields. Release 0.6 has none of its own, so the closest ones replace them. */
+  /** Reads INFO fields. The closest field replaces one that an earlier release lacks. */
   static SiteHealth parse(Map<String, String> fields) {
     List<String> withRules = List.of(fields.getOrDefault("site_standbys_for_rules", "").split(" "));
     return new SiteHealth(
         Long.parseLong(fields.getOrDefault("site_restorable_ms", fields.get("site_archive_ms"))),
+        Long.parseLong(fields.getOrDefault("site_last_write_ms", fields.get("site_cut_ms"))),
         Long.parseLong(fields.getOrDefault("site_writable_term", fields.get("site_term"))),
         fields.getOrDefault("site_obstacle", ""),
         "1".equals(fields.get("site_primary_missing")),
@@ -68,6 +71,7 @@ public record SiteHealth(
   Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("site_restorable_ms", restorableMs);
+    fields.put("site_last_write_ms", lastWriteMs);
     fields.put("site_writable_term", writableTerm);
     fields.put("site_obstacle", obstacle);
     fields.put("site_primary_missing", isPrimaryMissing ? 1 : 0);

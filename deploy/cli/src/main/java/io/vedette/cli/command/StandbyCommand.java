@@ -175,7 +175,7 @@ final class StandbyCommand implements Runnable {
         throw new ClusterException("this cluster is already the primary, in term " + status.term());
       }
       if (untilMs != SiteRequest.LATEST
-          && (untilMs < status.cutMs() || !status.role().isFollowing())) {
+          && (untilMs < status.health().lastWriteMs() || !status.role().isFollowing())) {
         throw new ClusterException(
             "this cluster already has later writes than --until; use 'vedette restore --until'");
       }

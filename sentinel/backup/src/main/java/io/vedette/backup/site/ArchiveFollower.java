@@ -79,6 +79,12 @@ final class ArchiveFollower {
     return cut == null ? 0 : cut.untilMs();
   }
 
+  /** Returns the time since which the applied data is unchanged; 0 if unknown. Thread-safe. */
+  long lastWriteMs() {
+    ArchivedCut cut = applied;
+    return cut == null ? 0 : cut.timeMs();
+  }
+
   /** Thread-safe. */
   long appliedBytes() {
     return appliedBytes.get();

@@ -52,6 +52,10 @@ public final class SiteController {
   private volatile StandbySite standby;
   private volatile Pending pending;
   private volatile long delayMs;
+
+  /** The delay with which the current round has started; unlimited between rounds. */
+  private volatile long roundDelayMs = Long.MAX_VALUE;
+
   private volatile long archiveIntervalMs;
   private volatile String error = "";
   private long failingSinceMs = NEVER;
@@ -95,7 +99,7 @@ public final class SiteController {
             follower.appliedUntilMs(),
             -1,
             current.archiveMs(),
-            delayMs / 1000,
+            Math.min(delayMs, roundDelayMs) / 1000,
             follower.appliedBytes(),
             error,
             site.role().isArchiving()
@@ -112,6 +116,7 @@ public final class SiteController {
       log.accept("This site's role is " + logged.role().text() + ", in term " + logged.term());
     }
     Optional<SiteRequest> request = pendingRequest(topology);
+    roundDelayMs = delayMs;
     try {
       boolean isBusy = step(topology, request);
       failingSinceMs = NEVER;
@@ -119,6 +124,8 @@ public final class SiteController {
       return isBusy ? BUSY_ROUND_MS : ROUND_MS;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return onFailure(e, request.isPresent());
+    } finally {
+      roundDelayMs = Long.MAX_VALUE;
     }
   }
 

@@ -95,6 +95,7 @@ final class StandbySite {
     long silentBeforeMs = readMs - MAX_PRIMARY_SILENCE_MS - archiveIntervalMs;
     return new SiteHealth(
         follower.restorableMs(),
+        follower.lastWriteMs(),
         0,
         TakeoverCheck.obstacle(follower.masters()).orElse(""),
         Math.max(advancedMs, listedSinceMs) < silentBeforeMs,

@@ -19,6 +19,15 @@ public final class ArchiveFixture {
     write(storage, history, KeyPlacement.DEFAULT, firstMs, offsets);
   }
 
+  /** Extends the last cut of a log, as an idle primary does. */
+  public static void extendLastCut(BackupStorage storage, long firstMs, long untilMs)
+      throws IOException {
+    ArchiveFiles files = new ArchiveFiles(storage, () -> firstMs);
+    List<ArchivedCut> cuts = new ArrayList<>(files.readLog(files.logs().getLast()).orElseThrow());
+    cuts.add(cuts.removeLast().extendedTo(untilMs));
+    files.writeLog(firstMs, CutLog.encode(cuts));
+  }
+
   /** Writes a stream and its cuts under the given placement. */
   public static void write(
       BackupStorage storage, String history, KeyPlacement placement, long firstMs, long... offsets)

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class SiteControllerTest {
   private final MapStorage storage = new MapStorage();
   private final OneShard cluster = new OneShard();
   private boolean isStorageDown;
+  private Runnable onStorageRequest = () -> {};
   private SiteController controller = newController();
 
   private SiteController newController() {
@@ -51,6 +53,7 @@ class SiteControllerTest {
         cluster,
         storage.observedBy(
             (_, _, _) -> {
+              onStorageRequest.run();
               if (isStorageDown) {
                 throw new IOException("down");
               }
@@ -176,6 +179,33 @@ class SiteControllerTest {
     controller.runRound();
     assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS - 1, 0)).isEqualTo(SiteRole.STANDBY);
     assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS, 0)).isEqualTo(SiteRole.PRIMARY);
+  }
+
+  @Test
+  void aDelayIsNotReportedWhileARoundWithoutItIsRunning() throws IOException {
+    archive(10);
+    List<Long> reported = new CopyOnWriteArrayList<>();
+    onStorageRequest =
+        () -> {
+          controller.setDelayMs(60_000);
+          reported.add(status().delaySeconds());
+        };
+
+    controller.runRound();
+
+    assertThat(reported).containsOnly(0L);
+    assertThat(status().delaySeconds()).isEqualTo(60);
+  }
+
+  @Test
+  void aStandbyCanBePromotedToAnyTimeAfterItsLastWrite() throws IOException {
+    archive(10);
+    ArchiveFixture.extendLastCut(storage, CUT_MS, CUT_MS + 9_000);
+    controller.runRound();
+
+    assertThat(status().cutMs()).isEqualTo(CUT_MS + 9_000);
+    assertThat(status().health().lastWriteMs()).isEqualTo(CUT_MS);
+    assertThat(run(SiteRequest.Kind.PROMOTE, CUT_MS + 1, CUT_MS + 1)).isEqualTo(SiteRole.PRIMARY);
   }
 
   /** Returns the status as a client reads it. */
