@@ -69,6 +69,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -175,7 +176,13 @@ public final class CopyAssembly {
       ConditionReporter conditions =
           add(
               new ConditionReporter(
-                  copy, replication, confirm, appendOnly, saves, shutdown::savesOnSignal));
+                  copy,
+                  replication,
+                  confirm,
+                  appendOnly,
+                  saves,
+                  shutdown::savesOnSignal,
+                  this::overdueScript));
       control =
           add(
               new ControlSubsystem(
@@ -302,7 +309,7 @@ public final class CopyAssembly {
               () -> control.control().role() == CopyRole.MASTER);
       control.setExpectsMessages(transactions::expectsMessages);
       add(new ExactlyOnceSubsystem(copy, internal));
-      add(new ScriptFailover(scriptScheduler, control, replication, copy.clock()));
+      add(new ScriptFailover(scriptScheduler, control, replication));
       add(new SiteSubsystem(copy, control.control(), replication, memory::dataPercent));
       CutSubsystem cuts =
           add(
@@ -407,6 +414,10 @@ public final class CopyAssembly {
 
   private boolean isScriptPaused() {
     return scriptScheduler.isPaused();
+  }
+
+  private Optional<String> overdueScript() {
+    return scriptScheduler.overdueScript();
   }
 
   private int replicaCount() {

@@ -62,7 +62,10 @@ public final class FailoverStateMachine {
     FAILOVER,
     /** The master serves, and its successor can catch up with it. */
     HANDOVER,
-    /** The master answers the sentinels, but its replicas cannot catch up with it. */
+    /**
+     * The master answers the sentinels, but it is cut off from its replicas or runs an overdue
+     * script.
+     */
     ISOLATION
   }
 

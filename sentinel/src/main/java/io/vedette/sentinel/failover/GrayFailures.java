@@ -63,7 +63,14 @@ final class GrayFailures {
   /** Returns how the shard's master is to be replaced now; empty if it stays. */
   Optional<Reason> assess(Shard shard, long nowMs) {
     Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
-    boolean isIsolated = master.filter(report -> isIsolated(shard, report, nowMs)).isPresent();
+    boolean isIsolated =
+        master
+            .filter(
+                it ->
+                    it.condition().hasOverdueScript()
+                        ? hasLosslessSuccessor(shard, it, nowMs)
+                        : isIsolated(shard, it, nowMs))
+            .isPresent();
     boolean hasFailedDisk =
         master.filter(report -> !report.condition().disk().isWorking()).isPresent();
     if (!isIsolated && !hasFailedDisk) {
@@ -184,6 +191,20 @@ final class GrayFailures {
     return canElect(shard, replicas, nowMs)
         && replicas.stream().anyMatch(report -> report.priority() != 0)
         && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
+  }
+
+  /** Returns whether the replicas can elect one that has all of the master's logged writes. */
+  private boolean hasLosslessSuccessor(Shard shard, HealthReport master, long nowMs) {
+    List<HealthReport> replicas =
+        monitor.replicas().runningVoters(shard).filter(it -> !it.condition().loading()).toList();
+    return canElect(shard, replicas, nowMs)
+        && replicas.stream()
+            .filter(it -> it.priority() != 0)
+            .map(HealthReport::progress)
+            .anyMatch(
+                it ->
+                    it.dataEpoch() == master.progress().dataEpoch()
+                        && it.appliedOffset() >= master.condition().writtenOffset());
   }
 
   private boolean canElect(Shard shard, List<HealthReport> replicas, long nowMs) {

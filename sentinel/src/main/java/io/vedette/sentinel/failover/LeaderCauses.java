@@ -44,7 +44,11 @@ final class LeaderCauses {
           case ISOLATION ->
               reconciler.operatorRequests().promotion(shard.name()).isPresent()
                   ? "an operator replaced " + shard.master()
-                  : shard.master() + " was cut off from its replicas";
+                  : master(shard)
+                      .flatMap(CopyFailureDetector::reportedCondition)
+                      .filter(CopyCondition::hasOverdueScript)
+                      .map(CopyCondition::overdueScript)
+                      .orElse(shard.master() + " was cut off from its replicas");
         };
     OptionalLong stoppedMs =
         reason == Reason.FAILOVER

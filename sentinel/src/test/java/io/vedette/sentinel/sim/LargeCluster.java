@@ -437,7 +437,8 @@ final class LargeCluster {
                       1,
                       InSyncReport.NONE,
                       ConfirmPolicy.NO,
-                      CopyActivity.IDLE)));
+                      CopyActivity.IDLE,
+                      "")));
     }
 
     private List<SlotMoveProgress> moves() {

@@ -282,7 +282,8 @@ public final class SimCopy {
         log.size(),
         InSyncReport.NONE,
         ConfirmPolicy.MAJORITY,
-        CopyActivity.IDLE);
+        CopyActivity.IDLE,
+        "");
   }
 
   private boolean isOnMajority(Set<String> voters, int length) {

@@ -23,6 +23,7 @@ public record CopyInfo(
     long offsetBytes,
     int onlineReplicas) {
   private static final int TIMEOUT_MS = 2000;
+  private static final String UNKNOWN_ROLE = "unknown role: ";
 
   /** Queries the copy. A connection failure is returned as a result, not thrown. */
   public static CopyInfo ask(Address copy, ClientAccess access) {
@@ -46,12 +47,17 @@ public record CopyInfo(
     if (role.size() == 5 && role.getFirst().is("slave")) {
       return new CopyInfo(copy, true, "slave", role.get(3).is("connected"), offset(role.get(4)), 0);
     }
-    return new CopyInfo(copy, true, "unknown role: " + answer.text(), false, 0, 0);
+    return new CopyInfo(copy, true, UNKNOWN_ROLE + answer.text(), false, 0, 0);
   }
 
   /** A replica that has never synchronized reports -1. */
   private static long offset(Reply reply) {
     return Math.max(0, Long.parseLong(reply.text()));
+  }
+
+  /** Whether a long script has prevented the answer. */
+  boolean isBusy() {
+    return role.startsWith(UNKNOWN_ROLE + "BUSY");
   }
 
   public boolean isMaster() {

@@ -37,9 +37,9 @@ public record ShardView(
   public List<Problem> obstacles(int wanted) {
     List<Problem> missing = new ArrayList<>();
     if (!master.isMaster()) {
-      missing.add(
-          ProblemCode.NO_MASTER.of(
-              name, name + ": " + master.address() + " is not master yet (" + master.role() + ")"));
+      String state =
+          master.isBusy() ? " is busy with a script" : " is not master yet (" + master.role() + ")";
+      missing.add(ProblemCode.NO_MASTER.of(name, name + ": " + master.address() + state));
       return missing;
     }
     long inSync =

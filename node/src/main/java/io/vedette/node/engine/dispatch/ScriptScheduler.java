@@ -47,7 +47,7 @@ public final class ScriptScheduler {
   private boolean wrote;
   private long shown;
   private boolean busy;
-  private boolean isAborting;
+
   private long yieldAtNs;
 
   /** Whether a pausable task is executing. */
@@ -108,10 +108,10 @@ public final class ScriptScheduler {
   }
 
   private void yieldIfDue() {
-    if (running && !isAborting && clock.monotonicNs() >= yieldAtNs) {
+    if (running && !isAborting() && clock.monotonicNs() >= yieldAtNs) {
       PausableTask.pause();
     }
-    if (isAborting) {
+    if (isAborting()) {
       scripts.abort();
     }
   }
@@ -128,13 +128,13 @@ public final class ScriptScheduler {
   public void abort() {
     client.session().closeAfterReply(true);
     client.session().socket().abort();
-    isAborting = true;
+    invoker.setAborting(true);
     resume();
-    isAborting = false;
+    invoker.setAborting(false);
   }
 
   boolean isAborting() {
-    return isAborting;
+    return invoker.isAborting();
   }
 
   private void suspendScript() {

@@ -55,6 +55,7 @@ public final class CommandInvoker {
   private boolean writing;
 
   private boolean wrote;
+  private boolean isAborting;
 
   /** The stream offset up to which replies expose unconfirmed changes. */
   private long shown = Durability.NOTHING;
@@ -106,6 +107,15 @@ public final class CommandInvoker {
 
   public void wrote(boolean wrote) {
     this.wrote = wrote;
+  }
+
+  public void setAborting(boolean isOn) {
+    isAborting = isOn;
+  }
+
+  /** Whether an overdue script is being discarded, so that no further command may run. */
+  public boolean isAborting() {
+    return isAborting;
   }
 
   public boolean isWriting() {

@@ -67,7 +67,7 @@ public final class TransactionExecutor {
       }
       for (int i = 0; i < queued.size(); i++) {
         Refusal refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (speculation.isRollbackOnly()) {
+        if (speculation.isRollbackOnly() || invoker.isAborting()) {
           break;
         }
         if (refusal == null) {

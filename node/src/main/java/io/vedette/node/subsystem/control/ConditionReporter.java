@@ -23,7 +23,9 @@ import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Applies the voters of each topology to a shard copy, and computes the {@link CopyCondition} that
@@ -45,6 +47,7 @@ public final class ConditionReporter implements Subsystem {
   private final AppendOnlyFile aof;
   private final RdbSaver saver;
   private final BooleanSupplier savesAtShutdown;
+  private final Supplier<Optional<String>> overdueScript;
   private final IsolationDetector isolation = new IsolationDetector();
   private Retention retention = Retention.CACHE;
   private boolean hasStalledAsMaster;
@@ -68,13 +71,15 @@ public final class ConditionReporter implements Subsystem {
       ConfirmSubsystem confirm,
       AppendOnlyFile aof,
       RdbSaver saver,
-      BooleanSupplier savesAtShutdown) {
+      BooleanSupplier savesAtShutdown,
+      Supplier<Optional<String>> overdueScript) {
     this.copy = copy;
     this.replication = replication;
     this.confirm = confirm;
     this.aof = aof;
     this.saver = saver;
     this.savesAtShutdown = savesAtShutdown;
+    this.overdueScript = overdueScript;
   }
 
   /** Applies the shard's voters from a new topology. The copy has already taken its role. */
@@ -165,7 +170,8 @@ public final class ConditionReporter implements Subsystem {
         confirm.weakestDefaultPolicy(),
         replication.replicaRole().isReplicating(copy.clock().monotonicMs())
             ? CopyActivity.REPLICATING
-            : CopyActivity.IDLE);
+            : CopyActivity.IDLE,
+        level.isAtLeast(FeatureLevel.RELEASE_0_9) ? overdueScript.get().orElse("") : "");
   }
 
   private List<String> followers() {

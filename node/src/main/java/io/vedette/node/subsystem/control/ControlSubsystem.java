@@ -90,7 +90,6 @@ public final class ControlSubsystem implements Subsystem {
   /** The newest topology received before the copy could serve, or null. */
   private TopologyUpdate deferred;
 
-  private boolean isSilent;
   private boolean writesHeld;
   private boolean proxiesSendKeepalives;
 
@@ -312,19 +311,8 @@ public final class ControlSubsystem implements Subsystem {
    * wait for every copy that runs, and this one cannot answer them.
    */
   private boolean isUnavailable() {
-    return isSilent
-        || replication.replicaRole().released().hasDamagedFiles()
-            && !replication.replicaRole().isReplicating(clock.monotonicMs());
-  }
-
-  /** A silent master sends no reports, so its lease expires and the sentinels replace it. */
-  void setSilent(boolean isOn) {
-    isSilent = isOn;
-  }
-
-  /** Returns the shard in the topology that the copy has not been able to apply yet. */
-  Optional<Shard> deferredShard() {
-    return Optional.ofNullable(deferred).flatMap(it -> it.topology().shard(control.shardName()));
+    return replication.replicaRole().released().hasDamagedFiles()
+        && !replication.replicaRole().isReplicating(clock.monotonicMs());
   }
 
   public boolean followsCurrentMaster() {
@@ -355,6 +343,11 @@ public final class ControlSubsystem implements Subsystem {
       if (message instanceof TopologyUpdate update) {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
+      } else if (message instanceof Fence fence
+          && !fence.handover()
+          && conditions.condition().hasOverdueScript()) {
+        // This answer only gives up the lease. The successor is chosen from the replicas' answers.
+        outbox.send(fence.from(), control.onFence(fence));
       }
       return;
     }
@@ -501,6 +494,11 @@ public final class ControlSubsystem implements Subsystem {
 
   private boolean isDataInconsistent() {
     return copy.state().isLoading() || scriptPaused.getAsBoolean();
+  }
+
+  /** Returns the shard in the topology that the copy has not been able to apply yet. */
+  Optional<Shard> deferredShard() {
+    return Optional.ofNullable(deferred).flatMap(it -> it.topology().shard(control.shardName()));
   }
 
   void takeDeferred() {

@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
  */
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  /** A health report carries the name of an overdue function. */
+  private static final int MAX_NAME_CHARS = 100;
+
   private static final long LOADING_MS = 500;
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -134,7 +138,7 @@ final class ScriptWatchdog implements LuaHost {
   String describeTimeout() {
     Session client = run.caller().session();
     return (run.isEval() ? "script " : "function ")
-        + run.name()
+        + run.name().substring(0, Math.min(run.name().length(), MAX_NAME_CHARS))
         + (client.proxy() == null
             ? " of client " + client.remoteAddress()
             : " of a client of " + client.proxy().proxyName())

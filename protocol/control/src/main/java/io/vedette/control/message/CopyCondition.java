@@ -1,6 +1,7 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
 import java.util.List;
 
@@ -18,6 +19,8 @@ import java.util.List;
  *     off from a majority for seconds; 0 if a majority has that write
  * @param writtenOffset the end of the last write, without the heartbeats that follow it
  * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}
+ * @param overdueScript describes a script that has exceeded its time limit and cannot be killed;
+ *     empty if there is none, and below {@link FeatureLevel#RELEASE_0_9}
  */
 public record CopyCondition(
     Retention retention,
@@ -30,7 +33,10 @@ public record CopyCondition(
     long writtenOffset,
     InSyncReport inSync,
     ConfirmPolicy policy,
-    CopyActivity activity) {
+    CopyActivity activity,
+    String overdueScript) {
+  /** Set in the byte of the activity if an overdue script follows. */
+  private static final int HAS_SCRIPT = 0x40;
 
   /** The condition in a report that is still being assembled. */
   static final CopyCondition NONE =
@@ -45,7 +51,8 @@ public record CopyCondition(
           0,
           InSyncReport.NONE,
           ConfirmPolicy.NO,
-          CopyActivity.IDLE);
+          CopyActivity.IDLE,
+          "");
 
   public CopyCondition {
     followers = List.copyOf(followers);
@@ -68,7 +75,8 @@ public record CopyCondition(
         writtenOffset,
         inSync,
         policy,
-        newActivity);
+        newActivity,
+        overdueScript);
   }
 
   /**
@@ -77,6 +85,10 @@ public record CopyCondition(
    */
   public boolean receivesAcksFrom(String node) {
     return followers.contains(node) && !inSync.lagging().contains(node);
+  }
+
+  public boolean hasOverdueScript() {
+    return !overdueScript.isEmpty();
   }
 
   CopyCondition withWriteWaiting(boolean isWaiting) {
@@ -91,7 +103,8 @@ public record CopyCondition(
         writtenOffset,
         inSync.withWriteWaiting(isWaiting),
         policy,
-        activity);
+        activity,
+        overdueScript);
   }
 
   static void write(WireWriter out, CopyCondition condition) {
@@ -105,21 +118,36 @@ public record CopyCondition(
     out.writeLong(condition.writtenOffset);
     condition.inSync.write(out);
     out.writeByte(condition.policy.ordinal());
-    out.writeByte(condition.activity.ordinal());
+    out.writeByte(condition.activity.ordinal() | (condition.hasOverdueScript() ? HAS_SCRIPT : 0));
+    if (condition.hasOverdueScript()) {
+      out.writeString(condition.overdueScript);
+    }
   }
 
   static CopyCondition read(WireReader in) {
+    Retention retention = MemberMessages.constant(Retention.values(), in.readByte());
+    DiskHealth disk = MemberMessages.constant(DiskHealth.values(), in.readByte());
+    boolean isLoading = in.readBoolean();
+    boolean isIsolated = in.readBoolean();
+    boolean areNextVotersReady = in.readBoolean();
+    List<String> followers = in.readList(WireReader::readString);
+    long soloOffset = in.readLong();
+    long writtenOffset = in.readLong();
+    InSyncReport inSync = InSyncReport.read(in);
+    ConfirmPolicy policy = MemberMessages.constant(ConfirmPolicy.values(), in.readByte());
+    int activity = in.readByte();
     return new CopyCondition(
-        MemberMessages.constant(Retention.values(), in.readByte()),
-        MemberMessages.constant(DiskHealth.values(), in.readByte()),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readList(WireReader::readString),
-        in.readLong(),
-        in.readLong(),
-        InSyncReport.read(in),
-        MemberMessages.constant(ConfirmPolicy.values(), in.readByte()),
-        MemberMessages.constant(CopyActivity.values(), in.readByte()));
+        retention,
+        disk,
+        isLoading,
+        isIsolated,
+        areNextVotersReady,
+        followers,
+        soloOffset,
+        writtenOffset,
+        inSync,
+        policy,
+        MemberMessages.constant(CopyActivity.values(), activity & ~HAS_SCRIPT),
+        (activity & HAS_SCRIPT) == 0 ? "" : in.readString());
   }
 }

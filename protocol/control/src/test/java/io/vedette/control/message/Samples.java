@@ -199,7 +199,8 @@ final class Samples {
         new InSyncReport(
             random.nextInt(3), List.of(text()), List.of(text(), text()), random.nextBoolean()),
         ConfirmPolicy.values()[random.nextInt(6)],
-        CopyActivity.values()[random.nextInt(3)]);
+        CopyActivity.values()[random.nextInt(3)],
+        random.nextBoolean() ? text() : "");
   }
 
   /** Migrates slots from the first shard to the second, and plans a migration back. */

@@ -75,9 +75,9 @@ public final class Bystanders {
     excusesReads = excusesReads.or(Impairment.NO_QUORUM::equals).or(Impairment.MASTER_DISK::equals);
   }
 
-  /** Declares the shards whose masters are running an operator's SAVE. */
-  public void expectSaves(Predicate<Shard> isSaving) {
-    declared.put(Impairment.FOREGROUND_SAVE, isSaving);
+  /** Declares the shards whose masters are running SAVE or a long script. */
+  public void expectBusyMasters(Predicate<Shard> isBusy) {
+    declared.put(Impairment.BUSY_MASTER, isBusy);
   }
 
   /** Writes the readers' keys and starts the clients. The cluster must be healthy. */

@@ -12,8 +12,8 @@ enum Impairment {
    * be rolled back.
    */
   UNCONFIRMED_MASTER(Reads.NOT_PROMISED),
-  /** The master runs SAVE, which blocks all its clients, as in Redis. */
-  FOREGROUND_SAVE(Reads.NOT_PROMISED),
+  /** The master runs SAVE or a long script, which blocks all its clients, as in Redis. */
+  BUSY_MASTER(Reads.NOT_PROMISED),
   /** A transaction locks all keys of the shard, including those of the bystanders. */
   WHOLE_SHARD_LOCK(Reads.NOT_PROMISED),
   /** A replica is stopped, slow, cut off or not in sync, or its disk is faulty. */

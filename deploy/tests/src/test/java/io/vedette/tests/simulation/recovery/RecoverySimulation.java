@@ -142,7 +142,7 @@ final class RecoverySimulation {
 
   private void runRounds() {
     Bystanders bystanders = new Bystanders(cluster);
-    bystanders.expectSaves(shard -> operator.awaitsSave(shard.masterCopy()));
+    bystanders.expectBusyMasters(shard -> operator.awaitsSave(shard.masterCopy()));
     bystanders.start();
     startWrites();
     operator.saveRepeatedly(scenario.persistence());

@@ -3,6 +3,7 @@ package io.vedette.tests.simulation.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
@@ -48,8 +49,8 @@ class LongScriptSimTest {
     cluster.nodes().forEach(SimNode::slowDownScripts);
     bystanders.start();
     scheduler.runFor(1_000);
-    // Like SAVE, a script blocks all clients of its shard.
-    bystanders.expectSaves(shard -> shard.name().equals(before.name()) && replies.isEmpty());
+
+    bystanders.expectBusyMasters(shard -> shard.name().equals(before.name()) && replies.isEmpty());
   }
 
   @Test
@@ -84,6 +85,8 @@ class LongScriptSimTest {
     assertThat(awaitScriptReply()).contains("UNKNOWN", "script was busy");
     assertThat(master.storedLists(before.name(), List.of(KEY)).get(KEY)).doesNotContain("script");
     assertAllCopiesHold("a", "b");
+    assertThat(cluster.sentinels().getFirst().history().toString())
+        .containsPattern("script [0-9a-f]{40} of a client of proxy");
   }
 
   @Test
@@ -119,6 +122,52 @@ class LongScriptSimTest {
     assertThat(awaitScriptReply()).contains("script was busy");
     assertAllCopiesHold("a", "b");
     assertThat(popped).allMatch(Reply.Failure.class::isInstance);
+  }
+
+  @Test
+  void aMasterIsReplacedAfterAFailedHandover() {
+    master.configure("script-timeout-ms", "10000");
+    sendBetweenWrites(WRITE + LOOP);
+    scheduler.runFor(2_000);
+
+    cluster.sentinels().getFirst().requestFailover(before.name());
+
+    assertThat(awaitScriptReply()).contains("script was busy");
+    assertAllCopiesHold("a", "b");
+  }
+
+  @Test
+  void aDiscardedTransactionRunsNoLaterCommand() {
+    master.configure("script-timeout-ms", "1000");
+    Endpoint address = before.masterCopy().endpoint();
+    new SimRespConnection(host, address)
+        .send(
+            List.of(
+                push("a"),
+                List.of("MULTI"),
+                eval(WRITE + LOOP),
+                List.of("CONFIG", "SET", "slowlog-max-len", "77"),
+                List.of("EXEC")),
+            _ -> {});
+    scheduler.runFor(5_000);
+
+    new SimRespConnection(host, address)
+        .send(List.of(List.of("CONFIG", "GET", "slowlog-max-len")), replies::addAll);
+    scheduler.runFor(100);
+
+    assertThat(replies.getFirst().items().getLast().text()).isEqualTo("128");
+    bystanders.stop();
+  }
+
+  @Test
+  void aMasterWhoseReplicasHavePriorityZeroFinishesItsScript() {
+    before.replicas().forEach(it -> cluster.node(it.node()).configure("replica-priority", "0"));
+    master.configure("script-timeout-ms", "1000");
+    sendBetweenWrites(WRITE + "for i = 1, 8e6 do end");
+
+    assertThat(awaitScriptReply()).doesNotContain("Failure");
+    assertAllCopiesHold("a", "script", "b");
+    assertThat(cluster.shardOf(KEY).epoch()).isEqualTo(before.epoch());
   }
 
   @Test

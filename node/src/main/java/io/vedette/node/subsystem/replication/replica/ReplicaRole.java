@@ -152,8 +152,7 @@ public final class ReplicaRole {
 
   /** Frees the data and the log, after an action whose writes reach no file and no replica. */
   public void releaseData(long sharedBytes, Runnable beforeClear) {
-    // The files need no memory beyond what this release frees.
-    replacement.releaseData(sharedBytes, 0, beforeClear);
+    replacement.releaseData(sharedBytes, memory.reloadBytes(), beforeClear);
   }
 
   private MasterView master() {

@@ -102,9 +102,16 @@ final class ResyncMemory {
   }
 
   private void releaseData(LinkEvent.Receiving part, SnapshotMemory.Room room) {
-    // If the data is over the limit, a later reload must not wait for more memory than will be free
-    // after this release.
-    long reloadBytes = Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
-    replacement.releaseData(part.origin().sharedBytes(), reloadBytes);
+    replacement.releaseData(part.origin().sharedBytes(), reloadBytes(room));
+  }
+
+  /** Returns the memory that a reload must wait for, if the data is released now. */
+  long reloadBytes() {
+    return reloadBytes(memory.reserve(0));
+  }
+
+  /** Data that is over the limit must not wait for more memory than its release frees. */
+  private long reloadBytes(SnapshotMemory.Room room) {
+    return Math.min(keyspace.memoryBytes(), room.freeBytes() + room.ownBytes());
   }
 }
