@@ -50,6 +50,9 @@ final class ProxyWaits {
     if (replicas > Integer.MAX_VALUE || timeoutMs < 0) {
       throw CommandError.NOT_AN_INTEGER;
     }
+    if (replicas > 0) {
+      replication.quorum().markAwaited();
+    }
     await(x, new OffsetCondition.Applied((int) replicas), timeoutMs);
   }
 
