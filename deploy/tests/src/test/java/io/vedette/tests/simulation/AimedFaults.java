@@ -87,6 +87,7 @@ final class AimedFaults {
 
   private boolean hasLostAllPower;
   private int activeFaults;
+  private int remainingImportResets;
   private long lastChangeMs;
 
   AimedFaults(Scenario scenario, SimCluster cluster, FaultScheduler timing, SimFaultLog log) {
@@ -103,6 +104,7 @@ final class AimedFaults {
         List.of(
             Fault.KILL, Fault.KILL, Fault.KILL, Fault.CUT_SOME_ROUTES, Fault.DELAY_SOME_ROUTES));
     followUps = scheduler.pick(all, between(2, 6));
+    network.observe(this::resetImport);
     if (scenario.isAimed() && between(0, 3) == 0) {
       // One sentinel can then start a failover, so that only the leases protect a running master.
       log.add("quorum 1");
@@ -145,6 +147,7 @@ final class AimedFaults {
                 && cluster.topology().moves().isEmpty()
                 && cluster.problem(lastChangeMs).isEmpty(),
         MAX_ROUND_MS);
+    remainingImportResets = 0;
     triggerCancellations.forEach(Runnable::run);
     triggerCancellations.clear();
     scheduler.runUntil(() -> activeFaults == 0, MAX_ROUND_MS);
@@ -374,6 +377,7 @@ final class AimedFaults {
 
   /** Slow links between the nodes keep writes in flight while the slots change their owner. */
   private Runnable reshard() {
+    remainingImportResets = between(0, 1) * between(1, 4);
     List<Runnable> repairs = new ArrayList<>();
     for (SimNode from : cluster.nodes()) {
       for (SimNode to : cluster.nodes()) {
@@ -383,6 +387,28 @@ final class AimedFaults {
     }
     request(sentinel -> sentinel.requestReshard(cluster.topology().shards().size() == 2 ? 3 : 2));
     return all(repairs);
+  }
+
+  /** Interrupts a slot import as if the source's backlog had been overwritten meanwhile. */
+  private void resetImport(ProtocolEvent event) {
+    if (remainingImportResets > 0
+        && event.kind() == ProtocolEvent.Kind.RESYNC
+        && event.sender() instanceof SimNode node
+        && cluster
+            .topology()
+            .shard(event.shard())
+            .filter(it -> it.master().equals(node.host()))
+            .isPresent()) {
+      remainingImportResets--;
+      timing.within(
+          between(5, 300),
+          track(
+              "import on " + node.host() + " that will need a full resync",
+              () -> {
+                node.forceFullSync(event.shard());
+                network.reset(it -> it.owner() == node && it.remote() == event.receiver());
+              }));
+    }
   }
 
   private Runnable slowDownDisk(SimProcess victim, int durationMs) {

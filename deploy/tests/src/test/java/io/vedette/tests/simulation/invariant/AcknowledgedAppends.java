@@ -67,6 +67,10 @@ public final class AcknowledgedAppends implements SimWorkload {
         .forEach(key -> lists.put(key, new Known()));
   }
 
+  boolean isPromised() {
+    return isPromised.getAsBoolean();
+  }
+
   @Override
   public List<String> keys() {
     return List.copyOf(lists.keySet());

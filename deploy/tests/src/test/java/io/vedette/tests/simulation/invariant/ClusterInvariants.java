@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation.invariant;
 
+import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
@@ -98,6 +99,7 @@ public final class ClusterInvariants {
               && ack.asked() > failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
           handovers.merge(
               ack.shard(), ack, (first, next) -> next.asked() > first.asked() ? next : first);
+      case CatchUp request when appends.isPromised() -> checkSlotSource(request);
       case null, default -> {}
     }
   }
@@ -118,6 +120,27 @@ public final class ClusterInvariants {
                       ack.node(),
                       ack.asked(),
                       master));
+    }
+  }
+
+  /**
+   * A transaction may span moving and staying keys, so the source must keep what the target gets.
+   */
+  private void checkSlotSource(CatchUp request) {
+    ShardCopies copies = copies();
+    for (CopyInspector source : copies.all()) {
+      if (copies.isAppointed(source)
+          && source.role().isHandingOver()
+          && copies.topology().version().epoch() < request.epoch()
+          && source.progress().replId().equals(request.replicationId())) {
+        for (CopyInspector copy : copies.electable(source.shard())) {
+          require(
+              copy.progress().appliedOffset() >= source.writtenOffset(),
+              "%s could be elected, but lacks writes that %s hands over with its slots",
+              copy,
+              source);
+        }
+      }
     }
   }
 

@@ -63,6 +63,10 @@ public final class CopyInspector {
     return CopyRoleControllerAccess.progress(role(), node().monotonicMs());
   }
 
+  public long writtenOffset() {
+    return copy.parts().replication().writtenOffset();
+  }
+
   public boolean hasLock(String transaction) {
     return data.locks().get(transaction) != null;
   }

@@ -61,15 +61,20 @@ class WrongMasterSimTest {
     network.reuseAddress(shard.masterCopy().endpoint(), other.shardOf("a").masterCopy().endpoint());
     network.reset(socket -> socket.remote() == own.node(shard.master()));
     scheduler.runFor(200);
-    connect(own).send(List.of(command("RPUSH a lost")), _ -> {});
+    connect(own).send(List.of(command("RPUSH a held")), _ -> {});
     connect(own).send(List.of(command("LMOVE b a LEFT LEFT")), _ -> {});
     assertThat(own.sentinels().getFirst().requestReshard(1)).isTrue();
     scheduler.runFor(2_000);
 
+    // The sentinels may already have replaced the unreachable master, whose successor takes the
+    // write.
+    boolean isReplaced = !own.shardOf("a").master().equals(shard.master());
     assertThat(own.nodes())
         .allSatisfy(
             node ->
-                assertThat(node.lists(shard.name(), List.of("a")).get("a")).containsExactly("own"));
+                assertThat(node.lists(shard.name(), List.of("a")).get("a"))
+                    .filteredOn(it -> !isReplaced || !it.equals("held"))
+                    .containsExactly("own"));
     assertThat(SimRespConnection.texts(call(other, "LRANGE a 0 -1"))).containsExactly("other");
     assertThat(replies.values())
         .anyMatch(text -> text.contains("another database"))
