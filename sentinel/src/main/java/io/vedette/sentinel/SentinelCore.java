@@ -22,7 +22,9 @@ import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -135,8 +137,10 @@ public final class SentinelCore {
         monitor.onDownVotes(m, nowMs, out);
         catchUp(m.from(), nowMs);
       }
-      case RequestVote m ->
-          election.onRequestVote(m, unfit().or(() -> recovery.rejection(m)), nowMs, out);
+      case RequestVote m -> {
+        forwardCancel();
+        election.onRequestVote(m, unfit().or(() -> recovery.rejection(m)), nowMs, out);
+      }
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
         if (monitor.sentinels().isKnown(m.from())) {
@@ -364,22 +368,24 @@ public final class SentinelCore {
   /** Requests that all slot migrations be canceled. Their slots stay with the current owners. */
   public void cancelReshard(long nowMs) {
     Topology topology = ledger.committed();
-    if (topology.moves().isEmpty()) {
-      return;
-    }
-    reconciler.reshardRequests().requestCancel(nowMs);
-    if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
-      CancelMigrations cancel =
-          new CancelMigrations(config.control(), topology.moves().getFirst().since().epoch());
+    reconciler
+        .reshardRequests()
+        .requestCancel(topology, topology.moves().stream().map(SlotMove::since).toList(), nowMs);
+    forwardCancel();
+  }
+
+  /** Repeated for each election, because the next leader may have missed the message. */
+  private void forwardCancel() {
+    List<TopologyVersion> moves = reconciler.reshardRequests().pendingCancel();
+    if (!moves.isEmpty() && ledger.committed().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+      CancelMigrations cancel = new CancelMigrations(config.control(), moves);
       monitor.peers().forEach(peer -> out.toSentinel(peer.control(), cancel));
     }
   }
 
   private void onCancelMigrations(CancelMigrations cancel, long nowMs) {
-    if (monitor.sentinels().isKnown(cancel.from())
-        && ledger.committed().moves().stream()
-            .anyMatch(move -> move.since().epoch() == cancel.plannedEpoch())) {
-      reconciler.reshardRequests().requestCancel(nowMs);
+    if (monitor.sentinels().isKnown(cancel.from())) {
+      reconciler.reshardRequests().requestCancel(ledger.committed(), cancel.moves(), nowMs);
     }
   }
 

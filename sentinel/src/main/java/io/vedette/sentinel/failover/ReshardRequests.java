@@ -53,6 +53,7 @@ public final class ReshardRequests {
   private long wantedUntilMs;
   private Origin origin = Origin.OPERATOR;
   private Begun begun;
+  private List<TopologyVersion> canceledMoves = List.of();
 
   ReshardRequests(
       Resharding resharding, PlacementChanges placementChanges, JournalLatency journalLatency) {
@@ -91,9 +92,21 @@ public final class ReshardRequests {
     wantedUntilMs = journalLatency.requestClockMs(nowMs) + REQUEST_MS;
   }
 
-  /** Requests that all slot migrations be canceled. */
-  public void requestCancel(long nowMs) {
-    request(CANCEL, nowMs);
+  /** Requests that the reshard with these migrations be canceled, unless it has ended. */
+  public void requestCancel(Topology committed, List<TopologyVersion> moves, long nowMs) {
+    if (hasAny(committed, moves)) {
+      canceledMoves = moves;
+      request(CANCEL, nowMs);
+    }
+  }
+
+  /** Returns the migrations whose cancellation is not yet in the topology. */
+  public List<TopologyVersion> pendingCancel() {
+    return wanted == CANCEL ? canceledMoves : List.of();
+  }
+
+  private static boolean hasAny(Topology topology, List<TopologyVersion> moves) {
+    return topology.moves().stream().anyMatch(move -> moves.contains(move.since()));
   }
 
   /** Whether this sentinel holds a request that is not yet in the topology. */
@@ -158,7 +171,7 @@ public final class ReshardRequests {
     Topology asked =
         switch (wanted) {
           case NOTHING -> base;
-          case CANCEL -> resharding.cancel(base);
+          case CANCEL -> hasAny(base, canceledMoves) ? resharding.cancel(base) : base;
           default -> base.moves().isEmpty() ? begin(base, epoch, nowMs) : base;
         };
     return resharding.advance(asked);

@@ -125,6 +125,7 @@ final class SlotHandover {
     if (state == State.FENCING
         && ack.shard().equals(from.name())
         && from.isMaster(ack.node(), ack.incarnation())
+        && ack.asked() == epoch
         && ack.epoch() == epoch) {
       fencedAt = ack.progress();
       transitionTo(State.CATCHING_UP);

@@ -77,7 +77,8 @@ public final class MessageCodec {
         TopologyCodec.write(start(out, TOPOLOGY_UPDATE, m), m.topology());
         TopologyCodec.writeAdditions(out, m.topology());
       }
-      case CancelMigrations m -> start(out, CANCEL_MIGRATIONS, m).writeLong(m.plannedEpoch());
+      case CancelMigrations m ->
+          start(out, CANCEL_MIGRATIONS, m).writeList(m.moves(), TopologyCodec::write);
       case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
@@ -156,7 +157,7 @@ public final class MessageCodec {
           new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());
       case TOPOLOGY_UPDATE ->
           new TopologyUpdate(from, TopologyCodec.readAdditions(in, TopologyCodec.readTopology(in)));
-      case CANCEL_MIGRATIONS -> new CancelMigrations(from, in.readLong());
+      case CANCEL_MIGRATIONS -> new CancelMigrations(from, in.readList(TopologyCodec::readVersion));
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);

@@ -115,7 +115,7 @@ final class Samples {
         new Propose(from, withVoters(topology()), List.of(text()), Optional.of(changes())),
         new Accepted(from, version(), random.nextBoolean(), number()),
         new TopologyUpdate(from, withVoters(topology())),
-        new CancelMigrations(from, number()),
+        new CancelMigrations(from, List.of(new TopologyVersion(number(), number()))),
         new CatchUp(from, text(), version(), number(), "0".repeat(40), number()),
         new CaughtUp(from, text(), text(), random.nextLong(), version(), "0".repeat(40), number()),
         new ClusterStatus(
