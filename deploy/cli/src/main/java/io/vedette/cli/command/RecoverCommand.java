@@ -41,7 +41,7 @@ final class RecoverCommand implements Callable<Integer> {
   @Option(
       names = "--forget-sentinels",
       description =
-          "Make the running sentinels the only voters, because a majority of the sentinels is lost for good.")
+          "Make the running sentinels the only voting sentinels, because a majority of the sentinels is lost for good.")
   private boolean forgetsSentinels;
 
   @Option(
@@ -93,7 +93,7 @@ final class RecoverCommand implements Callable<Integer> {
       return 0;
     }
     System.out.println(
-        "This makes the running sentinels the only voters. If the others are only cut off, or start"
+        "This makes the running sentinels the only voting sentinels. If the others are only cut off, or start"
             + " again with their directories, a shard can get two masters and lose writes.");
     if (!isConfirmed && !Confirmation.ask()) {
       return NOT_RECOVERED;
