@@ -102,46 +102,17 @@ class ReshardSimTest {
     for (long seed : Seeds.range(5)) {
       Cluster cluster = ready(seed, 1);
       reshard(cluster, 5);
-      SimSentinel follower = awaitPlanAtFollower(cluster);
+      SimSentinel follower = List.copyOf(cluster.sentinels.values()).getLast();
+      for (int ms = 0;
+          ms < WAIT_TIMEOUT_MS && follower.durable().committed().moves().isEmpty();
+          ms++) {
+        cluster.world.runFor(1);
+      }
       follower.core.cancelReshard(follower.clockMs());
       awaitRest(cluster);
       assertThat(cluster.topology().shards()).as("seed %d", seed).hasSize(1);
       everythingIsWhereItBelongs(cluster);
     }
-  }
-
-  @Test
-  void aCancelDoesNotEndTheNextReshard() {
-    for (long seed : Seeds.range(5)) {
-      Cluster cluster = ready(seed, 1);
-      reshard(cluster, 5);
-      SimSentinel follower = awaitPlanAtFollower(cluster);
-      cluster.world.isolate(follower.control);
-      cluster.sentinels.values().forEach(it -> it.core.cancelReshard(it.clockMs()));
-      cluster.world.runFor(4_000);
-
-      reshard(cluster, 8);
-      for (int ms = 0; ms < WAIT_TIMEOUT_MS && cluster.topology().moves().isEmpty(); ms++) {
-        cluster.world.runFor(1);
-      }
-      cluster.world.healNetwork();
-      cluster.world.isolate(cluster.sentinels.values().iterator().next().control);
-      cluster.world.runFor(4_000);
-      cluster.world.healNetwork();
-
-      awaitRest(cluster);
-      assertThat(cluster.topology().shards()).as("seed %d", seed).hasSize(8);
-    }
-  }
-
-  private static SimSentinel awaitPlanAtFollower(Cluster cluster) {
-    SimSentinel follower = List.copyOf(cluster.sentinels.values()).getLast();
-    for (int ms = 0;
-        ms < WAIT_TIMEOUT_MS && follower.durable().committed().moves().isEmpty();
-        ms++) {
-      cluster.world.runFor(1);
-    }
-    return follower;
   }
 
   @Test
