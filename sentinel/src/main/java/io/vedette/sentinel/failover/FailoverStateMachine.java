@@ -62,10 +62,7 @@ public final class FailoverStateMachine {
     FAILOVER,
     /** The master serves, and its successor can catch up with it. */
     HANDOVER,
-    /**
-     * The master answers the sentinels, but it is cut off from its replicas or runs an overdue
-     * script.
-     */
+    /** The master answers the sentinels, but its replicas cannot catch up with it. */
     ISOLATION
   }
 
@@ -345,7 +342,7 @@ public final class FailoverStateMachine {
   private void decideHandover(Fencing fencing, FenceAck master, Outbox out) {
     List<FenceAck> caughtUp =
         replicaAnswers(fencing).stream()
-            .filter(answer -> shard.voters().isStaying(answer.node()))
+            .filter(answer -> maySucceed(answer.node()))
             .filter(answer -> successor.isEmpty() || successor.get().node().equals(answer.node()))
             .filter(answer -> hasAllOf(master.progress(), answer.progress()))
             .toList();
@@ -354,7 +351,17 @@ public final class FailoverStateMachine {
         .ifPresent(next -> select(next, out));
   }
 
-  private static boolean hasAllOf(ReplicationProgress master, ReplicationProgress replica) {
+  /** An overdue script keeps its master from finishing or canceling a change of the voters. */
+  private boolean maySucceed(String node) {
+    return shard.voters().isStaying(node)
+        || shard.voters().contains(node)
+            && monitor
+                .liveReport(shard, shard.master())
+                .filter(it -> it.condition().hasOverdueScript())
+                .isPresent();
+  }
+
+  static boolean hasAllOf(ReplicationProgress master, ReplicationProgress replica) {
     return replica.intact()
         && replica.dataEpoch() == master.dataEpoch()
         && replica.appliedOffset() >= master.appliedOffset();

@@ -63,17 +63,13 @@ final class GrayFailures {
   /** Returns how the shard's master is to be replaced now; empty if it stays. */
   Optional<Reason> assess(Shard shard, long nowMs) {
     Optional<HealthReport> master = monitor.liveReport(shard, shard.master());
+    boolean hasScriptSuccessor = scriptSuccessor(shard).isPresent();
     boolean isIsolated =
-        master
-            .filter(
-                it ->
-                    it.condition().hasOverdueScript()
-                        ? hasLosslessSuccessor(shard, it, nowMs)
-                        : isIsolated(shard, it, nowMs))
-            .isPresent();
+        !hasScriptSuccessor
+            && master.filter(report -> isIsolated(shard, report, nowMs)).isPresent();
     boolean hasFailedDisk =
         master.filter(report -> !report.condition().disk().isWorking()).isPresent();
-    if (!isIsolated && !hasFailedDisk) {
+    if (!isIsolated && !hasFailedDisk && !hasScriptSuccessor) {
       suspicions.remove(shard.name());
       return Optional.empty();
     }
@@ -97,10 +93,35 @@ final class GrayFailures {
   }
 
   /**
-   * Returns the replica that is to take over from a master whose disk does not work. A disk that
-   * has been slow only ranks lower.
+   * Returns the replica that is to take over from a master that runs an overdue script, or whose
+   * disk does not work. A disk that has been slow only ranks lower.
    */
   Optional<CopyLocation> successor(Shard shard) {
+    return scriptSuccessor(shard).or(() -> diskSuccessor(shard));
+  }
+
+  /** A replica cannot reconnect during a script, so it must have the master's whole log already. */
+  private Optional<CopyLocation> scriptSuccessor(Shard shard) {
+    Optional<HealthReport> master =
+        monitor.liveReport(shard, shard.master()).filter(it -> it.condition().hasOverdueScript());
+    if (master.isEmpty()) {
+      return Optional.empty();
+    }
+    return shard.replicas().stream()
+        .filter(copy -> shard.voters().contains(copy.node()))
+        .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
+        .filter(
+            it ->
+                it.priority() != 0
+                    && FailoverStateMachine.hasAllOf(master.get().progress(), it.progress()))
+        .min(
+            Comparator.comparing((HealthReport it) -> it.condition().disk())
+                .thenComparing(it -> !shard.voters().isStaying(it.node()))
+                .thenComparing(HealthReport::priority))
+        .flatMap(report -> shard.copy(report.node()));
+  }
+
+  private Optional<CopyLocation> diskSuccessor(Shard shard) {
     if (!suspicions.containsKey(shard.name())) {
       return Optional.empty();
     }
@@ -174,6 +195,7 @@ final class GrayFailures {
   private boolean isIsolated(Shard shard, HealthReport master, long nowMs) {
     CopyCondition condition = master.condition();
     if (!condition.isolated()
+        || condition.hasOverdueScript() && !condition.policy().countsCopies()
         || condition.inSync().minCopies() == 1
             && monitor.replicas().isReachedByProxies(shard, nowMs)) {
       return false;
@@ -191,20 +213,6 @@ final class GrayFailures {
     return canElect(shard, replicas, nowMs)
         && replicas.stream().anyMatch(report -> report.priority() != 0)
         && replicas.stream().anyMatch(report -> report.progress().appliedOffset() >= minOffset);
-  }
-
-  /** Returns whether the replicas can elect one that has all of the master's logged writes. */
-  private boolean hasLosslessSuccessor(Shard shard, HealthReport master, long nowMs) {
-    List<HealthReport> replicas =
-        monitor.replicas().runningVoters(shard).filter(it -> !it.condition().loading()).toList();
-    return canElect(shard, replicas, nowMs)
-        && replicas.stream()
-            .filter(it -> it.priority() != 0)
-            .map(HealthReport::progress)
-            .anyMatch(
-                it ->
-                    it.dataEpoch() == master.progress().dataEpoch()
-                        && it.appliedOffset() >= master.condition().writtenOffset());
   }
 
   private boolean canElect(Shard shard, List<HealthReport> replicas, long nowMs) {

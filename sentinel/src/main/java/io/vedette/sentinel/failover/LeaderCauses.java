@@ -3,6 +3,7 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.ClusterChange.Explanation;
 import io.vedette.control.message.ClusterChange.Step;
 import io.vedette.control.message.CopyCondition;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -44,17 +45,20 @@ final class LeaderCauses {
           case ISOLATION ->
               reconciler.operatorRequests().promotion(shard.name()).isPresent()
                   ? "an operator replaced " + shard.master()
-                  : master(shard)
-                      .flatMap(CopyFailureDetector::reportedCondition)
-                      .filter(CopyCondition::hasOverdueScript)
-                      .map(CopyCondition::overdueScript)
-                      .orElse(shard.master() + " was cut off from its replicas");
+                  : shard.master() + " was cut off from its replicas";
         };
     OptionalLong stoppedMs =
         reason == Reason.FAILOVER
             ? master(shard).map(it -> it.stoppedServingMs(shard)).orElse(OptionalLong.empty())
             : OptionalLong.of(nowMs);
-    decisions.put(shard.name(), new MasterDecision(machine, cause, stoppedMs, nowMs));
+    Optional<String> script =
+        monitor
+            .liveReport(shard, shard.master())
+            .map(HealthReport::condition)
+            .filter(CopyCondition::hasOverdueScript)
+            .map(CopyCondition::overdueScript);
+    decisions.put(
+        shard.name(), new MasterDecision(machine, script.orElse(cause), stoppedMs, nowMs));
   }
 
   /** Returns the causes of the differences between the committed topology and a proposal. */

@@ -344,10 +344,9 @@ public final class ControlSubsystem implements Subsystem {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
       } else if (message instanceof Fence fence
-          && !fence.handover()
+          && !fence.mayMoveSlots()
           && conditions.condition().hasOverdueScript()) {
-        // This answer only gives up the lease. The successor is chosen from the replicas' answers.
-        outbox.send(fence.from(), control.onFence(fence));
+        outbox.send(fence.from(), control.onFenceDuringScript(fence));
       }
       return;
     }

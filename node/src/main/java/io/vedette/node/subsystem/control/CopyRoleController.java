@@ -399,6 +399,15 @@ public final class CopyRoleController {
     return knownShard.isPresent() && !knownShard.get().voters().isMember(node);
   }
 
+  /** Gives up the lease even in a handover, because the script may still end and log its writes. */
+  FenceAck onFenceDuringScript(Fence fence) {
+    FenceAck ack = onFence(fence);
+    if (role.epoch() < promisedEpoch) {
+      lease.revoke();
+    }
+    return ack;
+  }
+
   /** Fences all epochs below the fence's epoch and returns the acknowledgment. */
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {

@@ -101,8 +101,9 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
             // a shared history, so each of its resyncs would count.
             ? descriptor.isMember()
             : sharedBytes < savedOffset || sharedBytes < replication.offset() - MAX_TAIL_BYTES;
-    // Do not overwrite the previous generation with an empty copy's files.
-    if (copy.keyspace().size() == 0) {
+    // Do not overwrite the previous generation with an empty copy's files. The deletions of an
+    // unfinished script are in no file.
+    if (copy.keyspace().size() == 0 && !replication.log().isInTransaction()) {
       return;
     }
     if (isEmpty || isDiverged) {

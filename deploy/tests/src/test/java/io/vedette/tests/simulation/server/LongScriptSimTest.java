@@ -16,6 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts that approach or exceed the time limit of a new cluster. */
 @ExtendWith(QuietServerLogs.class)
@@ -124,16 +127,49 @@ class LongScriptSimTest {
     assertThat(popped).allMatch(Reply.Failure.class::isInstance);
   }
 
-  @Test
-  void aMasterIsReplacedAfterAFailedHandover() {
+  enum Trouble {
+    FAILED_HANDOVER,
+    DEAD_REPLICA,
+    ONE_LINK_RESET,
+    ALL_LINKS_RESET
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void oneCompleteReplicaTakesOver(Trouble trouble) {
     master.configure("script-timeout-ms", "10000");
     sendBetweenWrites(WRITE + LOOP);
     scheduler.runFor(2_000);
 
-    cluster.sentinels().getFirst().requestFailover(before.name());
+    SimNode replica = cluster.node(before.replicas().getFirst().node());
+    switch (trouble) {
+      case FAILED_HANDOVER -> cluster.sentinels().getFirst().requestFailover(before.name());
+      case DEAD_REPLICA -> replica.kill();
+      case ONE_LINK_RESET -> network.reset(it -> it.owner() == replica && it.remote() == master);
+      case ALL_LINKS_RESET ->
+          network.reset(it -> it.owner() instanceof SimNode && it.remote() == master);
+    }
 
     assertThat(awaitScriptReply()).contains("script was busy");
     assertAllCopiesHold("a", "b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_300, 1_500})
+  void aScriptThatEndsDuringTheFailoverIsKeptIfItWasAcknowledged(int durationMs) {
+    bystanders.stop();
+    cluster.nodes().forEach(node -> node.configure("confirm-writes", "no"));
+    master.configure("script-timeout-ms", "1000");
+    before.replicas().forEach(it -> network.delay(master, cluster.node(it.node()), 400));
+    cluster.sentinels().forEach(it -> network.delay(it, master, 200));
+    send(List.of(eval(WRITE + "for i = 1, " + durationMs + "e3 do end")));
+    scheduler.runFor(6_000);
+
+    assertThat(cluster.shardOf(KEY).master()).isNotEqualTo(before.master());
+    if (!(replies.getFirst() instanceof Reply.Failure)) {
+      SimNode successor = cluster.node(cluster.shardOf(KEY).master());
+      assertThat(successor.lists(before.name(), List.of(KEY)).get(KEY)).containsExactly("script");
+    }
   }
 
   @Test
