@@ -23,7 +23,7 @@ public record CopyInfo(
     long offsetBytes,
     int onlineReplicas) {
   private static final int TIMEOUT_MS = 2000;
-  private static final String UNKNOWN_ROLE = "unknown role: ";
+  private static final String BUSY = "busy with a script";
 
   /** Queries the copy. A connection failure is returned as a result, not thrown. */
   public static CopyInfo ask(Address copy, ClientAccess access) {
@@ -47,7 +47,8 @@ public record CopyInfo(
     if (role.size() == 5 && role.getFirst().is("slave")) {
       return new CopyInfo(copy, true, "slave", role.get(3).is("connected"), offset(role.get(4)), 0);
     }
-    return new CopyInfo(copy, true, UNKNOWN_ROLE + answer.text(), false, 0, 0);
+    String reason = answer.text().startsWith("BUSY ") ? BUSY : "unknown role: " + answer.text();
+    return new CopyInfo(copy, true, reason, false, 0, 0);
   }
 
   /** A replica that has never synchronized reports -1. */
@@ -57,7 +58,7 @@ public record CopyInfo(
 
   /** Whether a long script has prevented the answer. */
   boolean isBusy() {
-    return role.startsWith(UNKNOWN_ROLE + "BUSY");
+    return role.equals(BUSY);
   }
 
   public boolean isMaster() {

@@ -35,11 +35,18 @@ public record ShardView(
    * in sync if it follows the master and has reached {@code beforeBytes}.
    */
   public List<Problem> obstacles(int wanted) {
+    if (master.isBusy()) {
+      return List.of(
+          ProblemCode.NO_MASTER.of(
+              name,
+              name + ": " + master.address() + " is " + master.role(),
+              "send SCRIPT KILL or FUNCTION KILL, or wait for script-timeout-ms"));
+    }
     List<Problem> missing = new ArrayList<>();
     if (!master.isMaster()) {
-      String state =
-          master.isBusy() ? " is busy with a script" : " is not master yet (" + master.role() + ")";
-      missing.add(ProblemCode.NO_MASTER.of(name, name + ": " + master.address() + state));
+      missing.add(
+          ProblemCode.NO_MASTER.of(
+              name, name + ": " + master.address() + " is not master yet (" + master.role() + ")"));
       return missing;
     }
     long inSync =

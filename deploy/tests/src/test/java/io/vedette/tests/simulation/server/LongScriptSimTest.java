@@ -173,6 +173,23 @@ class LongScriptSimTest {
   }
 
   @Test
+  void aRetryBeforeTheOldMasterHasResyncedIsDiscardedToo() {
+    bystanders.stop();
+    cluster.nodes().forEach(node -> node.configure("script-timeout-ms", "1000"));
+    sendBetweenWrites(WRITE + LOOP);
+    scheduler.runFor(500);
+    before.replicas().forEach(it -> network.delay(master, cluster.node(it.node()), 500));
+    awaitScriptReply();
+    replies.clear();
+
+    send(List.of(push("c"), eval(WRITE + LOOP), push("d")));
+
+    assertThat(awaitScriptReply()).contains("script was busy");
+    before.replicas().forEach(it -> network.delay(master, cluster.node(it.node()), 0));
+    assertAllCopiesHold("a", "b", "c", "d");
+  }
+
+  @Test
   void aDiscardedTransactionRunsNoLaterCommand() {
     master.configure("script-timeout-ms", "1000");
     Endpoint address = before.masterCopy().endpoint();
