@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation.world;
 
 import io.vedette.control.message.Accepted;
+import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
@@ -29,7 +30,7 @@ public record ProtocolEvent(
     PROPOSAL,
     ACCEPTANCE,
     TOPOLOGY,
-    SLOTS_CAUGHT_UP,
+    SLOT_CATCH_UP,
     RESYNC,
     INQUIRY,
     ABORT,
@@ -57,7 +58,7 @@ public record ProtocolEvent(
             case Propose _ -> PROPOSAL;
             case Accepted _ -> ACCEPTANCE;
             case TopologyUpdate _ -> TOPOLOGY;
-            case CaughtUp _ -> SLOTS_CAUGHT_UP;
+            case CatchUp _, CaughtUp _ -> SLOT_CATCH_UP;
             case PeerMessage.Inquire _ -> INQUIRY;
             case PeerMessage.Abort _ -> ABORT;
             case PeerMessage.Request _ -> PREPARE;
