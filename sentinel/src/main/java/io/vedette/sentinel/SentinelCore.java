@@ -365,6 +365,11 @@ public final class SentinelCore {
     reconciler.copyPlacement().spread(nowMs);
   }
 
+  /** Whether an accepted reshard or cancellation has yet to reach the topology. */
+  public boolean isReshardRequested() {
+    return reconciler.reshardRequests().isRequested();
+  }
+
   /** Requests that all slot migrations be canceled. Their slots stay with the current owners. */
   public void cancelReshard(long nowMs) {
     Topology topology = ledger.committed();

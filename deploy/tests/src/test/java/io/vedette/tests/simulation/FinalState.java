@@ -71,12 +71,13 @@ final class FinalState {
     cluster.proxies().forEach(proxy -> requireSuccess(proxy.address(), writes));
   }
 
-  /** Reads every key through a proxy. */
+  /** Reads every key through a proxy. All lists together can be too large for one timeout. */
   Map<String, List<String>> readLists() {
-    List<Reply> replies = requireSuccess(cluster.proxies().getFirst().address(), reads(keys));
+    Endpoint proxy = cluster.proxies().getFirst().address();
     Map<String, List<String>> lists = new LinkedHashMap<>();
-    for (int i = 0; i < keys.size(); i++) {
-      lists.put(keys.get(i), SimRespConnection.texts(replies.get(i)));
+    for (String key : keys) {
+      lists.put(
+          key, SimRespConnection.texts(requireSuccess(proxy, reads(List.of(key))).getFirst()));
     }
     return lists;
   }

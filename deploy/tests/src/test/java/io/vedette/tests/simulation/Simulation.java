@@ -6,6 +6,7 @@ import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
 import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
+import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.workload.AppendWorkload;
 import io.vedette.tests.simulation.workload.History;
 import io.vedette.tests.simulation.workload.PipelineWorkload;
@@ -230,7 +231,10 @@ final class Simulation {
   private void awaitStable() {
     long sinceMs = scheduler.nowMs();
     BooleanSupplier isStable =
-        () -> cluster.topology().moves().isEmpty() && cluster.problem(sinceMs).isEmpty();
+        () ->
+            cluster.topology().moves().isEmpty()
+                && cluster.sentinels().stream().noneMatch(SimSentinel::isReshardRequested)
+                && cluster.problem(sinceMs).isEmpty();
     if (!scheduler.runUntil(isStable, TIMEOUT_MS)) {
       throw new SimulationAborted(
           SimViolation.Kind.NO_RECOVERY,

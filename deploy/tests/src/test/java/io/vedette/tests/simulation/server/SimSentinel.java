@@ -90,6 +90,10 @@ public final class SimSentinel extends SimStatefulProcess {
     return refusal.isEmpty();
   }
 
+  public boolean isReshardRequested() {
+    return isAlive() && core.isReshardRequested();
+  }
+
   /** Does what {@code SENTINEL RESHARD CANCEL} does. */
   public void cancelReshard() {
     core.cancelReshard(monotonicMs());
