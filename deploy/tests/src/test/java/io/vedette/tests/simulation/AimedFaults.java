@@ -341,7 +341,9 @@ final class AimedFaults {
 
   private Runnable stop(Fault fault, SimProcess victim) {
     long incarnation = victim.incarnation();
-    if (fault == Fault.SHUT_DOWN && victim instanceof SimNode node) {
+    // During its shutdown, a master could become the only voter, whose data nothing protects.
+    boolean mayStopSlowly = scenario.isAppendOnly() || !scenario.policy().equals("in-sync");
+    if (fault == Fault.SHUT_DOWN && mayStopSlowly && victim instanceof SimNode node) {
       node.terminate();
     } else if (fault == Fault.POWER_OFF) {
       victim.powerOff();

@@ -71,13 +71,12 @@ final class FinalState {
     cluster.proxies().forEach(proxy -> requireSuccess(proxy.address(), writes));
   }
 
-  /** Reads every key through a proxy. All lists together can be too large for one timeout. */
+  /** Reads every key through a proxy. */
   Map<String, List<String>> readLists() {
-    Endpoint proxy = cluster.proxies().getFirst().address();
+    List<Reply> replies = requireSuccess(cluster.proxies().getFirst().address(), reads(keys));
     Map<String, List<String>> lists = new LinkedHashMap<>();
-    for (String key : keys) {
-      lists.put(
-          key, SimRespConnection.texts(requireSuccess(proxy, reads(List.of(key))).getFirst()));
+    for (int i = 0; i < keys.size(); i++) {
+      lists.put(keys.get(i), SimRespConnection.texts(replies.get(i)));
     }
     return lists;
   }

@@ -30,8 +30,11 @@ final class Simulation {
   private static final long TIMEOUT_MS = 30_000;
   private static final int FINAL_CROSS_SHARD_COMMITS = 5;
 
-  /** The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}. */
-  private static final long MIN_INDETERMINATE_MS = 1_000;
+  /**
+   * The shortest time limit of exactly-once writes: the default {@code confirm-timeout-ms}, which
+   * counts from the last tick before the command.
+   */
+  private static final long MIN_INDETERMINATE_MS = 1_000 - 100;
 
   /**
    * The quiet period at the end of a run. It is longer than the timeout of the blocking commands

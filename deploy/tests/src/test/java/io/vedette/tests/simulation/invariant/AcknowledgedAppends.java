@@ -32,6 +32,10 @@ import java.util.function.Consumer;
 public final class AcknowledgedAppends implements SimWorkload {
   private static final int KEYS = 5;
   private static final String PADDING = ".".repeat(20_000);
+
+  /** The final read of all lists must pass the smallest sockets within its timeout. */
+  private static final int MAX_LARGE_WRITES = 100;
+
   private static final int MAX_PAUSE_US = 120_000;
   private static final int MIGRATION_PAUSE_US = 15_000;
 
@@ -53,6 +57,7 @@ public final class AcknowledgedAppends implements SimWorkload {
   private final List<DirectClient> readers = new ArrayList<>();
   private Topology topology = Topology.none();
   private int lastValue;
+  private int largeWrites;
   private boolean isStopped;
 
   /**
@@ -144,7 +149,8 @@ public final class AcknowledgedAppends implements SimWorkload {
     Topology atRequest = topology;
     int minLength = known.length + (isWrite ? 1 : 0);
     // A large write that is lost leaves the old master with a higher offset than its successor.
-    String value = "a" + ++lastValue + (isMasterCutOff(key) ? PADDING : "");
+    boolean isLarge = isWrite && isMasterCutOff(key) && largeWrites++ < MAX_LARGE_WRITES;
+    String value = "a" + ++lastValue + (isLarge ? PADDING : "");
     List<String> command = isWrite ? List.of("RPUSH", key, value) : List.of("LLEN", key);
     connection.send(
         List.of(command),
