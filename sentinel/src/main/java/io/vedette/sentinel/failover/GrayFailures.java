@@ -4,6 +4,7 @@ import io.vedette.control.message.CopyActivity;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -100,20 +101,19 @@ final class GrayFailures {
     return scriptSuccessor(shard).or(() -> diskSuccessor(shard));
   }
 
-  /** A replica cannot reconnect during a script, so it must have the master's whole log already. */
+  /** A replica cannot reconnect during a script, so it must have all earlier writes already. */
   private Optional<CopyLocation> scriptSuccessor(Shard shard) {
     Optional<HealthReport> master =
         monitor.liveReport(shard, shard.master()).filter(it -> it.condition().hasOverdueScript());
     if (master.isEmpty()) {
       return Optional.empty();
     }
+    ReplicationProgress written =
+        master.get().progress().withAppliedOffset(master.get().condition().writtenOffset());
     return shard.replicas().stream()
         .filter(copy -> shard.voters().contains(copy.node()))
         .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
-        .filter(
-            it ->
-                it.priority() != 0
-                    && FailoverStateMachine.hasAllOf(master.get().progress(), it.progress()))
+        .filter(it -> it.priority() != 0 && FailoverStateMachine.hasAllOf(written, it.progress()))
         .min(
             Comparator.comparing((HealthReport it) -> it.condition().disk())
                 .thenComparing(it -> !shard.voters().isStaying(it.node()))

@@ -53,6 +53,7 @@ public final class TransactionExecutor {
     CommandBatch queued = transaction.commands();
     speculation.checkMessages(session, transaction, queued);
     long offsetBefore = stream.offset();
+    long changesBefore = stats.changes();
     CommandError failure;
     try {
       stream.beginTransaction();
@@ -71,6 +72,7 @@ public final class TransactionExecutor {
           break;
         }
         if (refusal == null) {
+          execution.setTransactionWritten(stats.changes() > changesBefore);
           invoker.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
         } else {
           stats.failed(outerSpec, refusal.reply());
@@ -79,6 +81,7 @@ public final class TransactionExecutor {
       }
       failure = speculation.end(session);
       execution.mayBlock(true);
+      execution.setTransactionWritten(false);
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
       // Handler failures become error replies, so this failure comes from the replication log.

@@ -345,8 +345,9 @@ public final class ControlSubsystem implements Subsystem {
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
       } else if (message instanceof Fence fence
           && !fence.mayMoveSlots()
+          && control.role() == CopyRole.MASTER
           && conditions.condition().hasOverdueScript()) {
-        outbox.send(fence.from(), control.onFenceDuringScript(fence));
+        outbox.send(fence.from(), control.onFenceDuringScript(fence, replication.writtenOffset()));
       }
       return;
     }

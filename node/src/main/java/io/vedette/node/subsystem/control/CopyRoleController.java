@@ -7,6 +7,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.AssignedRole.Master;
 import io.vedette.node.subsystem.control.AssignedRole.Replica;
@@ -399,13 +400,17 @@ public final class CopyRoleController {
     return knownShard.isPresent() && !knownShard.get().voters().isMember(node);
   }
 
-  /** Gives up the lease even in a handover, because the script may still end and log its writes. */
-  FenceAck onFenceDuringScript(Fence fence) {
-    FenceAck ack = onFence(fence);
+  /**
+   * Gives up the lease even in a handover, because the script may still end and log its writes. The
+   * answer has priority 0, so that this copy is not elected again. It omits the last heartbeats,
+   * which disconnected replicas lack.
+   */
+  FenceAck onFenceDuringScript(Fence fence, long writtenOffset) {
+    promisedEpoch = Math.max(promisedEpoch, fence.epoch());
     if (role.epoch() < promisedEpoch) {
       lease.revoke();
     }
-    return ack;
+    return acknowledge(fence, data.progressOf(replication).withAppliedOffset(writtenOffset), 0);
   }
 
   /** Fences all epochs below the fence's epoch and returns the acknowledgment. */
@@ -421,6 +426,10 @@ public final class CopyRoleController {
         }
       }
     }
+    return acknowledge(fence, data.progressOf(replication), priority);
+  }
+
+  private FenceAck acknowledge(Fence fence, ReplicationProgress progress, int replicaPriority) {
     return new FenceAck(
         control,
         shardName,
@@ -429,8 +438,8 @@ public final class CopyRoleController {
         promisedEpoch,
         fence.epoch(),
         role(),
-        data.progressOf(replication),
-        priority);
+        progress,
+        replicaPriority);
   }
 
   /**

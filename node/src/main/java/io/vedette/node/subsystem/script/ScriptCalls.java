@@ -327,7 +327,9 @@ final class ScriptCalls {
       Refusal refusal = ScriptRun.writeRefusal(copy, run.caller());
       return refusal == null ? copy.diskRefusal() : refusal;
     }
-    return spec.has(CommandFlag.PUBLISHES) ? copy.publishRefusal() : null;
+    return spec.has(CommandFlag.PUBLISHES) && !run.caller().hasTransactionWritten()
+        ? copy.publishRefusal()
+        : null;
   }
 
   private static LuaTable error(String text) {

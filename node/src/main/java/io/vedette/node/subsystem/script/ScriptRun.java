@@ -129,9 +129,13 @@ final class ScriptRun {
 
   /**
    * Returns the error with which the copy refuses a write of this caller's script, or null. A
-   * proxy's script and a transaction have already been admitted as a whole.
+   * proxy's script and a transaction have already been admitted as a whole. A transaction that has
+   * written is never refused, because the copy can lose its lease during an earlier script.
    */
   static Refusal writeRefusal(CopyState copy, Execution caller) {
+    if (caller.hasTransactionWritten()) {
+      return null;
+    }
     Session client = caller.session();
     return caller.mayBlock() && client.proxy() == null
         ? copy.writeRefusal(client)

@@ -48,6 +48,7 @@ public final class Execution {
   private boolean ownEffects;
   private boolean spansShards;
   private boolean mayBlock = true;
+  private boolean hasTransactionWritten;
   private boolean replicated;
   private KeyWait waiting;
 
@@ -390,6 +391,15 @@ public final class Execution {
   public void mayBlock(boolean may) {
     mayBlock = may;
     advanceTime();
+  }
+
+  /** Whether an earlier command of the running EXEC has changed data. */
+  public boolean hasTransactionWritten() {
+    return hasTransactionWritten;
+  }
+
+  public void setTransactionWritten(boolean hasWritten) {
+    hasTransactionWritten = hasWritten;
   }
 
   /**

@@ -83,4 +83,15 @@ public record ReplicationProgress(
         || intact && voters.isRecorded(node, incarnation)
         || predecessor != NO_PREDECESSOR && (recorded == predecessor || recorded == incarnation);
   }
+
+  public ReplicationProgress withAppliedOffset(long offset) {
+    return new ReplicationProgress(
+        replId,
+        dataEpoch,
+        offset,
+        Math.min(offset, fsyncedOffset),
+        intact,
+        syncedEpoch,
+        predecessor);
+  }
 }

@@ -131,6 +131,7 @@ class LongScriptSimTest {
     FAILED_HANDOVER,
     DEAD_REPLICA,
     ONE_LINK_RESET,
+    PING_MISSED,
     ALL_LINKS_RESET
   }
 
@@ -144,6 +145,11 @@ class LongScriptSimTest {
     SimNode replica = cluster.node(before.replicas().getFirst().node());
     switch (trouble) {
       case FAILED_HANDOVER -> cluster.sentinels().getFirst().requestFailover(before.name());
+      case PING_MISSED -> {
+        master.configure("repl-ping-replica-period", "1");
+        cluster.node(before.replicas().getLast().node()).configure("replica-priority", "0");
+        network.reset(it -> it.owner() == replica && it.remote() == master);
+      }
       case DEAD_REPLICA -> replica.kill();
       case ONE_LINK_RESET -> network.reset(it -> it.owner() == replica && it.remote() == master);
       case ALL_LINKS_RESET ->
@@ -187,6 +193,25 @@ class LongScriptSimTest {
     assertThat(awaitScriptReply()).contains("script was busy");
     before.replicas().forEach(it -> network.delay(master, cluster.node(it.node()), 0));
     assertAllCopiesHold("a", "b", "c", "d");
+  }
+
+  @Test
+  void aFenceBetweenTwoScriptsDoesNotTearTheirTransaction() {
+    bystanders.stop();
+    master.configure("script-timeout-ms", "1000");
+    for (SimSentinel sentinel : cluster.sentinels()) {
+      before.replicas().forEach(it -> network.delay(sentinel, cluster.node(it.node()), 200));
+    }
+
+    send(
+        SimRespConnection.transaction(
+            List.of(eval(WRITE + "for i = 1, 12e5 do end"), eval(WRITE), push("b"))));
+    scheduler.runFor(4_000);
+
+    assertThat(cluster.shardOf(KEY).master()).isNotEqualTo(before.master());
+    assertThat(
+            cluster.node(cluster.shardOf(KEY).master()).lists(before.name(), List.of(KEY)).get(KEY))
+        .isIn(List.of(), List.of("script", "script", "b"));
   }
 
   @Test
