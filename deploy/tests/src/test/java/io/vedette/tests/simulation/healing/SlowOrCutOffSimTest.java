@@ -36,6 +36,18 @@ class SlowOrCutOffSimTest extends HealingScripts {
         });
   }
 
+  /** The proxy's slow log report repeats the arguments of the write. */
+  @Test
+  void aSlowWriteOccupiesTheMasterOnlyOnce() {
+    runSlowness(
+        3,
+        () -> {
+          slowness.runSlowWrite(shard(), 3_000);
+          scheduler.runFor(500);
+          call(master(), "PING");
+        });
+  }
+
   @Test
   void packetLossExcludesNoReplica() {
     runSlowness(

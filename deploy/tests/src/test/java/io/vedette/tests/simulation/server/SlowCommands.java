@@ -13,6 +13,7 @@ import java.util.List;
 public final class SlowCommands {
   private static final String PREFIX = "takes-ms:";
   private static final byte[] PREFIX_BYTES = PREFIX.getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
 
   private SlowCommands() {}
 
@@ -25,7 +26,9 @@ public final class SlowCommands {
   static void charge(SimNode node, CommandBatch batch) {
     for (int command = 0; command < batch.size(); command++) {
       int last = batch.argumentCount(command) - 1;
-      if (Arrays.equals(batch.copy(command, last, PREFIX_BYTES.length), PREFIX_BYTES)) {
+      // A proxy's slow log report ends with the same arguments, but executes nothing.
+      if (Arrays.equals(batch.copy(command, 0, Integer.MAX_VALUE), SET)
+          && Arrays.equals(batch.copy(command, last, PREFIX_BYTES.length), PREFIX_BYTES)) {
         String value =
             new String(batch.copy(command, last, Integer.MAX_VALUE), StandardCharsets.US_ASCII);
         node.occupyEventLoop(Long.parseLong(value.substring(PREFIX.length())));
