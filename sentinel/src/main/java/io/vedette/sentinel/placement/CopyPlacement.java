@@ -232,7 +232,7 @@ public final class CopyPlacement {
           .findFirst();
     }
 
-    /** Chooses the eligible node with the fewest masters. */
+    /** Chooses the eligible node with the fewest masters. Its disk must work. */
     private Optional<CopyLocation> successor(Shard shard) {
       ToLongFunction<String> masters =
           node -> topology.shards().stream().filter(s -> s.master().equals(node)).count();
@@ -240,6 +240,7 @@ public final class CopyPlacement {
           .filter(copy -> shard.voters().contains(copy.node()))
           .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
           .filter(it -> it.linkUp() && it.priority() != 0 && it.progress().isSyncedWith(shard))
+          .filter(it -> it.condition().disk().isWorking())
           .map(HealthReport::node)
           .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()))
           .flatMap(shard::copy);

@@ -232,7 +232,9 @@ public final class RdbSaver implements SnapshotSaver {
     if (snapshots.isOpen()) {
       return;
     }
-    if (requests.isPending() || saving.scheduledIsDue(nowMs)) {
+    // Refused writes cause no changes, so a save point might never end the refusal.
+    boolean isRetryDue = writeRefusal() != null && saving.canStart(nowMs);
+    if (requests.isPending() || saving.scheduledIsDue(nowMs) || isRetryDue) {
       begin(true);
       return;
     }

@@ -43,7 +43,7 @@ public final class SaveSchedule {
 
   /** Returns a save point that has been reached, if a save may start now. */
   public Optional<SavePoints.Point> due(long changes, long nowMs) {
-    if (inProgress || isInRetryDelay(nowMs)) {
+    if (!canStart(nowMs)) {
       return Optional.empty();
     }
     return points.points().stream()
@@ -52,6 +52,11 @@ public final class SaveSchedule {
                 changes - savedChanges >= point.changes()
                     && nowMs - savedMs > point.seconds() * 1000)
         .findFirst();
+  }
+
+  /** Whether an automatic save may start now. */
+  boolean canStart(long nowMs) {
+    return !inProgress && !isInRetryDelay(nowMs);
   }
 
   private boolean isInRetryDelay(long nowMs) {
@@ -65,7 +70,7 @@ public final class SaveSchedule {
 
   /** Whether a {@linkplain #schedule scheduled} save may begin now. */
   public boolean scheduledIsDue(long nowMs) {
-    return scheduled && !inProgress && !isInRetryDelay(nowMs);
+    return scheduled && canStart(nowMs);
   }
 
   /**

@@ -152,7 +152,7 @@ final class RecoveryFaultInjector {
     return breakDisk(node, "hang", node::setDiskHung);
   }
 
-  private List<Runnable> fillDisk(SimNode node) {
+  List<Runnable> fillDisk(SimNode node) {
     return breakDisk(node, "fill", node::setDiskFull);
   }
 
