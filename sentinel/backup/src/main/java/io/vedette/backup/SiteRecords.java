@@ -1,6 +1,7 @@
 package io.vedette.backup;
 
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.protocol.topology.Topology;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,20 @@ public record SiteRecords(List<SiteRecord> all, List<StandbyReport> reports) {
             .flatMap(name -> StandbyReport.parse(name).stream())
             .sorted(Comparator.comparingLong(StandbyReport::timeMs))
             .toList());
+  }
+
+  /**
+   * Records the primary of term 0, unless the destination names a primary. This must precede the
+   * first cut: after the loss of the destination, a standby can fence only a primary whose ID it
+   * has read.
+   */
+  public static void recordOrigin(BackupStorage destination, long term, long siteId)
+      throws IOException {
+    if (term == 0
+        && siteId != Topology.NO_ID
+        && read(destination).primary().equals(SiteRecord.FIRST_PRIMARY)) {
+      new SiteRecord(SiteRecord.Kind.ORIGIN, 0, siteId, 0).write(destination);
+    }
   }
 
   /** Returns the records of a kind, the one with the highest term last. */

@@ -102,6 +102,11 @@ final class BackupSource implements BackupJob.Database {
     return topology.site().term();
   }
 
+  @Override
+  public long databaseId() {
+    return topology.databaseId();
+  }
+
   /** Changes at run time come from this sentinel's own replica, so they need no query. */
   @Override
   public Optional<ArchivedConfiguration> configuration() throws IOException {

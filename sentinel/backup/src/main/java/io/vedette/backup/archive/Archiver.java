@@ -1,5 +1,6 @@
 package io.vedette.backup.archive;
 
+import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.catalog.ArchivedCut;
 import io.vedette.backup.archive.catalog.ArchivedShard;
 import io.vedette.backup.archive.catalog.StreamPosition;
@@ -41,7 +42,7 @@ public final class Archiver {
   /** The longest time for which an archiver keeps a cut in memory, unless the destination fails. */
   public static final Duration MAX_UPLOAD_INTERVAL = Duration.ofMinutes(1);
 
-  private static final String READING = "read the archive";
+  private static final String OPENING = "open the archive";
   private static final String CUTTING = "take a cut";
   private static final long CUT_INTERVAL_MS = 500;
   private static final long IDLE_CUT_INTERVAL_NS = 4_000_000_000L;
@@ -49,6 +50,7 @@ public final class Archiver {
   private static final long READ_RETRY_MS = 1_000;
 
   private final SourceCluster cluster;
+  private final BackupStorage destination;
   private final ArchiveFiles files;
   private final ArchiveHealth health;
   private final Supplier<Duration> interval;
@@ -67,6 +69,7 @@ public final class Archiver {
       Consumer<String> log) {
     this.interval = interval;
     this.cluster = cluster;
+    this.destination = destination;
     this.files = new ArchiveFiles(destination, System::currentTimeMillis, cluster.term());
     this.health = new ArchiveHealth(log);
   }
@@ -98,12 +101,13 @@ public final class Archiver {
     try {
       while (true) {
         try {
+          SiteRecords.recordOrigin(destination, files.term(), cluster.databaseId());
           Optional<ArchivedCut> last = files.lastCut();
           ArchiveState state = new ArchiveState(files, health, cluster::access, pace);
-          health.onSuccess(READING);
+          health.onSuccess(OPENING);
           archive(state, last);
         } catch (IOException | RuntimeException e) {
-          health.onFailure(READING, e);
+          health.onFailure(OPENING, e);
           Thread.sleep(READ_RETRY_MS);
         }
       }

@@ -2,6 +2,7 @@ package io.vedette.backup.cut;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
+import io.vedette.protocol.topology.Topology;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,11 @@ public interface SourceCluster {
   /** Returns the cluster's {@link io.vedette.protocol.topology.SiteState#term}. */
   default long term() {
     return 0;
+  }
+
+  /** Returns the cluster's database ID; {@link Topology#NO_ID} if it is unknown. */
+  default long databaseId() {
+    return Topology.NO_ID;
   }
 
   /** Returns the current users and settings; empty if they are not to be archived. */

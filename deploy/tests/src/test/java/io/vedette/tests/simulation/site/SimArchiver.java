@@ -37,6 +37,7 @@ final class SimArchiver {
     if (!site.storage().list().contains(BackupInventory.OWNER)) {
       new OwnerFile(site.storage()).add(site.sentinelIds());
     }
+    SiteRecords.recordOrigin(site.storage(), term, site.cluster().topology().databaseId());
     this.writer = new SimArchiveWriter(site.storage(), site.operator()::wallMs, term);
   }
 

@@ -137,6 +137,9 @@ final class SiteSimulation {
 
   private void followUnderFaults() {
     await("the standby to follow", () -> standby.role() == SiteRole.STANDBY);
+    assertThat(standby.cluster().topology().site().peerId())
+        .as("the primary that the standby would fence")
+        .isEqualTo(primary.cluster().topology().databaseId());
     standby.setDelayMs(scheduler.pick(List.of(0, 0, 1_500)));
     awaitHealthy(primary, standby);
     bystanders.computeIfAbsent(primary, SiteSimulation::startBystanders);
