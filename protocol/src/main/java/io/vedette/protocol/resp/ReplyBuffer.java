@@ -56,6 +56,7 @@ public final class ReplyBuffer {
   private int size;
   private int protocol = 2;
   private long workingBytes;
+  private boolean reservesCopy;
 
   /** Creates a buffer bounded only by the maximum array size, for output that must not be lost. */
   public ReplyBuffer() {
@@ -77,6 +78,12 @@ public final class ReplyBuffer {
    */
   public ReplyBuffer sharing() {
     largeValues = new LargeValueRefs();
+    return this;
+  }
+
+  /** Makes a limited buffer leave room on the heap for a second copy of its content. */
+  public ReplyBuffer reservingCopy() {
+    reservesCopy = true;
     return this;
   }
 
@@ -454,6 +461,10 @@ public final class ReplyBuffer {
     int maximum = isLimited ? MAX_REPLY_BYTES : MAX_ARRAY_BYTES;
     if (needed <= maximum) {
       long capacity = Math.max(needed, Math.min(maximum, 2L * bytes.length));
+      if (reservesCopy) {
+        long halfBytes = MemoryLedger.ofProcess().commandBytes() / 2;
+        capacity = needed <= halfBytes ? Math.min(capacity, halfBytes) : capacity;
+      }
       if (!isLimited
           || MemoryLedger.ofProcess().hasHeapFor(workingBytes + bytes.length + capacity)) {
         bytes = Arrays.copyOf(bytes, (int) capacity);

@@ -88,6 +88,19 @@ class ResourceLimitsIT {
     }
   }
 
+  /** A buffer of 64 MiB would leave no room for the script's copy of the reply. */
+  @Test
+  void aScriptReadsAReplyOfNearlyHalfTheFreeHeap() throws IOException {
+    try (TestServer server = startLimited("large-script-read")) {
+      String fill = "for i = 1, 19000 do redis.call('RPUSH', KEYS[1], ARGV[1]) end";
+      for (int i = 0; i < 10; i++) {
+        Servers.call(server.address(), "EVAL", fill, "1", "filler", "v".repeat(1_000));
+      }
+      LargeOperation.SCRIPT.run(server.address(), 50_000_000);
+      assertStayedWithinTheLimit(server);
+    }
+  }
+
   @Test
   void aLongStringIsDumpedWithinTheLimit() throws IOException {
     try (TestServer server = startLimited("long-dump");

@@ -44,7 +44,7 @@ public final class ScriptSubsystem implements Subsystem {
         new Execution(
             copy.keyspace(),
             copy.server(),
-            ReplyBuffer.limited(),
+            ReplyBuffer.limited().reservingCopy(),
             transaction -> {
               throw new IllegalStateException("a script cannot start a transaction");
             });

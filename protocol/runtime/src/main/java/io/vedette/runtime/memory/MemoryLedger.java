@@ -89,7 +89,12 @@ public final class MemoryLedger {
 
   /** Whether the running command may allocate so many bytes on the heap. */
   public boolean hasHeapFor(long bytes) {
-    return bytes <= MemoryBudgets.SMALL_BYTES || bytes <= budgets.commandBytes(storedBytes());
+    return bytes <= MemoryBudgets.SMALL_BYTES || bytes <= commandBytes();
+  }
+
+  /** Returns the heap that the running command may allocate. */
+  public long commandBytes() {
+    return budgets.commandBytes(storedBytes());
   }
 
   /**
@@ -112,7 +117,7 @@ public final class MemoryLedger {
    * command.
    */
   public long scriptBytes() {
-    return Math.min(budgets.heap().heapBytes(), 3 * budgets.commandBytes(storedBytes())) / 4;
+    return Math.min(budgets.heap().heapBytes(), 3 * commandBytes()) / 4;
   }
 
   /** Whether a client waits for input memory. Needs no lock. */
