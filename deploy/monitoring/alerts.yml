@@ -51,7 +51,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Too few sentinels to fail over {{ $labels.master_name }}'
-          description: 'Restart the sentinels that are down. Until then, a master failure makes the shard unavailable for writes.'
+          description: 'Restart the sentinels that are down. Until then, the failure of any copy stops its shard.'
+      - alert: VedetteNoFailover
+        expr: max by (database, shard) (vedette_replica_lease{job="vedette"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.shard }} serves without the sentinels, and cannot fail over'
+          description: 'Start the sentinels, or repair their network. Until then, do not restart a node: the shard stops if any of its copies stops.'
       - alert: VedetteNoProxy
         expr: max by (database) (vedette_process_up{job="vedette", role="proxy"}) == 0
         for: 30s

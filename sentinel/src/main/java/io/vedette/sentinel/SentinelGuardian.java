@@ -36,7 +36,9 @@ import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.view.StopCheck;
 import io.vedette.transport.Transport;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -185,7 +187,13 @@ final class SentinelGuardian {
     recovery.thenAccept(state -> topologies.accept(state.committed()));
     recovery.whenComplete(
         (state, failure) -> {
-          wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
+          wire.settings()
+              .subscribe(
+                  texts -> {
+                    Map<String, String> all = new HashMap<>(settings.backupDefaults());
+                    all.putAll(texts);
+                    sentinel.tell(new SentinelActor.Settings(all));
+                  });
           backups.start(
               () -> SentinelRoutes.look(control, views -> views),
               change -> sentinel.tell(new SentinelActor.ChangeSite(change)));

@@ -16,6 +16,8 @@ import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
@@ -253,6 +255,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case HealthCheck check -> tell(check.shard(), check);
       case Fence fence -> tell(fence.shard(), fence);
       case CatchUp asked -> tell(asked.shard(), asked);
+      case LeaseRequest request -> tell(request.appointment().shard(), request);
+      case LeaseGrant grant -> tell(grant.appointment().shard(), grant);
       case Published published ->
           copies.keySet().stream()
               .filter(shard -> !published.isKnownTo(shard, identity.name()))

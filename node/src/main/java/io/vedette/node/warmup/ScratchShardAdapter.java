@@ -138,13 +138,7 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
     startCopies(password);
     assignRoles(ports.reversed(), ScratchTopology.EPOCH - 1);
     sendToCopies(
-        new Fence(
-            ScratchTopology.CONTROL,
-            ScratchTopology.SHARD,
-            ScratchTopology.EPOCH,
-            false,
-            false,
-            Optional.empty()));
+        new Fence(ScratchTopology.CONTROL, ScratchTopology.SHARD, ScratchTopology.EPOCH, false));
     return appointFirstCopy();
   }
 

@@ -24,8 +24,8 @@ public record FeatureLevel(int number) {
   public static final FeatureLevel RELEASE_0_8 = new FeatureLevel(3);
 
   /**
-   * Members name their database when they connect to a shard copy ({@link DatabaseCheck}), and
-   * masters forward the messages of watched transactions.
+   * Members name their database when they connect to a shard copy ({@link DatabaseCheck}), masters
+   * forward the messages of watched transactions, and replicas grant leases.
    */
   public static final FeatureLevel RELEASE_0_9 = new FeatureLevel(4);
 

@@ -33,6 +33,9 @@ public record SentinelGroup(
   /** The setting that holds the database's default for the nodes' directive of the same name. */
   public static final String SCRIPT_TIMEOUT = "script-timeout-ms";
 
+  /** The setting that is present while any voter is configured to write an archive. */
+  public static final String ARCHIVING = "archiving";
+
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String LAYOUT_PENDING = "layout-pending";
   private static final String REBALANCING_HELD = "rebalancing-held";
@@ -97,6 +100,10 @@ public record SentinelGroup(
 
   public SentinelGroup withFeatureLevel(FeatureLevel level) {
     return withSetting(FEATURE_LEVEL, level.number());
+  }
+
+  public boolean isArchiving() {
+    return settings.containsKey(ARCHIVING);
   }
 
   /** Returns whether the operator prevents a raise of the feature level. */

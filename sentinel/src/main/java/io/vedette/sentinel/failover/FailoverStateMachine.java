@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  *
  * <p>A replica forgets its fence when it restarts. Outside a handover, the replicas are therefore
  * fenced only after the old master has stopped confirming writes: it is dead, its lease has
- * expired, or it has answered its own fence.
+ * expired, or it has answered its own fence. If it holds a lease from the replicas instead, they
+ * delay their answers until that has expired.
  *
  * <table>
  *   <caption>Transitions</caption>
@@ -157,7 +158,8 @@ public final class FailoverStateMachine {
                 .map(it -> new Fence.Source(it.source().node(), it.source().incarnation()));
         out.toNode(
             copy.control(),
-            new Fence(config.control(), shard.name(), epoch, isPlanned(), false, source));
+            new Fence(
+                config.control(), shard.name(), epoch, isPlanned(), false, source, reliesOnVotes));
       }
     }
   }

@@ -55,7 +55,7 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     if (trusted(answers) >= shard.voters().half() && !lacksSoloWrites(answers)) {
       return Verdict.TRUSTED_HALF;
     }
-    if (answers.isEmpty()) {
+    if (answers.isEmpty() || mayHoldReplicaLease(answers)) {
       return Verdict.WAIT;
     }
     List<CopyFailureDetector> absent = absent(answers, nowMs);
@@ -83,6 +83,15 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
                 && isOverdue(nowMs)
                 && answers.size() >= shard.voters().half();
     return areAllDown && mayGiveUp ? Verdict.TIMED_OUT : Verdict.WAIT;
+  }
+
+  /**
+   * Returns whether the master may still hold a lease from copies that have not answered. It knows
+   * every member of its shard, but may have missed the addition of any other copy.
+   */
+  private boolean mayHoldReplicaLease(List<Answer> answers) {
+    return !monitor.isMasterDead(shard)
+        && answers.stream().noneMatch(it -> shard.voters().isMember(it.node));
   }
 
   /**

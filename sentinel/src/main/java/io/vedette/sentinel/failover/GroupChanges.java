@@ -231,7 +231,7 @@ public final class GroupChanges {
     committed.members().forEach(member -> names.put(member.control(), member.name()));
     List<Map<String, Integer>> files = new ArrayList<>();
     if (names.replace(config.control(), config.name()) != null) {
-      files.add(AgreedSetting.allOf(config));
+      files.add(monitor.desiredState().ownSettings());
     }
     for (DownVotes peer : monitor.sentinels().running(nowMs)) {
       if (names.replace(peer.from(), peer.name()) != null) {
@@ -249,6 +249,12 @@ public final class GroupChanges {
                 settings.put(setting.getKey(), setting.getValue());
               }
             });
+    // One sentinel is enough to write the archive.
+    if (files.stream().anyMatch(file -> file.containsKey(SentinelGroup.ARCHIVING))) {
+      settings.put(SentinelGroup.ARCHIVING, 1);
+    } else if (files.size() == names.size() && !isStarting(nowMs)) {
+      settings.remove(SentinelGroup.ARCHIVING);
+    }
     return new SentinelGroup(
         names.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList(),
         committed.changes(),

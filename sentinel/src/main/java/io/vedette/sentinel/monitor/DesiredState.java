@@ -1,7 +1,9 @@
 package io.vedette.sentinel.monitor;
 
+import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -16,6 +18,7 @@ public final class DesiredState {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private OptionalInt replicas = OptionalInt.empty();
+  private boolean isArchiving;
   private LeavingNodes leaving = LeavingNodes.NONE;
 
   DesiredState(SentinelConfig config, VoteLedger ledger) {
@@ -23,10 +26,22 @@ public final class DesiredState {
     this.ledger = ledger;
   }
 
-  /** Applies the settings that were changed at run time, by directive. */
+  /** Applies the backup settings and those that were changed at run time, by directive. */
   public void applySettings(Map<String, String> settings) {
     replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""));
     leaving = LeavingNodes.parse(settings.getOrDefault(LeavingNodes.SETTING, ""));
+    isArchiving =
+        !settings.getOrDefault(BackupSettings.DESTINATION.name(), "").isEmpty()
+            && "yes".equals(settings.get(BackupSettings.ARCHIVE.name()));
+  }
+
+  /** Returns this sentinel's values of the settings that the topology records, by name. */
+  public Map<String, Integer> ownSettings() {
+    Map<String, Integer> own = AgreedSetting.allOf(config);
+    if (isArchiving) {
+      own.put(SentinelGroup.ARCHIVING, 1);
+    }
+    return own;
   }
 
   private static OptionalInt number(String text) {

@@ -5,7 +5,6 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.consensus.VoteLedger;
@@ -28,6 +27,7 @@ final class DownVoteSender {
   private final VoteLedger ledger;
   private final MemberReleases releases;
   private final AdvertisedProxy proxy;
+  private final DesiredState desiredState;
   private Optional<Endpoint> lastProxyVote = Optional.empty();
   private List<DownVote> sent = List.of();
   private boolean isEmpty;
@@ -35,7 +35,12 @@ final class DownVoteSender {
   private long dueMs = Long.MIN_VALUE;
 
   DownVoteSender(
-      SentinelConfig config, VoteLedger ledger, MemberReleases releases, AdvertisedProxy proxy) {
+      SentinelConfig config,
+      VoteLedger ledger,
+      MemberReleases releases,
+      AdvertisedProxy proxy,
+      DesiredState desiredState) {
+    this.desiredState = desiredState;
     this.proxy = proxy;
     this.releases = releases;
     this.config = config;
@@ -101,7 +106,7 @@ final class DownVoteSender {
             new DownVotes.Standing(
                 ledger.committed().databaseId(),
                 requestsToJoin,
-                AgreedSetting.allOf(config),
+                desiredState.ownSettings(),
                 config.sentinels(),
                 ledger.accepted().version(),
                 ProcessRelease.OWN,

@@ -88,10 +88,11 @@ public final class HealthMonitor {
     this.releases = new MemberReleases(config, ledger, members, peers, nowMs);
     this.notGrantingMs = nowMs;
     this.detector = new DownQuorum(electorate);
-    this.downVoteSender = new DownVoteSender(config, ledger, releases, advertisedProxy);
+    this.desiredState = new DesiredState(config, ledger);
+    this.downVoteSender =
+        new DownVoteSender(config, ledger, releases, advertisedProxy, desiredState);
     this.checks = new HealthCheckSender(config, ledger, leaseGrants, failoverVotes, downVoteSender);
     this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
-    this.desiredState = new DesiredState(config, ledger);
   }
 
   public Members members() {

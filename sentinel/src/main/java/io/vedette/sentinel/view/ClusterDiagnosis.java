@@ -155,7 +155,12 @@ public final class ClusterDiagnosis {
       add(ProblemCode.NO_MASTER, name, title + " is down");
       return;
     }
-    if (!master.get().leaseHeld()) {
+    if (master.get().condition().hasOnlyReplicaLease()) {
+      add(
+          ProblemCode.NO_FAILOVER,
+          name,
+          name + " serves on a lease from its replicas, but cannot fail over");
+    } else if (!master.get().leaseHeld()) {
       add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
     }
     long linked =

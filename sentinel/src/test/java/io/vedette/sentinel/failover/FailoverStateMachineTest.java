@@ -79,7 +79,8 @@ class FailoverStateMachineTest {
             EPOCH,
             false,
             false,
-            Optional.of(new Fence.Source("voter", 1)));
+            Optional.of(new Fence.Source("voter", 1)),
+            true);
     assertThat(out.drain())
         .contains(new Effect.Send(Role.NODE, copy("excluded").control(), catchUp));
   }

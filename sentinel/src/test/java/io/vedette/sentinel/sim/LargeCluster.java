@@ -18,6 +18,8 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.InSyncReport;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
@@ -322,7 +324,7 @@ final class LargeCluster {
             heartbeat
                 .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
                 .ifPresent(reply -> send(heartbeat.from(), reply));
-        case Published _, ClusterStatus _ -> {
+        case Published _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
           // The model ignores these messages.
         }
         case CatchUp asked ->
@@ -438,7 +440,8 @@ final class LargeCluster {
                       InSyncReport.NONE,
                       ConfirmPolicy.NO,
                       CopyActivity.IDLE,
-                      "")));
+                      "",
+                      false)));
     }
 
     private List<SlotMoveProgress> moves() {

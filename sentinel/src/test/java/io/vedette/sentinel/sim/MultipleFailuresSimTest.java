@@ -304,6 +304,22 @@ class MultipleFailuresSimTest {
     }
   }
 
+  /** The master may not know the returning copy, and hold a lease from the copies that it knows. */
+  @Test
+  void aReturningCopyAloneReplacesASilentMasterOnlyOnAnOperatorsCommand() {
+    Cluster cluster = ready(1, 3, 3, Retention.DISK, 2_000);
+    fail(cluster, "intact stopped stopped");
+    cluster.world.runFor(3_000);
+    recover(cluster, new OperatorRequest.Forget(Set.of("node-2", "node-3")));
+    fail(cluster, "silent");
+    cluster.node("node-2").start();
+    cluster.world.runFor(LONG_MS);
+    assertThat(shard(cluster).master()).isEqualTo("node-1");
+
+    recover(cluster, new OperatorRequest.Promote(SHARD, "node-2", Set.of("node-1")));
+    assertThat(shard(cluster).master()).isEqualTo("node-2");
+  }
+
   @Test
   void aMasterWithAFailedDiskHandsOverOnlyToAWorkingDisk() {
     for (long seed : Seeds.range(SEEDS)) {

@@ -283,7 +283,8 @@ public final class SimCopy {
         InSyncReport.NONE,
         ConfirmPolicy.MAJORITY,
         CopyActivity.IDLE,
-        "");
+        "",
+        false);
   }
 
   private boolean isOnMajority(Set<String> voters, int length) {

@@ -9,6 +9,8 @@ import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Published;
@@ -221,7 +223,7 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(fence.shard()))
                       .ifPresent(copy -> copy.onFence(fence)));
-      case Published _, ClusterStatus _ -> {
+      case Published _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
         // The model ignores these messages.
       }
     }

@@ -151,6 +151,12 @@ final class RecoveryPlan {
     } else {
       running.forEach(
           copy -> line("  Promoting " + copy.node() + " " + cost(copy, shard, down) + "."));
+      if (!down.isEmpty() && running.stream().noneMatch(Holding::isVoter)) {
+        line(
+            "  First stop "
+                + String.join(" and ", down)
+                + ". A master that is only cut off can keep serving with its other copies.");
+      }
       promote(shard, choose(shard, running, choice), down);
     }
   }

@@ -76,6 +76,15 @@ class RecoveryPlanTest {
   }
 
   @Test
+  void asksToStopTheMissingNodesIfNoVoterCanEndTheMastersLease() {
+    Holding added = new Holding("node-2", "running", false, 2, 700, 0);
+    assertThat(new RecoveryPlan(survey(false, LOST, added), Map.of()).text())
+        .contains("First stop node-1.");
+    assertThat(new RecoveryPlan(survey(false, LOST, BEHIND), Map.of()).text())
+        .doesNotContain("First stop");
+  }
+
+  @Test
   void doesNotForgetReplicasThatRun() {
     RecoveryPlan plan = new RecoveryPlan(survey(true, BEHIND, EMPTY), Map.of());
     assertThat(plan.steps()).isEmpty();

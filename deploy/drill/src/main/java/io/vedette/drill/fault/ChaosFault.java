@@ -26,7 +26,9 @@ public enum ChaosFault {
   /** SIGKILL for all nodes at once, then a restart. */
   KILL_ALL_NODES,
   /** SIGSTOP for the nodes and sentinels in a master's zone, then SIGKILL and a restart. */
-  LOSE_ZONE;
+  LOSE_ZONE,
+  /** SIGSTOP for all sentinels, then SIGCONT. */
+  PAUSE_SENTINELS;
 
   /** The name on the command line. */
   public String id() {

@@ -55,7 +55,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
             remote.or(() -> unless(isDurable, "needs appendonly yes and --confirm majority-disk"));
         case LOSE_ZONE ->
             remote.or(() -> unless(hasZones, "needs three zones ('vedette up --zones 3')"));
-        case PAUSE_PROXY, KILL_PROXY -> remote;
+        case PAUSE_PROXY, KILL_PROXY, PAUSE_SENTINELS -> remote;
         case PAUSE_NODE -> unless(isLocal || allowsDrills, "needs enable-drills yes on the nodes");
         case HANDOVER -> unless(hasReplicas, "needs replicas");
         case REFUSE_WRITES, PAUSE_WRITES, RESHARD -> Optional.empty();
@@ -115,6 +115,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
       case LOSE_ZONE -> ZoneFault.of(local.orElseThrow(), view, master);
       case KILL_PROXY -> signal(processes(ProcessRole.PROXY), true);
       case PAUSE_PROXY -> signal(processes(ProcessRole.PROXY), false);
+      case PAUSE_SENTINELS -> signal(processes(ProcessRole.SENTINEL), false);
       case HANDOVER -> new HandoverFault(members, shard.name());
       case RESHARD -> new ReshardFault(members);
       case REFUSE_WRITES ->

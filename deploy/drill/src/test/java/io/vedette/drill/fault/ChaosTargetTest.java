@@ -28,7 +28,13 @@ class ChaosTargetTest {
   @Test
   void sendsNoSignalsToARemoteCluster() {
     assertThat(skipped(new Abilities(false, true, true, true, true)))
-        .containsExactly("kill-node", "pause-proxy", "kill-proxy", "kill-all-nodes", "lose-zone");
+        .containsExactly(
+            "kill-node",
+            "pause-proxy",
+            "kill-proxy",
+            "kill-all-nodes",
+            "lose-zone",
+            "pause-sentinels");
     assertThat(skipped(new Abilities(false, true, true, false, true))).contains("pause-node");
   }
 }

@@ -164,12 +164,14 @@ class ClusterFaultIT {
     cluster.awaitReady();
   }
 
-  /** The master rejects writes until the majority returns, but keeps its role and data. */
+  /** Without sentinels and a replica, the master rejects writes but keeps its role and data. */
   @Test
   @Order(2)
   void aMasterConfirmsItsWritesAfterBrieflyLosingItsLease() throws Exception {
     Address master = cluster.masterOf(0);
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
+    List<Running> replicas = new ArrayList<>(cluster.state().members(ProcessRole.NODE));
+    replicas.remove(cluster.nodeOfMaster(0));
     try (RespClient client = cluster.connect();
         RespClient other = cluster.connect();
         RespClient direct = RespClient.connect(master, TIMEOUT_MS)) {
@@ -177,6 +179,11 @@ class ClusterFaultIT {
       assertThat(other.call("SELECT", "3")).isEqualTo(new Reply.Text("OK"));
       sentinels.forEach(cluster::pause);
       try {
+        await()
+            .atMost(WAIT_TIMEOUT)
+            .until(() -> direct.call("INFO", "replication").text().contains("replica_lease:1"));
+        assertThat(client.call("SET", "before", "2")).isEqualTo(new Reply.Text("OK"));
+        cluster.pause(replicas.getFirst());
         await().atMost(WAIT_TIMEOUT).until(() -> isReadOnly(direct));
         String refusedSoFar = refusals(direct);
         client.send("SET", "meanwhile", "2");
@@ -186,6 +193,7 @@ class ClusterFaultIT {
         other.send("SET", "elsewhere", "3");
         other.flush();
       } finally {
+        cluster.resume(replicas.getFirst());
         sentinels.forEach(cluster::resume);
       }
       assertThat(client.read()).isEqualTo(new Reply.Text("OK"));

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,9 +82,13 @@ class OutageIT {
 
     members(ProcessRole.PROXY).forEach(cluster::kill);
     awaitCritical(rules, healthy, "VedetteNoProxy");
+    List<Running> replicas = new ArrayList<>(members(ProcessRole.NODE));
+    replicas.remove(cluster.nodeOfMaster(0));
     members(ProcessRole.SENTINEL).subList(0, 2).forEach(cluster::kill);
     awaitCritical(rules, healthy, "VedetteNoQuorum");
     cluster.kill(members(ProcessRole.SENTINEL).getLast());
+    awaitCritical(rules, healthy, "VedetteNoFailover");
+    cluster.kill(replicas.getFirst());
     awaitCritical(rules, healthy, "VedetteWritesRefused");
     members(ProcessRole.NODE).forEach(cluster::kill);
     awaitCritical(rules, healthy, "VedetteDatabaseDown");

@@ -44,6 +44,8 @@ final class AimedFaults {
     CUT_FROM_SENTINELS,
     /** Only the sentinels still reach the process. */
     CUT_DATA_LINKS,
+    /** The sentinels reach no node at first, and later only some replicas. */
+    CUT_OFF_SENTINELS,
     CUT_SOME_ROUTES,
     DELAY_SOME_ROUTES,
     RESET_CONNECTIONS,
@@ -64,6 +66,8 @@ final class AimedFaults {
           Fault.ISOLATE,
           Fault.CUT_FROM_SENTINELS,
           Fault.CUT_DATA_LINKS,
+          Fault.CUT_OFF_SENTINELS,
+          Fault.CUT_OFF_SENTINELS,
           Fault.HAND_OVER,
           Fault.RESHARD,
           Fault.RESHARD,
@@ -178,7 +182,11 @@ final class AimedFaults {
     } else {
       scheduler.runUntil(
           () -> current(shard).epoch() != shard.epoch() || current(shard).voters().isMasterAlone(),
-          opening == Fault.CUT_DATA_LINKS ? MAX_OPENING_MS : 1_500);
+          switch (opening) {
+            case CUT_DATA_LINKS -> MAX_OPENING_MS;
+            case CUT_OFF_SENTINELS -> 4_000;
+            default -> 1_500;
+          });
       timing.pause(between(0, 300));
     }
     if (between(0, 1) == 0) {
@@ -322,6 +330,7 @@ final class AimedFaults {
                   network.partition(victim, cluster.nodes()),
                   network.partition(
                       victim, scheduler.pick(cluster.proxies(), between(0, 3) == 0 ? 1 : 2))));
+      case CUT_OFF_SENTINELS -> cutOffSentinels(victim);
       case CUT_SOME_ROUTES -> onSomeRoutes(victim, network::block);
       case DELAY_SOME_ROUTES -> onSomeRoutes(victim, this::delay);
       case RESET_CONNECTIONS -> resetConnections(victim);
@@ -362,6 +371,23 @@ final class AimedFaults {
         victim.start();
       }
     };
+  }
+
+  /** The master gets a lease from its replicas, and then a failover reaches some of them. */
+  private Runnable cutOffSentinels(SimProcess master) {
+    List<Runnable> repairs = new ArrayList<>();
+    for (SimNode node : cluster.nodes()) {
+      List<SimSentinel> returning =
+          scheduler.pick(
+              cluster.sentinels(), node == master ? 0 : scheduler.pick(List.of(0, 1, 1, 3, 3)));
+      Runnable reconnect = network.partition(node, returning);
+      scheduler.after(between(700, 1_500) * 1000L, reconnect);
+      repairs.add(reconnect);
+      repairs.add(
+          network.partition(
+              node, cluster.sentinels().stream().filter(it -> !returning.contains(it)).toList()));
+    }
+    return all(repairs);
   }
 
   /** The new connections overtake the bytes that are still in flight on the old ones. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the rules for voters, elections and empty sentinels exhaustively, with {@code spin} and
- * the model in {@code model/failover.pml}. A change of those rules needs the same change there.
+ * the model in {@code model/failover.pml}, and the replica lease with {@code replica-lease.pml}. A
+ * change of those rules needs the same change there.
  */
 final @Tag("full") class FailoverModelTest {
   private static final String SAFETY_VIOLATION = "assertion violated keepsAcknowledgedWrites";
@@ -39,7 +40,8 @@ final @Tag("full") class FailoverModelTest {
   void copyModel() throws IOException {
     RealTools.require("spin", "spin");
     RealTools.require("gcc", "gcc");
-    for (String name : List.of("failover.pml", "copies.pml", "normalize.pml")) {
+    for (String name :
+        List.of("failover.pml", "copies.pml", "normalize.pml", "replica-lease.pml")) {
       try (InputStream model = getClass().getResourceAsStream("/model/" + name)) {
         Files.copy(model, directory.resolve(name));
       }
@@ -75,6 +77,30 @@ final @Tag("full") class FailoverModelTest {
     assertThat(searchWith("WAIT_FOR_ALL_COPIES")).contains(PROGRESS_VIOLATION);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-DCOPIES=2", "-DCOPIES=3 -DCOMMITS=1"})
+  void theReplicaLeaseEndsBeforeAnElection(String size) {
+    assertCompleteWithoutViolation(search("replica-lease.pml", size, SMALL_SEARCH));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "MAJORITY_OF_COPIES -DCOPIES=3 -DCOMMITS=0",
+        "FENCED_MASTER_SERVES",
+        "GRANTS_TO_ANY_MASTER",
+        "GRANTS_WHILE_FENCED",
+        "GRANTS_UNRECORDED",
+        "RECORDS_DURING_ELECTION",
+        "ANSWERS_AT_ONCE",
+        "FORGETS_PROMISE",
+        "ANY_COPY_ANSWERS"
+      })
+  void theReplicaLeaseNeedsEachOfItsRules(String rule) {
+    assertThat(search("replica-lease.pml", "-D" + rule, SMALL_SEARCH))
+        .contains("assertion violated isOldMasterStopped");
+  }
+
   /** The verifier also reports no errors if a limit has cut the search short. */
   private static void assertCompleteWithoutViolation(String report) {
     assertThat(report)
@@ -86,9 +112,13 @@ final @Tag("full") class FailoverModelTest {
     return search("-DCOPIES=2 -DSORT_COPIES -D" + modelSwitch, SMALL_SEARCH);
   }
 
-  /** Generates, compiles and runs the verifier, and returns its report. */
   private String search(String modelOptions, String compilerOptions) {
-    run("spin " + modelOptions + " -a failover.pml");
+    return search("failover.pml", modelOptions, compilerOptions);
+  }
+
+  /** Generates, compiles and runs the verifier, and returns its report. */
+  private String search(String model, String modelOptions, String compilerOptions) {
+    run("spin " + modelOptions + " -a " + model);
     run("gcc " + compilerOptions + " -w -DSAFETY -DNOREDUCE -DMEMLIM=1024 -o pan pan.c");
     return run("./pan -n -w22");
   }

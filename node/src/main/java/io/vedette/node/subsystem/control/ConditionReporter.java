@@ -37,6 +37,8 @@ public final class ConditionReporter implements Subsystem {
       disk_failed vedette_disk_failed 1 Whether the copy's disk hangs or its last write failed
       confirm_master_alone vedette_confirm_master_alone 1 \
       Whether this master confirms writes alone, because all its replicas are out of sync
+      replica_lease vedette_replica_lease 1 \
+      Whether this master serves on a lease from its replicas, because the sentinels renew none
       """;
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
@@ -49,6 +51,7 @@ public final class ConditionReporter implements Subsystem {
   private final BooleanSupplier savesAtShutdown;
   private final Supplier<Optional<String>> overdueScript;
   private final IsolationDetector isolation = new IsolationDetector();
+  private BooleanSupplier hasOnlyReplicaLease = () -> false;
   private Retention retention = Retention.CACHE;
   private boolean hasStalledAsMaster;
   private FeatureLevel level = FeatureLevel.RELEASE_0_6;
@@ -80,6 +83,10 @@ public final class ConditionReporter implements Subsystem {
     this.saver = saver;
     this.savesAtShutdown = savesAtShutdown;
     this.overdueScript = overdueScript;
+  }
+
+  void setReplicaLease(BooleanSupplier isOnlyLease) {
+    hasOnlyReplicaLease = isOnlyLease;
   }
 
   /** Applies the shard's voters from a new topology. The copy has already taken its role. */
@@ -171,7 +178,8 @@ public final class ConditionReporter implements Subsystem {
         replication.replicaRole().isReplicating(copy.clock().monotonicMs())
             ? CopyActivity.REPLICATING
             : CopyActivity.IDLE,
-        level.isAtLeast(FeatureLevel.RELEASE_0_9) ? overdueScript.get().orElse("") : "");
+        level.isAtLeast(FeatureLevel.RELEASE_0_9) ? overdueScript.get().orElse("") : "",
+        hasOnlyReplicaLease.getAsBoolean());
   }
 
   private List<String> followers() {
@@ -216,6 +224,8 @@ public final class ConditionReporter implements Subsystem {
       out.flag("disk_failed", !diskHealth().isWorking());
     } else if (section == InfoSection.CLIENTS) {
       out.flag("confirm_master_alone", inSync != null && shard.voters().isMasterAlone());
+    } else if (section == InfoSection.REPLICATION) {
+      out.flag("replica_lease", hasOnlyReplicaLease.getAsBoolean());
     }
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.control.lease.HeartbeatResponder;
+import io.vedette.control.lease.ReplicaLeaseGrantor;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
@@ -11,6 +12,8 @@ import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -41,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -76,7 +80,9 @@ public final class ControlSubsystem implements Subsystem {
   private final Replication replication;
   private final ControlOutbox outbox;
   private final HeartbeatResponder responder;
+  private final BiConsumer<Endpoint, ToMember> peers;
   private final CopyRoleController control;
+  private final ReplicaLeaseGrantor grantor;
   private final SlotFenceGate slotFences;
   private final DownReports down = new DownReports();
   private final DatabaseGuard database = new DatabaseGuard();
@@ -130,14 +136,19 @@ public final class ControlSubsystem implements Subsystem {
     this.silentProxies = new SilentProxies(copy.clients(), clock.monotonicMs());
     this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
+    this.peers = membership.peers();
+    NodeIdentity node = membership.node();
+    this.grantor =
+        new ReplicaLeaseGrantor(
+            node.control(), node.name(), node.incarnation(), clock.monotonicMs());
     this.slotFences = new SlotFenceGate(replication, this::repeatFence);
     this.responder = membership.outbox().of(membership.shard());
     this.control =
         new CopyRoleController(
-            membership.node().control(),
+            node.control(),
             membership.shard(),
-            membership.node().name(),
-            membership.node().incarnation(),
+            node.name(),
+            node.incarnation(),
             replication.runId(),
             membership.sentinels(),
             responder,
@@ -145,7 +156,8 @@ public final class ControlSubsystem implements Subsystem {
     copy.settings().subscribe(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
     copy.settings().subscribe(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
     copy.messages().register(CopyControlMessage.class, this::onMessage);
-    copy.ticks().onSkip(() -> responder.republish(clock.leaseMs()));
+    copy.ticks().onSkip(this::onSkippedTick);
+    conditions.setReplicaLease(() -> control.hasOnlyReplicaLease(clock.leaseMs()));
     replication.ackGate().requireLease(() -> control.mayAcknowledge(clock.leaseMs()));
     join(membership, access, shared);
   }
@@ -215,6 +227,7 @@ public final class ControlSubsystem implements Subsystem {
 
   @Override
   public void tick() {
+    control.requestReplicaLease(clock.leaseMs(), peers);
     publish(control.report(0, clock.leaseMs()), Optional.empty());
     reportLateWeight();
     releaseWrites();
@@ -225,6 +238,12 @@ public final class ControlSubsystem implements Subsystem {
         && !isDataInconsistent()) {
       silentProxies.tick(clock.monotonicMs());
     }
+  }
+
+  private void onSkippedTick() {
+    long nowMs = clock.leaseMs();
+    responder.republish(nowMs);
+    control.requestReplicaLease(nowMs, peers);
   }
 
   /**
@@ -337,7 +356,7 @@ public final class ControlSubsystem implements Subsystem {
         return;
       }
     }
-    if (isDataInconsistent() && !(message instanceof HealthCheck)) {
+    if (isDataInconsistent() && !isAboutLease(message)) {
       // Defer a topology and ignore a fence. The reply to a fence would misreport the data now, and
       // the sentinels retry it.
       if (message instanceof TopologyUpdate update) {
@@ -366,6 +385,11 @@ public final class ControlSubsystem implements Subsystem {
         outbox.send(check.from(), publish(report, weight));
         releaseWrites();
       }
+      case LeaseRequest request -> onLeaseRequest(request);
+      case LeaseGrant grant -> {
+        control.onLeaseGrant(grant);
+        replication.waits().recheckLease(clock.monotonicMs());
+      }
       case Fence fence -> onFence(fence);
       case CatchUp asked -> slots.onCatchUp(asked);
       case Published published -> listener.accept(published);
@@ -384,6 +408,7 @@ public final class ControlSubsystem implements Subsystem {
         if (wasMaster && control.role() == CopyRole.NONE) {
           confirm.onRoleLost();
         }
+        grantor.follow(update.topology(), control.shardName());
         restarts.onTopology(update.topology());
         proxiesSendKeepalives |=
             update.topology().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_7);
@@ -419,6 +444,21 @@ public final class ControlSubsystem implements Subsystem {
     }
   }
 
+  private static boolean isAboutLease(ToMember message) {
+    return message instanceof HealthCheck
+        || message instanceof LeaseRequest
+        || message instanceof LeaseGrant;
+  }
+
+  /** Refuses while the sentinels could replace the master, because a grant would delay that. */
+  private void onLeaseRequest(LeaseRequest request) {
+    if (responder.sentinelsHeard(clock.leaseMs()) < control.sentinelMajority()) {
+      grantor
+          .tryGrant(request, control.promisedEpoch(), clock.monotonicMs())
+          .ifPresent(grant -> peers.accept(request.from(), grant));
+    }
+  }
+
   /** Makes planned switches wait for the messages that other shards are forwarding. */
   public void setExpectsMessages(BooleanSupplier expects) {
     expectsMessages = expects;
@@ -444,6 +484,7 @@ public final class ControlSubsystem implements Subsystem {
     }
     // A copy that has released its data reloads its files first, and answers a later fence.
     if (!replication.replicaRole().released().isReloadPending()
+        && grantor.mayAnswer(fence, clock.monotonicMs())
         && !awaitsReplicas(fence)
         && !awaitsMessages(fence)) {
       if (control.isHandingOver()) {

@@ -2,11 +2,14 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.lease.Lease;
+import io.vedette.control.lease.ReplicaLease;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.AssignedRole.Master;
@@ -19,6 +22,7 @@ import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -26,6 +30,7 @@ import io.vedette.protocol.topology.Voters;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 
 /**
  * State machine for a shard copy's role in a cluster. The copy takes the role that the topology
@@ -58,6 +63,7 @@ public final class CopyRoleController {
   private final String runId;
   private final CopyReplication replication;
   private final Lease lease;
+  private final ReplicaLease replicaLease;
   private final HeartbeatResponder responder;
 
   private final DataCompleteness data;
@@ -69,6 +75,7 @@ public final class CopyRoleController {
   private TopologyVersion known = TopologyVersion.NONE;
   private FeatureLevel featureLevel = FeatureLevel.RELEASE_0_6;
 
+  private boolean isArchiving;
   private boolean retired;
   private int priority = 100;
   private boolean announced = true;
@@ -105,6 +112,7 @@ public final class CopyRoleController {
     this.runId = runId;
     this.replication = replication;
     this.lease = new Lease(sentinels);
+    this.replicaLease = new ReplicaLease(control);
     this.responder = responder;
   }
 
@@ -179,6 +187,7 @@ public final class CopyRoleController {
     known = topology.version();
     featureLevel = topology.featureLevel();
     placement = topology.placement();
+    isArchiving = topology.sentinels().isArchiving();
     lease.follow(topology.sentinels());
     site.follow(topology.site(), nowMs);
     knownShard = topology.shard(shardName);
@@ -198,6 +207,7 @@ public final class CopyRoleController {
     promisedEpoch = shard.epoch();
     if (shard.isMaster(node, incarnation)) {
       becomeMaster(shard, nowMs);
+      replicaLease.appoint(LeaseRequest.Appointment.of(topology, shard), shard.replicas());
     } else if (shard.master().equals(node)) {
       becomeUnassigned(shard);
     } else {
@@ -219,7 +229,7 @@ public final class CopyRoleController {
     }
     transitionTo(AssignedRole.OUTSIDE);
     data.onDiscarded();
-    lease.revoke();
+    revokeLeases();
     // A copy that missed a failover may hold writes that the new master does not have.
     replication.discardData(replication.dataEpoch() < shard.epoch());
     return true;
@@ -241,7 +251,7 @@ public final class CopyRoleController {
         || isAppointed(shard)) {
       return false;
     }
-    lease.revoke();
+    revokeLeases();
     return true;
   }
 
@@ -261,7 +271,7 @@ public final class CopyRoleController {
 
   private void becomeUnassigned(Shard shard) {
     transitionTo(new Unassigned(shard.epoch()));
-    lease.revoke();
+    revokeLeases();
     replication.cutLink();
   }
 
@@ -272,7 +282,7 @@ public final class CopyRoleController {
       return;
     }
     transitionTo(new Replica(epoch, master, false));
-    lease.revoke();
+    revokeLeases();
     replication.follow(master, epoch);
   }
 
@@ -282,6 +292,11 @@ public final class CopyRoleController {
     }
   }
 
+  private void revokeLeases() {
+    lease.revoke();
+    replicaLease.revoke();
+  }
+
   private void transitionTo(AssignedRole next) {
     role = role.transitionTo(next);
   }
@@ -289,7 +304,7 @@ public final class CopyRoleController {
   /** Permanently stops acknowledging writes, because the process is stopping. */
   public void retire() {
     retired = true;
-    lease.revoke();
+    revokeLeases();
     if (!(role instanceof Master)) {
       replication.cutLink();
     }
@@ -391,7 +406,7 @@ public final class CopyRoleController {
         role instanceof Replica ? replication.linkDownMs() : 0,
         role instanceof Replica replica ? Optional.of(replica.master()) : Optional.empty(),
         priority,
-        role instanceof Master && refusal(nowMs) == null,
+        refusal(nowMs) == null && lease.isHeld(nowMs),
         role instanceof Master ? replication.replicas() : List.of(),
         new HealthReport.More(announced, List.of(), Optional.empty()));
   }
@@ -408,7 +423,7 @@ public final class CopyRoleController {
   FenceAck onFenceDuringScript(Fence fence, long writtenOffset) {
     promisedEpoch = Math.max(promisedEpoch, fence.epoch());
     if (role.epoch() < promisedEpoch) {
-      lease.revoke();
+      revokeLeases();
     }
     return acknowledge(fence, data.progressOf(replication).withAppliedOffset(writtenOffset), 0);
   }
@@ -420,7 +435,7 @@ public final class CopyRoleController {
       if (role.epoch() < promisedEpoch && !fence.handover()) {
         if (role instanceof Master) {
           // The successor may lack the writes in flight.
-          lease.revoke();
+          revokeLeases();
         } else {
           fencedLink.leaveMaster(retired ? Optional.empty() : fence.source(), knownShard);
         }
@@ -469,7 +484,46 @@ public final class CopyRoleController {
 
   /** Whether this copy is a master with a valid lease, so that it may acknowledge writes. */
   public boolean mayAcknowledge(long nowMs) {
-    return role instanceof Master && !retired && renewedLease(nowMs).isHeld(nowMs);
+    return role instanceof Master && !retired && holdsLease(nowMs);
+  }
+
+  private boolean holdsLease(long nowMs) {
+    return renewedLease(nowMs).isHeld(nowMs) || replicaLease.isHeld(nowMs);
+  }
+
+  /** Whether this master serves only because the other copies have granted it a lease. */
+  public boolean hasOnlyReplicaLease(long nowMs) {
+    return replicaLease.isHeld(nowMs) && !isHandingOver() && !renewedLease(nowMs).isHeld(nowMs);
+  }
+
+  /** Asks the other copies for a lease if the sentinels have stopped renewing theirs. */
+  void requestReplicaLease(long nowMs, BiConsumer<Endpoint, ? super LeaseRequest> send) {
+    if (role instanceof Master && lease.isLow(nowMs) && mayUseReplicaLease()) {
+      responder.renew(lease, nowMs);
+      if (lease.isLow(nowMs) && !awaitsFirstLease(nowMs)) {
+        replicaLease.request(nowMs, send);
+      }
+    }
+  }
+
+  /**
+   * Only the sentinels notice a standby's promotion. Without them, nothing but {@code
+   * max-archive-lag} would stop the old primary.
+   */
+  private boolean mayUseReplicaLease() {
+    return !isHandingOver()
+        && featureLevel.isAtLeast(FeatureLevel.RELEASE_0_9)
+        && site.role() == SiteRole.PRIMARY
+        && (!isArchiving || site.hasLagLimit());
+  }
+
+  void onLeaseGrant(LeaseGrant grant) {
+    replicaLease.onGrant(grant);
+  }
+
+  /** Returns the highest epoch of any topology or fence that this copy obeys. */
+  long promisedEpoch() {
+    return promisedEpoch;
   }
 
   /** Whether this copy follows a master that a majority of the sentinels has not replaced. */
@@ -502,7 +556,7 @@ public final class CopyRoleController {
   /** Like {@link #refusal}, but also refuses a new write while the lease is about to expire. */
   public Refusal admissionRefusal(long nowMs) {
     Refusal refusal = refusal(nowMs);
-    return refusal != null || lease.admitsWrites(nowMs)
+    return refusal != null || lease.admitsWrites(nowMs) || replicaLease.admitsWrites(nowMs)
         ? refusal
         : Refusal.of(
             ErrorCode.READONLY,
@@ -531,7 +585,7 @@ public final class CopyRoleController {
               ErrorCode.READONLY,
               "This master is handing over to another copy of " + shardName + ".");
         }
-        if (renewedLease(nowMs).isHeld(nowMs)) {
+        if (holdsLease(nowMs)) {
           yield null;
         }
         yield Refusal.of(

@@ -37,6 +37,9 @@ public final class HeartbeatResponder {
    */
   public static final int MAX_RUNNING_MS = 60_000;
 
+  /** An idle sentinel checks a replica every 400 ms, or after two fifths of a shorter lease. */
+  private static final int MAX_SILENCE_MS = 500;
+
   /** Why the copy does not answer. Each variant of its last report has a revision of its own. */
   private enum Delay {
     BUSY,
@@ -60,8 +63,15 @@ public final class HeartbeatResponder {
   /** The newest grant of each sentinel that the copy may not have seen yet. */
   private final Map<Endpoint, HealthCheck> grants = new HashMap<>();
 
-  /** The shard's epoch in the last check of each sentinel. */
-  private final Map<Endpoint, Long> epochs = new HashMap<>();
+  /**
+   * A sentinel's last check.
+   *
+   * @param epoch the shard's epoch
+   * @param overdueMs when the sentinel counts as silent
+   */
+  private record Contact(long epoch, long overdueMs) {}
+
+  private final Map<Endpoint, Contact> contacts = new HashMap<>();
 
   /** When each sentinel's oldest unanswered check was left to the copy. */
   private final Map<Endpoint, Long> forwardedMs = new HashMap<>();
@@ -139,7 +149,8 @@ public final class HeartbeatResponder {
    * @return the answer; empty if the copy has not started or hangs
    */
   public synchronized Optional<HealthReport> onHeartbeat(HealthCheck check, long nowMs) {
-    epochs.put(check.from(), check.epoch());
+    long silenceMs = Math.min(check.leaseMs() / 2, MAX_SILENCE_MS);
+    contacts.put(check.from(), new Contact(check.epoch(), nowMs + silenceMs));
     if (check.leaseEchoMs() >= 0) {
       grants.put(check.from(), check);
       lastGrantMs = nowMs;
@@ -194,7 +205,12 @@ public final class HeartbeatResponder {
 
   /** Counts the sentinels whose last check named no newer epoch than this one. */
   public synchronized long sentinelsUpTo(long epoch) {
-    return epochs.values().stream().filter(known -> known <= epoch).count();
+    return contacts.values().stream().filter(it -> it.epoch <= epoch).count();
+  }
+
+  /** Counts the sentinels whose checks still arrive. */
+  public synchronized long sentinelsHeard(long nowMs) {
+    return contacts.values().stream().filter(it -> nowMs < it.overdueMs).count();
   }
 
   private boolean isHung(long nowMs) {

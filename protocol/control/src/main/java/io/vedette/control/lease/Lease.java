@@ -32,7 +32,10 @@ public final class Lease {
    * New writes are refused during this last part of a lease. The writes that were admitted before
    * then have time to be acknowledged, and a refused write is safe to retry.
    */
-  private static final int ADMISSION_MARGIN_PERCENT = 10;
+  static final int ADMISSION_MARGIN_PERCENT = 10;
+
+  /** While the sentinels renew a lease, more than half of it is left at all times. */
+  private static final int LOW_PERCENT = 25;
 
   private record Grant(long epoch, long echoMs, long untilMs) {}
 
@@ -47,6 +50,7 @@ public final class Lease {
   private long epoch = -1;
   private long untilMs = NEVER;
   private long admissionMarginMs;
+  private long lowMs;
 
   /**
    * @param sentinels the number of configured sentinels, which applies until {@link #follow}
@@ -102,6 +106,7 @@ public final class Lease {
     // A later grant may be shorter: a restarted sentinel honors only its new lease duration.
     grants.put(sentinel, new Grant(grantEpoch, echoMs, until));
     admissionMarginMs = (long) leaseMs * ADMISSION_MARGIN_PERCENT / 100;
+    lowMs = (long) leaseMs * LOW_PERCENT / 100;
     if (grantEpoch == epoch) {
       untilMs = majorityUntilMs();
     }
@@ -119,6 +124,11 @@ public final class Lease {
   /** Returns whether enough of the lease is left to start a write. */
   public boolean admitsWrites(long nowMs) {
     return nowMs + admissionMarginMs < untilMs;
+  }
+
+  /** Returns whether the sentinels have missed several renewals. */
+  public boolean isLow(long nowMs) {
+    return nowMs + lowMs >= untilMs;
   }
 
   /** Returns the milliseconds until the lease expires; 0 if it is not held. */

@@ -21,6 +21,7 @@ import java.util.List;
  * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}
  * @param overdueScript describes a script that has exceeded its time limit and cannot be killed;
  *     empty if there is none, and below {@link FeatureLevel#RELEASE_0_9}
+ * @param hasOnlyReplicaLease whether this master serves without a lease from the sentinels
  */
 public record CopyCondition(
     Retention retention,
@@ -34,9 +35,13 @@ public record CopyCondition(
     InSyncReport inSync,
     ConfirmPolicy policy,
     CopyActivity activity,
-    String overdueScript) {
+    String overdueScript,
+    boolean hasOnlyReplicaLease) {
   /** Set in the byte of the activity if an overdue script follows. */
   private static final int HAS_SCRIPT = 0x40;
+
+  /** Another flag in that byte. Neither is set below {@link FeatureLevel#RELEASE_0_9}. */
+  private static final int HAS_REPLICA_LEASE = 0x20;
 
   /** The condition in a report that is still being assembled. */
   static final CopyCondition NONE =
@@ -52,7 +57,8 @@ public record CopyCondition(
           InSyncReport.NONE,
           ConfirmPolicy.NO,
           CopyActivity.IDLE,
-          "");
+          "",
+          false);
 
   public CopyCondition {
     followers = List.copyOf(followers);
@@ -76,7 +82,8 @@ public record CopyCondition(
         inSync,
         policy,
         newActivity,
-        overdueScript);
+        overdueScript,
+        hasOnlyReplicaLease);
   }
 
   /**
@@ -104,7 +111,8 @@ public record CopyCondition(
         inSync.withWriteWaiting(isWaiting),
         policy,
         activity,
-        overdueScript);
+        overdueScript,
+        hasOnlyReplicaLease);
   }
 
   static void write(WireWriter out, CopyCondition condition) {
@@ -118,7 +126,10 @@ public record CopyCondition(
     out.writeLong(condition.writtenOffset);
     condition.inSync.write(out);
     out.writeByte(condition.policy.ordinal());
-    out.writeByte(condition.activity.ordinal() | (condition.hasOverdueScript() ? HAS_SCRIPT : 0));
+    out.writeByte(
+        condition.activity.ordinal()
+            | (condition.hasOverdueScript() ? HAS_SCRIPT : 0)
+            | (condition.hasOnlyReplicaLease ? HAS_REPLICA_LEASE : 0));
     if (condition.hasOverdueScript()) {
       out.writeString(condition.overdueScript);
     }
@@ -147,7 +158,9 @@ public record CopyCondition(
         writtenOffset,
         inSync,
         policy,
-        MemberMessages.constant(CopyActivity.values(), activity & ~HAS_SCRIPT),
-        (activity & HAS_SCRIPT) == 0 ? "" : in.readString());
+        MemberMessages.constant(
+            CopyActivity.values(), activity & ~(HAS_SCRIPT | HAS_REPLICA_LEASE)),
+        (activity & HAS_SCRIPT) == 0 ? "" : in.readString(),
+        (activity & HAS_REPLICA_LEASE) != 0);
   }
 }

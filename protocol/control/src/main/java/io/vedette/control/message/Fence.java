@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param mayMoveSlots whether slots may change their owner behind this fence. The master then
  *     answers only when no transaction has locked their keys
  * @param source if present, that copy serves its data, and any other receiver catches up from it
+ * @param mayMasterServe whether the master is neither known to be dead nor fenced itself. A replica
+ *     then answers only when its lease grants have expired
  */
 public record Fence(
     Endpoint from,
@@ -27,13 +29,14 @@ public record Fence(
     long epoch,
     boolean handover,
     boolean mayMoveSlots,
-    Optional<Source> source)
+    Optional<Source> source,
+    boolean mayMasterServe)
     implements ToMember {
   /** The process whose fenced copy has the newest data, but may not be promoted. */
   public record Source(String node, long incarnation) {}
 
   public Fence(Endpoint from, String shard, long epoch, boolean handover, boolean mayMoveSlots) {
-    this(from, shard, epoch, handover, mayMoveSlots, Optional.empty());
+    this(from, shard, epoch, handover, mayMoveSlots, Optional.empty(), false);
   }
 
   /** Creates a fence for a change of master. */

@@ -194,6 +194,7 @@ final class MemberMessages {
               out.writeString(source.node());
               out.writeFixedLong(source.incarnation());
             });
+    out.writeBoolean(m.mayMasterServe());
   }
 
   static Fence readFence(Endpoint from, WireReader in) {
@@ -205,7 +206,8 @@ final class MemberMessages {
         in.readBoolean(),
         in.hasMore() && in.readBoolean()
             ? Optional.of(new Fence.Source(in.readString(), in.readFixedLong()))
-            : Optional.empty());
+            : Optional.empty(),
+        in.hasMore() && in.readBoolean());
   }
 
   static void write(WireWriter out, FenceAck m) {

@@ -36,6 +36,8 @@ public final class MessageCodec {
   private static final int HEARTBEAT = 16;
   private static final int HEARTBEAT_REPLY = 17;
   private static final int CANCEL_MIGRATIONS = 18;
+  private static final int LEASE_REQUEST = 19;
+  private static final int LEASE_GRANT = 20;
 
   private MessageCodec() {}
 
@@ -83,6 +85,8 @@ public final class MessageCodec {
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
       case ClusterStatus m -> ClusterStatus.write(start(out, CLUSTER_STATUS, m), m);
+      case LeaseRequest m -> LeaseRequest.write(start(out, LEASE_REQUEST, m), m);
+      case LeaseGrant m -> LeaseGrant.write(start(out, LEASE_GRANT, m), m);
     }
     return out.toByteArray();
   }
@@ -162,6 +166,8 @@ public final class MessageCodec {
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
       case CLUSTER_STATUS -> ClusterStatus.read(from, in);
+      case LEASE_REQUEST -> LeaseRequest.read(from, in);
+      case LEASE_GRANT -> LeaseGrant.read(from, in);
       default -> throw new MalformedMessageException("control message of unknown type " + type);
     };
   }

@@ -118,6 +118,7 @@ class MessageCodecTest {
       case Announce m when m.role() == Role.PROXY -> out.writeLong(m.replicaPort());
       case DownVotes m -> MessageCodec.writeOptional(out, m.standing().proxyVote());
       case Propose m -> ProposedChanges.write(out, m.changes());
+      case Fence m -> out.writeBoolean(m.mayMasterServe());
       default -> {}
     }
     return out.toByteArray().length;

@@ -71,7 +71,8 @@ final class Samples {
             false,
             random.nextBoolean()
                 ? Optional.of(new Fence.Source(text(), random.nextLong()))
-                : Optional.empty()),
+                : Optional.empty(),
+            random.nextBoolean()),
         new FenceAck(
             from,
             text(),
@@ -124,7 +125,13 @@ final class Samples {
                 new ClusterStatus.NodeAddress(
                     text(), new AnnouncedAddress(text(), text(), text(), 1, 2, 3))),
             List.of(new ClusterStatus.CopyStatus(text(), text(), random.nextBoolean(), number()))),
+        new LeaseRequest(from, appointment(), number()),
+        new LeaseGrant(from, text(), appointment(), number()),
         new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));
+  }
+
+  private LeaseRequest.Appointment appointment() {
+    return new LeaseRequest.Appointment(random.nextLong(), text(), number(), random.nextLong());
   }
 
   Topology topology() {
@@ -200,7 +207,8 @@ final class Samples {
             random.nextInt(3), List.of(text()), List.of(text(), text()), random.nextBoolean()),
         ConfirmPolicy.values()[random.nextInt(6)],
         CopyActivity.values()[random.nextInt(3)],
-        random.nextBoolean() ? text() : "");
+        random.nextBoolean() ? text() : "",
+        random.nextBoolean());
   }
 
   /** Migrates slots from the first shard to the second, and plans a migration back. */

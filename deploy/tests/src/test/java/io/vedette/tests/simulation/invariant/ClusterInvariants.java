@@ -37,6 +37,9 @@ public final class ClusterInvariants {
   /** For each shard, the first answer of its master in the last handover. */
   private final Map<String, FenceAck> handovers = new HashMap<>();
 
+  /** For each shard, the last answer to such a fence. */
+  private final Map<String, FenceAck> failoverAnswers = new HashMap<>();
+
   private boolean isCheckScheduled;
 
   public ClusterInvariants(SimCluster cluster, AcknowledgedAppends appends) {
@@ -93,7 +96,7 @@ public final class ClusterInvariants {
       case FenceAck ack
           when ack.epoch() == ack.asked()
               && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
-          checkMasterHasStopped(ack);
+          onFailoverAnswer(ack);
       case FenceAck ack
           when ack.role() == CopyRole.MASTER
               && ack.asked() > failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
@@ -104,9 +107,22 @@ public final class ClusterInvariants {
     }
   }
 
-  /** A copy forgets its fence in a restart, and could then confirm a write of the old master. */
-  private void checkMasterHasStopped(FenceAck ack) {
+  /** An election needs the answer of a member, because the master may not know any other copy. */
+  private void onFailoverAnswer(FenceAck ack) {
     ShardCopies copies = copies();
+    if (copies
+        .topology()
+        .shard(ack.shard())
+        .filter(it -> it.voters().isMember(ack.node()))
+        .isPresent()) {
+      failoverAnswers.merge(
+          ack.shard(), ack, (last, next) -> next.asked() > last.asked() ? next : last);
+      checkMasterHasStopped(ack, copies);
+    }
+  }
+
+  /** A copy forgets its fence in a restart, and could then confirm a write of the old master. */
+  private static void checkMasterHasStopped(FenceAck ack, ShardCopies copies) {
     // The answer no longer counts once a later leader has committed.
     if (copies.topology().version().epoch() < ack.asked()) {
       copies
@@ -116,7 +132,7 @@ public final class ClusterInvariants {
               master ->
                   require(
                       !master.mayAcknowledge(),
-                      "%s answers the fence of epoch %s while %s may confirm writes",
+                      "%s has answered the fence of epoch %s, but %s may confirm writes",
                       ack.node(),
                       ack.asked(),
                       master));
@@ -160,6 +176,7 @@ public final class ClusterInvariants {
           copy,
           copies.topology().version());
     }
+    failoverAnswers.values().forEach(ack -> checkMasterHasStopped(ack, copies));
     handovers.values().forEach(ack -> checkSuccessor(ack, copies));
     appends.follow(copies.topology());
     appends.checkElectable(copies);

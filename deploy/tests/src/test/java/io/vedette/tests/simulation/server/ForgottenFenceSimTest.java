@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Reply;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Fence;
+import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.Propose;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -189,6 +190,7 @@ class ForgottenFenceSimTest {
 
   private void expireLease() {
     cluster.sentinels().forEach(SimProcess::kill);
+    network.dropMessages((_, message) -> message instanceof LeaseGrant);
     scheduler.runFor(1_100);
     assertThat(master.holdsLease(shard)).isFalse();
   }

@@ -74,6 +74,7 @@ class HistoryCausesSimTest {
           case PAUSE_NODE -> scenario(MasterFault.PAUSE_MASTER);
           case HANDOVER, RESHARD, LOSE_ZONE -> scenario(MasterFault.valueOf(fault.name()));
           case PAUSE_PROXY -> () -> expectNoChange(cluster.proxies().getFirst()::freeze);
+          case PAUSE_SENTINELS -> () -> expectNoChange(this::pauseSentinels);
           case KILL_PROXY -> () -> expectNoChange(cluster.proxies().getFirst()::kill);
           case REFUSE_WRITES ->
               () -> expectNoChange(() -> send("CONFIG SET min-replicas-to-write 9"));
@@ -157,6 +158,12 @@ class HistoryCausesSimTest {
     trigger.run();
     assertThat(writes(expect("handover " + master.host() + " -> ", cause)))
         .isEqualTo("no write lost");
+  }
+
+  private void pauseSentinels() {
+    cluster.sentinels().forEach(SimProcess::freeze);
+    scheduler.runFor(3_000);
+    cluster.sentinels().forEach(SimProcess::thaw);
   }
 
   private void freezeZone() {

@@ -8,6 +8,9 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
+import io.vedette.control.message.LeaseGrant;
+import io.vedette.control.message.LeaseRequest;
+import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -433,6 +436,8 @@ public final class SimNode extends SimStatefulProcess {
       case HealthCheck check -> forward(check.shard(), check);
       case Fence fence -> forward(fence.shard(), fence);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
+      case LeaseRequest request -> forward(request.appointment().shard(), request);
+      case LeaseGrant grant -> forward(grant.appointment().shard(), grant);
       case TopologyUpdate update -> {
         switch (stored.offer(update.topology())) {
           case APPLY -> onTopology(update);
@@ -491,7 +496,7 @@ public final class SimNode extends SimStatefulProcess {
             identity(),
             layout.sentinels().size(),
             outbox,
-            (_, _) -> {},
+            this::sendToNode,
             SettingsReplicationAccess.unconnected(),
             openAdmission(),
             new EndpointDirectory(host(), config),
@@ -520,6 +525,13 @@ public final class SimNode extends SimStatefulProcess {
       reply.changed().forEach(this::record);
     }
     network.send(this, sentinel, message);
+  }
+
+  /** Drops Pub/Sub messages, which only the subscribers of other nodes' own ports would get. */
+  private void sendToNode(Endpoint node, ToMember message) {
+    if (!(message instanceof Published)) {
+      network.send(this, node, message);
+    }
   }
 
   private void record(HealthReport health) {
