@@ -8,6 +8,7 @@ import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.DownVotes;
 import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.FilesDamaged;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.Propose;
@@ -132,6 +133,8 @@ public final class SentinelCore {
     switch (message) {
       case Announce m -> onAnnounce(m, nowMs);
       case HeartbeatReply m -> monitor.onHeartbeatReply(m, nowMs, out);
+      case FilesDamaged m ->
+          monitor.copy(m.shard(), m.node()).ifPresent(copy -> copy.onFilesDamaged(nowMs));
       case HealthReport m -> monitor.onReport(m, nowMs, out);
       case DownVotes m -> {
         monitor.onDownVotes(m, nowMs, out);
@@ -161,7 +164,7 @@ public final class SentinelCore {
     }
     return switch (message) {
       // With many shards, thousands of these arrive per second. The next tick acts on them soon.
-      case HeartbeatReply _, HealthReport _, Announce _ -> effects(nowMs);
+      case HeartbeatReply _, HealthReport _, FilesDamaged _, Announce _ -> effects(nowMs);
       case DownVotes m when tickScheduler.isIdle(nowMs) && m.down().isEmpty() -> effects(nowMs);
       case DownVotes _, FenceAck _, CaughtUp _ -> actOnNextTick(nowMs);
       default -> act(nowMs);

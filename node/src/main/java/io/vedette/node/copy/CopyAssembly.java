@@ -309,7 +309,7 @@ public final class CopyAssembly {
               () -> control.control().role() == CopyRole.MASTER);
       control.setExpectsMessages(transactions::expectsMessages);
       add(new ExactlyOnceSubsystem(copy, internal));
-      add(new ScriptFailover(scriptScheduler, control, replication));
+      add(new ScriptFailover(copy, membership, scriptScheduler, control, replication));
       add(new SiteSubsystem(copy, control.control(), replication, memory::dataPercent));
       CutSubsystem cuts =
           add(

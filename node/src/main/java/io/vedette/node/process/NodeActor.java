@@ -17,6 +17,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -253,6 +254,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case HealthCheck check -> tell(check.shard(), check);
       case Fence fence -> tell(fence.shard(), fence);
       case CatchUp asked -> tell(asked.shard(), asked);
+      case OverdueScript script -> tell(script.shard(), script);
       case Published published ->
           copies.keySet().stream()
               .filter(shard -> !published.isKnownTo(shard, identity.name()))

@@ -36,7 +36,8 @@ public record RecoveryView(
   /**
    * The data of one copy, as it last reported.
    *
-   * @param state {@code running}, {@code loading}, {@code stopped} or {@code unreachable}
+   * @param state {@code running}, {@code loading}, {@code stopped}, {@code damaged files} or {@code
+   *     unreachable}
    * @param dataEpoch the epoch of the master that wrote its newest data; -1 if unknown
    * @param offsetBytes its replication offset; -1 if unknown
    * @param lostBytes the data that it had in an earlier directory, and lacks now

@@ -191,6 +191,12 @@ public final class ProxyCommands {
   public static final String SCRIPT = "SCRIPT";
 
   /**
+   * {@code VEDETTE CALLER description} names the client of a busy script. From feature level 4, the
+   * proxy sends it on a connection of its own after {@link #BUSY_PUSH}.
+   */
+  public static final String CALLER = "CALLER";
+
+  /**
    * Subcommand that asks a master for its proven functions. After a change has revoked a proof, the
    * master rejects the connection's calls of functions that need more than their declared keys with
    * {@link #STALE_PROXY}, until the next handshake.

@@ -64,6 +64,7 @@ public final class CopyFailureDetector {
   private long diskStalledMs = Long.MIN_VALUE / 2;
   private long promptFsyncMs = Long.MIN_VALUE / 2;
   private boolean refused;
+  private long damagedUntilMs = Long.MIN_VALUE;
   private long refusedAtSeq;
   private boolean isRefusalOutdated;
 
@@ -444,6 +445,15 @@ public final class CopyFailureDetector {
    */
   public boolean isRunning() {
     return report.isPresent() && !refused && !isSilent;
+  }
+
+  public void onFilesDamaged(long nowMs) {
+    damagedUntilMs = nowMs + Members.FRESH_MS;
+  }
+
+  /** Returns whether the copy has recently reported that it cannot load its files. */
+  public boolean hasDamagedFiles(long nowMs) {
+    return nowMs < damagedUntilMs;
   }
 
   /** Returns whether the copy is down, and no other process of its node answers in its place. */

@@ -345,16 +345,19 @@ final class RecoveryDiagnosis {
         .toList();
   }
 
-  private static String describe(List<CopyFailureDetector> copies) {
+  private String describe(List<CopyFailureDetector> copies) {
     return copies.stream()
         .map(copy -> copy.copy().node() + " (" + state(copy) + ")")
         .collect(Collectors.joining(", "));
   }
 
-  private static String state(CopyFailureDetector copy) {
+  private String state(CopyFailureDetector copy) {
     if (copy.isRunning()) {
       return copy.isLoading() ? "loading" : "running";
     }
-    return copy.isRefused() ? "stopped" : "unreachable";
+    if (copy.isRefused()) {
+      return "stopped";
+    }
+    return copy.hasDamagedFiles(nowMs) ? "damaged files" : "unreachable";
   }
 }

@@ -18,6 +18,7 @@ import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.InSyncReport;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
@@ -322,7 +323,7 @@ final class LargeCluster {
             heartbeat
                 .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
                 .ifPresent(reply -> send(heartbeat.from(), reply));
-        case Published _, ClusterStatus _ -> {
+        case Published _, OverdueScript _, ClusterStatus _ -> {
           // The model ignores these messages.
         }
         case CatchUp asked ->

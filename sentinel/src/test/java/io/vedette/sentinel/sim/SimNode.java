@@ -10,6 +10,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
@@ -221,7 +222,7 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(fence.shard()))
                       .ifPresent(copy -> copy.onFence(fence)));
-      case Published _, ClusterStatus _ -> {
+      case Published _, OverdueScript _, ClusterStatus _ -> {
         // The model ignores these messages.
       }
     }

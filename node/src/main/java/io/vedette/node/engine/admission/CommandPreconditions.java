@@ -184,6 +184,12 @@ public final class CommandPreconditions {
         return refusal;
       }
     }
+    if (spec.runsScript() && !copy.isReplica()) {
+      Refusal refusal = commands.scriptGate().refusal(spec, batch, command);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
     if (spec.has(CommandFlag.PUBLISHES) || executed != null && executed.publishes()) {
       Refusal refusal = copy.publishRefusal();
       if (refusal != null) {

@@ -19,6 +19,9 @@ public interface RunningScripts {
   /** Describes the script if it has exceeded {@code script-timeout-ms} and cannot be killed. */
   Optional<String> overdueScript();
 
+  /** Returns the running script's SHA or function name. */
+  String scriptName();
+
   /** Ends the running script by throwing. Only the action of {@link #onInterval} may call it. */
   void abort();
 

@@ -121,6 +121,11 @@ public final class ScriptScheduler {
     return isPaused() && busy ? scripts.overdueScript() : Optional.empty();
   }
 
+  /** Returns the paused script's SHA or function name. */
+  public String scriptName() {
+    return scripts.scriptName();
+  }
+
   /**
    * Ends the paused script and disconnects its client. The caller must discard the data and the
    * log, which hold the script's partial writes.

@@ -2,6 +2,7 @@ package io.vedette.node.engine.runtime;
 
 import io.vedette.control.lease.SuspendAwareClock;
 import io.vedette.transport.FaultPoints;
+import java.lang.management.ManagementFactory;
 
 /** The clocks that a shard reads, so that tests and simulations can set them. */
 public interface ShardClock {
@@ -23,6 +24,11 @@ public interface ShardClock {
         }
 
         @Override
+        public long threadCpuMs() {
+          return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1_000_000;
+        }
+
+        @Override
         public long leaseMs() {
           return leases.nowMs();
         }
@@ -40,6 +46,11 @@ public interface ShardClock {
 
   default long monotonicMs() {
     return monotonicNs() / 1_000_000;
+  }
+
+  /** Returns the CPU time of the calling thread, or a constant if it is unknown. */
+  default long threadCpuMs() {
+    return 0;
   }
 
   /** Returns the time for lease checks; see {@link SuspendAwareClock}. */

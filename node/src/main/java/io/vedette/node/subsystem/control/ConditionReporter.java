@@ -144,6 +144,10 @@ public final class ConditionReporter implements Subsystem {
         || replica.lagMs(nowMs) < IsolationDetector.MAX_ACK_AGE_MS;
   }
 
+  FeatureLevel level() {
+    return level;
+  }
+
   CopyCondition condition() {
     boolean isLoading =
         copy.state().isLoading()

@@ -8,9 +8,11 @@ import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.FilesDamaged;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Heartbeat;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -62,6 +64,7 @@ public final class ControlSubsystem implements Subsystem {
   private static final int MAX_MESSAGE_WAIT_MS = 10_000;
 
   private final ShardCopyContext copy;
+  private final NodeIdentity node;
   private BooleanSupplier expectsMessages = () -> false;
   private final DelayedHandovers delayedHandovers = new DelayedHandovers();
   private final ReplicationSubsystem replicationSubsystem;
@@ -83,6 +86,7 @@ public final class ControlSubsystem implements Subsystem {
 
   private SlotMigrationControl slots = SlotMigrationControl.NONE;
   private Consumer<Published> listener = published -> {};
+  private Consumer<OverdueScript> scriptListener = _ -> {};
   private Runnable fenceListener = () -> {};
   private Consumer<Topology> topologyListener = _ -> {};
   private Predicate<Topology> topologyGuard = _ -> true;
@@ -119,6 +123,7 @@ public final class ControlSubsystem implements Subsystem {
       BooleanSupplier scriptPaused,
       Supplier<SlotGuard> slotGuard) {
     this.copy = copy;
+    this.node = membership.node();
     this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
     this.conditions = conditions;
@@ -274,6 +279,15 @@ public final class ControlSubsystem implements Subsystem {
     listener = delivers;
   }
 
+  void onOverdueScript(Consumer<OverdueScript> listener) {
+    scriptListener = listener;
+  }
+
+  /** Whether the sentinels are told about an overdue script, so that a handover may follow. */
+  boolean reportsOverdueScript() {
+    return conditions.condition().hasOverdueScript();
+  }
+
   /** Sets the listener that gets each topology after the copy has taken its role in it. */
   public void onTopology(Consumer<Topology> listener) {
     topologyListener = listener;
@@ -352,7 +366,11 @@ public final class ControlSubsystem implements Subsystem {
       return;
     }
     switch (message) {
-      case HealthCheck _ when isUnavailable() -> {}
+      case HealthCheck check when isUnavailable() -> {
+        if (conditions.level().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+          outbox.send(check.from(), new FilesDamaged(node.control(), check.shard(), node.name()));
+        }
+      }
       case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
@@ -368,6 +386,7 @@ public final class ControlSubsystem implements Subsystem {
       }
       case Fence fence -> onFence(fence);
       case CatchUp asked -> slots.onCatchUp(asked);
+      case OverdueScript script -> scriptListener.accept(script);
       case Published published -> listener.accept(published);
       case ClusterStatus _, Heartbeat _ -> {
         // The node handles these for all its copies.

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.control;
 
-import io.vedette.control.message.Published;
+import io.vedette.control.message.ToMember;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.protocol.topology.Endpoint;
@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
  * Describes a shard copy's membership in a cluster.
  *
  * @param sentinels the number of sentinels
- * @param peers sends a published message to the node at a control address, best effort
+ * @param peers sends a message to the node at a control address, best effort
  * @param users replicates the database-wide users
  * @param admission authenticates other cluster members
  * @param directory shared by all copies of the node
@@ -22,7 +22,7 @@ public record CopyMembership(
     NodeIdentity node,
     int sentinels,
     HeartbeatResponders outbox,
-    BiConsumer<Endpoint, Published> peers,
+    BiConsumer<Endpoint, ToMember> peers,
     SettingsReplication users,
     PeerAuthentication admission,
     EndpointDirectory directory,

@@ -4,7 +4,6 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ScriptMemoryCheck;
 import io.vedette.store.keyspace.scripts.CachedScript;
@@ -20,24 +19,14 @@ import java.util.Set;
  */
 record DeclaredFlagsCheck(CommandTable table, ScriptCache cache, FunctionRegistry functions)
     implements ScriptMemoryCheck {
-  /** The argument index of the command wrapped in {@link ProxyCommands#FOR}. */
-  private static final int WRAPPED_COMMAND_INDEX = 4;
-
   @Override
   public boolean needsMemory(CommandSpec spec, CommandBatch batch, int command) {
-    int at = spec.isInternal() ? WRAPPED_COMMAND_INDEX : 0;
-    if (at + 1 >= batch.argumentCount(command)) {
+    ScriptCommand call = ScriptCommand.of(table, spec, batch, command);
+    if (call == null) {
       return false;
     }
-    CommandSpec called =
-        at == 0
-            ? spec
-            : table.find(batch.bytes(), batch.offset(command, at), batch.length(command, at));
-    if (called == null) {
-      return false;
-    }
-    byte[] script = batch.copy(command, at + 1, Integer.MAX_VALUE);
-    return switch (called.name()) {
+    byte[] script = call.script();
+    return switch (call.spec().name()) {
       case "eval", "eval_ro" -> declaresWrites(script);
       case "evalsha", "evalsha_ro" ->
           cache.find(script, 0, script.length) instanceof CachedScript cached
@@ -45,7 +34,7 @@ record DeclaredFlagsCheck(CommandTable table, ScriptCache cache, FunctionRegistr
       case "fcall", "fcall_ro" ->
           functions.find(script, 0, script.length) instanceof FunctionLibrary.Function function
               && declaresWrites(function.flags());
-      default -> called.has(CommandFlag.DENYOOM);
+      default -> call.spec().has(CommandFlag.DENYOOM);
     };
   }
 

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.script;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.dispatch.RunningScripts;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.transaction.isolation.KeyIsolation;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.command.CommandCategory;
@@ -21,7 +22,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Creates the scripting components of a shard copy, registers their commands, and reports the state
@@ -53,7 +53,6 @@ public final class ScriptEngine implements RunningScripts {
    * Adds the commands to a copy.
    *
    * @param execution for the commands that scripts call, with a reply buffer of its own
-   * @param monotonicMs a clock that never goes back
    * @param proxies sends a push frame to the proxies that have asked for the proven functions
    */
   public static ScriptEngine register(
@@ -63,11 +62,11 @@ public final class ScriptEngine implements RunningScripts {
       ScriptPort port,
       KeyIsolation isolation,
       Execution execution,
-      LongSupplier monotonicMs,
+      ShardClock clock,
       Consumer<ReplyBuffer> proxies) {
     SpeculativeExecution speculation = isolation.speculation();
     ScriptRun run = new ScriptRun();
-    ScriptWatchdog watch = new ScriptWatchdog(run, speculation, monotonicMs);
+    ScriptWatchdog watch = new ScriptWatchdog(run, speculation, clock);
     ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
     ScriptRunner runner =
         new ScriptRunner(copy, port, speculation, isolation.scripts(), run, calls, watch);
@@ -78,6 +77,12 @@ public final class ScriptEngine implements RunningScripts {
     FunctionRegistry functions = new FunctionRegistry(redis, watch, execution.keyspace());
     FunctionReporter reporter = new FunctionReporter(functions, run, proxies);
     commands.register("vedette|functions", reporter::subscribe);
+    commands.register(
+        "vedette|caller",
+        x -> {
+          watch.onCallerNamed(x.text(2));
+          x.reply().ok();
+        });
     commands.setScriptMemoryCheck(new DeclaredFlagsCheck(commands.table(), cache, functions));
     commands.registerLazily(
         CommandCategory.SCRIPTING,
@@ -114,6 +119,11 @@ public final class ScriptEngine implements RunningScripts {
   @Override
   public Optional<String> overdueScript() {
     return watch.isOverdue() ? Optional.of(watch.describeTimeout()) : Optional.empty();
+  }
+
+  @Override
+  public String scriptName() {
+    return watch.scriptName();
   }
 
   @Override

@@ -58,7 +58,7 @@ public final class ScriptSubsystem implements Subsystem {
                 copy, stream, invoker, isolation.speculation(), isolation.guard()),
             isolation,
             execution,
-            clock::monotonicMs,
+            clock,
             frame -> copy.clients().sendToProxies(ProxySocket::wantsFunctions, frame));
     copy.settings().subscribe(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
     copy.settings()

@@ -1,12 +1,12 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaHost;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,15 +18,18 @@ import org.slf4j.LoggerFactory;
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  /** A health report carries the name of an overdue function. */
+  /** A health report carries the name of an overdue function, and its client. */
   private static final int MAX_NAME_CHARS = 100;
+
+  /** A longer time between two intervals is either a slow command or a pause of the process. */
+  private static final long MAX_INTERVAL_MS = 1_000;
 
   private static final long LOADING_MS = 500;
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ScriptRun run;
   private final SpeculativeExecution speculation;
-  private final LongSupplier monotonicMs;
+  private final ShardClock clock;
   private Runnable onInterval = () -> {};
   private long busyAfterMs = 5000;
   private long timeoutMs;
@@ -34,10 +37,19 @@ final class ScriptWatchdog implements LuaHost {
   private long loadingEndsMs = NEVER;
   private boolean warned;
 
-  ScriptWatchdog(ScriptRun run, SpeculativeExecution speculation, LongSupplier monotonicMs) {
+  /** The time that counts toward the limit, as of the last interval. */
+  private long runMs;
+
+  private long lastIntervalMs;
+  private long lastCpuMs;
+
+  /** The script's client as its proxy has described it; null until then. */
+  private String proxiedClient;
+
+  ScriptWatchdog(ScriptRun run, SpeculativeExecution speculation, ShardClock clock) {
     this.run = run;
     this.speculation = speculation;
-    this.monotonicMs = monotonicMs;
+    this.clock = clock;
   }
 
   void onInterval(Runnable action) {
@@ -70,7 +82,7 @@ final class ScriptWatchdog implements LuaHost {
 
   /** Starts the time limit for a library load. */
   void onLoadStarted() {
-    loadingEndsMs = monotonicMs.getAsLong() + LOADING_MS;
+    loadingEndsMs = clock.monotonicMs() + LOADING_MS;
   }
 
   void onLoadFinished() {
@@ -85,7 +97,7 @@ final class ScriptWatchdog implements LuaHost {
 
   @Override
   public void onInterval() {
-    long currentMs = monotonicMs.getAsLong();
+    long currentMs = clock.monotonicMs();
     if (currentMs >= loadingEndsMs) {
       throw new ScriptKilled("ERR FUNCTION LOAD timeout");
     }
@@ -95,7 +107,7 @@ final class ScriptWatchdog implements LuaHost {
     if (speculation.isRollbackOnly()) {
       throw new ScriptKilled("ERR " + ProxyCommands.FOREIGN_KEY);
     }
-    startedMs = Math.min(startedMs, currentMs);
+    countRunTime(currentMs);
     if (run.host == null) {
       onInterval.run();
     } else {
@@ -119,14 +131,30 @@ final class ScriptWatchdog implements LuaHost {
     }
   }
 
+  /** Omits the pauses of the process, in which its thread uses no CPU time. */
+  private void countRunTime(long currentMs) {
+    long cpuMs = clock.threadCpuMs();
+    if (startedMs == NEVER) {
+      startedMs = currentMs;
+      runMs = 0;
+      proxiedClient = null;
+    } else {
+      runMs += Math.min(currentMs - lastIntervalMs, Math.max(MAX_INTERVAL_MS, cpuMs - lastCpuMs));
+    }
+    lastIntervalMs = currentMs;
+    lastCpuMs = cpuMs;
+  }
+
   /** A cross-shard transaction keeps its writes private until it commits. */
   private boolean isKillable() {
     return run.host != null || !run.hasWritten;
   }
 
   private boolean hasTimedOut() {
+    // A cross-shard script holds its locks while it waits for other shards, so all time counts.
     return timeoutMs > 0
-        && elapsedMs() >= timeoutMs
+        && startedMs != NEVER
+        && (run.host == null ? runMs : elapsedMs()) >= timeoutMs
         && run.caller().session().kind() != ClientKind.MASTER;
   }
 
@@ -135,13 +163,36 @@ final class ScriptWatchdog implements LuaHost {
     return run.isRunning() && !isKillable() && hasTimedOut();
   }
 
-  String describeTimeout() {
+  /** Handles {@link ProxyCommands#CALLER}, unless the proxy's script has ended meanwhile. */
+  void onCallerNamed(String client) {
+    if (run.isRunning() && run.caller().session().proxy() != null) {
+      proxiedClient = shorten(client);
+    }
+  }
+
+  String scriptName() {
+    return shorten(run.name());
+  }
+
+  static String shorten(String name) {
+    return name.substring(0, Math.min(name.length(), MAX_NAME_CHARS));
+  }
+
+  private String describeClient() {
     Session client = run.caller().session();
+    if (client.proxy() == null) {
+      return "client " + client.remoteAddress();
+    }
+    return (proxiedClient == null ? "a client" : proxiedClient)
+        + " through "
+        + client.proxy().proxyName();
+  }
+
+  String describeTimeout() {
     return (run.isEval() ? "script " : "function ")
-        + run.name().substring(0, Math.min(run.name().length(), MAX_NAME_CHARS))
-        + (client.proxy() == null
-            ? " of client " + client.remoteAddress()
-            : " of a client of " + client.proxy().proxyName())
+        + scriptName()
+        + " of "
+        + describeClient()
         + " has exceeded script-timeout-ms ("
         + timeoutMs
         + ")";
@@ -149,7 +200,7 @@ final class ScriptWatchdog implements LuaHost {
 
   /** Milliseconds since the script began to run long. */
   long elapsedMs() {
-    return Math.max(0, monotonicMs.getAsLong() - startedMs);
+    return Math.max(0, clock.monotonicMs() - startedMs);
   }
 
   boolean isBusy() {

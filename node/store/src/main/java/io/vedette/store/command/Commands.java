@@ -33,6 +33,7 @@ public final class Commands {
 
   private boolean allInScripts;
   private ScriptMemoryCheck scriptMemoryCheck = (_, _, _) -> false;
+  private ScriptGate scriptGate = ScriptGate.OPEN;
   private RedisVersion reportedVersion = RedisVersion.CURRENT;
 
   /**
@@ -218,6 +219,14 @@ public final class Commands {
 
   public void reportedVersion(RedisVersion version) {
     reportedVersion = version;
+  }
+
+  public ScriptGate scriptGate() {
+    return scriptGate;
+  }
+
+  public void setScriptGate(ScriptGate gate) {
+    scriptGate = gate;
   }
 
   public ScriptMemoryCheck scriptMemoryCheck() {

@@ -36,6 +36,8 @@ public final class MessageCodec {
   private static final int HEARTBEAT = 16;
   private static final int HEARTBEAT_REPLY = 17;
   private static final int CANCEL_MIGRATIONS = 18;
+  private static final int OVERDUE_SCRIPT = 19;
+  private static final int FILES_DAMAGED = 20;
 
   private MessageCodec() {}
 
@@ -82,6 +84,15 @@ public final class MessageCodec {
       case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
+      case OverdueScript m -> {
+        start(out, OVERDUE_SCRIPT, m).writeString(m.shard());
+        out.writeString(m.node());
+        out.writeString(m.script());
+      }
+      case FilesDamaged m -> {
+        start(out, FILES_DAMAGED, m).writeString(m.shard());
+        out.writeString(m.node());
+      }
       case ClusterStatus m -> ClusterStatus.write(start(out, CLUSTER_STATUS, m), m);
     }
     return out.toByteArray();
@@ -161,6 +172,9 @@ public final class MessageCodec {
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
+      case OVERDUE_SCRIPT ->
+          new OverdueScript(from, in.readString(), in.readString(), in.readString());
+      case FILES_DAMAGED -> new FilesDamaged(from, in.readString(), in.readString());
       case CLUSTER_STATUS -> ClusterStatus.read(from, in);
       default -> throw new MalformedMessageException("control message of unknown type " + type);
     };

@@ -2,7 +2,14 @@ package io.vedette.control.message;
 
 /**
  * A control message for a node ({@code /user/node}) or, for topology updates only, a proxy ({@code
- * /user/proxy}). Sentinels send all of these except {@link Published}.
+ * /user/proxy}). Sentinels send all of these except {@link Published} and {@link OverdueScript}.
  */
 public sealed interface ToMember extends ControlMessage
-    permits Heartbeat, HealthCheck, Fence, CatchUp, TopologyUpdate, ClusterStatus, Published {}
+    permits Heartbeat,
+        HealthCheck,
+        Fence,
+        CatchUp,
+        TopologyUpdate,
+        ClusterStatus,
+        Published,
+        OverdueScript {}

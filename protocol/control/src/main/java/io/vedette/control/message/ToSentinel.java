@@ -5,6 +5,7 @@ public sealed interface ToSentinel extends ControlMessage
     permits Announce,
         HeartbeatReply,
         HealthReport,
+        FilesDamaged,
         FenceAck,
         CaughtUp,
         CancelMigrations,

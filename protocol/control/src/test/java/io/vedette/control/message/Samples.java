@@ -124,6 +124,8 @@ final class Samples {
                 new ClusterStatus.NodeAddress(
                     text(), new AnnouncedAddress(text(), text(), text(), 1, 2, 3))),
             List.of(new ClusterStatus.CopyStatus(text(), text(), random.nextBoolean(), number()))),
+        new OverdueScript(from, text(), text(), text()),
+        new FilesDamaged(from, text(), text()),
         new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));
   }
 

@@ -101,6 +101,9 @@ class DamagedFilesSimTest {
     assertThat(cluster.shardOf("list").name()).isEqualTo("shard-1");
     append("c");
     bystanders.stop();
+    assertThat(cluster.sentinels().getFirst().recoveryReport().problems().toString())
+        .contains(cluster.nodes().getFirst().host() + " (damaged files)")
+        .doesNotContain("unreachable");
     assertThat(shard().epoch()).isEqualTo(epoch);
     for (Path file : damaged.keySet()) {
       assertThat(Files.readAllBytes(file)).isEqualTo(damaged.get(file));
@@ -135,7 +138,7 @@ class DamagedFilesSimTest {
     return crashAndDamage(node, "shard-0", suffix);
   }
 
-  private static Path crashAndDamage(SimNode node, String shard, String suffix) throws IOException {
+  static Path crashAndDamage(SimNode node, String shard, String suffix) throws IOException {
     node.kill();
     try (Stream<Path> files =
         Files.list(node.disk().directory("node/" + shard + "/appendonlydir"))) {

@@ -3,8 +3,10 @@ package io.vedette.tests.simulation.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
+import io.vedette.node.subsystem.control.ScriptFailover;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.store.keyspace.scripts.Sha1;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.bystander.Bystanders;
@@ -12,8 +14,11 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +94,7 @@ class LongScriptSimTest {
     assertThat(master.storedLists(before.name(), List.of(KEY)).get(KEY)).doesNotContain("script");
     assertAllCopiesHold("a", "b");
     assertThat(cluster.sentinels().getFirst().history().toString())
-        .containsPattern("script [0-9a-f]{40} of a client of proxy");
+        .containsPattern("script [0-9a-f]{40} of client \\S+:\\d+ through proxy");
   }
 
   @Test
@@ -100,6 +105,97 @@ class LongScriptSimTest {
     assertThat(awaitScriptReply()).contains("exceeded script-timeout-ms");
     assertAllCopiesHold("a", "b");
     assertThat(cluster.shardOf(KEY).epoch()).isEqualTo(before.epoch());
+  }
+
+  @Test
+  void aPauseOfTheProcessDoesNotCountAsScriptTime() {
+    bystanders.stop();
+    master.configure("script-timeout-ms", "5000");
+    new SimRespConnection(host, before.masterCopy().endpoint())
+        .send(List.of(eval("for i = 1, 2e6 do end return 1")), replies::addAll);
+    scheduler.runFor(500);
+
+    cluster.processes().forEach(SimProcess::freeze);
+    scheduler.runFor(60_000);
+    cluster.processes().forEach(SimProcess::thaw);
+    scheduler.runFor(3_000);
+
+    assertThat(replies).map(Reply::text).containsExactly("1");
+  }
+
+  @Test
+  void theScriptIsRefusedUntilItsFormerMasterHasResynced() {
+    bystanders.stop();
+    List<String> script = eval(WRITE + "while ARGV[1] do end return 1");
+    List<String> endless = Stream.concat(script.stream(), Stream.of("loop")).toList();
+    cluster.nodes().forEach(node -> node.configure("script-timeout-ms", "1000"));
+    send(List.of(push("a"), endless, push("b")));
+    scheduler.runFor(500);
+    before.replicas().forEach(it -> network.delay(cluster.node(it.node()), master, 500));
+    awaitScriptReply();
+
+    // The other proxy has not seen the script yet.
+    SimRespConnection other = new SimRespConnection(host, cluster.proxies().getLast().address());
+    List<String> bySha = List.of("EVALSHA", sha(script), "1", KEY, "loop");
+    assertThat(other.call(List.of(endless, bySha), TIMEOUT_MS).orElseThrow())
+        .allMatch(it -> it.text().startsWith("BUSY This script"), "refused");
+    List<List<String>> transaction = SimRespConnection.transaction(List.of(push("x"), endless));
+    assertThat(other.call(transaction, TIMEOUT_MS).orElseThrow().getLast().text())
+        .startsWith("EXECABORT");
+    assertThat(other.call(List.of(eval("return 2")), TIMEOUT_MS).orElseThrow())
+        .map(Reply::text)
+        .containsExactly("2");
+
+    before.replicas().forEach(it -> network.delay(cluster.node(it.node()), master, 0));
+    assertAllCopiesHold("a", "b");
+    assertThat(other.call(List.of(script), TIMEOUT_MS).orElseThrow())
+        .map(Reply::text)
+        .containsExactly("1");
+  }
+
+  @Test
+  void theRefusalEndsIfTheFormerMasterStaysDown() {
+    bystanders.stop();
+    List<String> script = eval(WRITE + "for i = 1, 3e6 do end return 1");
+    master.configure("script-timeout-ms", "1000");
+    send(List.of(push("a"), script, push("b")));
+    awaitScriptReply();
+    master.kill();
+    SimRespConnection client = new SimRespConnection(host, cluster.proxies().getFirst().address());
+    scheduler.runFor(5_000);
+    assertThat(client.call(List.of(script), TIMEOUT_MS).orElseThrow().getFirst().text())
+        .startsWith("BUSY This script");
+
+    scheduler.runFor(ScriptFailover.MAX_REFUSAL_MS);
+
+    assertThat(client.call(List.of(script), TIMEOUT_MS).orElseThrow())
+        .map(Reply::text)
+        .containsExactly("1");
+  }
+
+  @Test
+  void anApplicationThatAlwaysRetriesNeedsNoOperator() {
+    bystanders.stop();
+    cluster.nodes().forEach(node -> node.configure("script-timeout-ms", "1000"));
+    // The retry arrives before a resync can complete.
+    for (SimNode from : cluster.nodes()) {
+      cluster.nodes().forEach(to -> network.delay(from, to, 200));
+    }
+    SimRespConnection client = new SimRespConnection(host, cluster.proxies().getFirst().address());
+    client.call(List.of(push("a")), TIMEOUT_MS).orElseThrow();
+
+    for (int runs = 0, calls = 0; runs < 4; calls++) {
+      Optional<List<Reply>> reply = client.call(List.of(eval(WRITE + LOOP)), TIMEOUT_MS);
+      assertThat(reply).as("the reply after %d runs", runs).isPresent();
+      assertThat(calls).as("calls").isLessThan(1_000);
+      if (reply.get().getFirst().text().contains("script was busy")) {
+        runs++;
+      } else {
+        scheduler.runFor(20);
+      }
+    }
+
+    assertAllCopiesHold("a");
   }
 
   @Test
@@ -179,7 +275,7 @@ class LongScriptSimTest {
   }
 
   @Test
-  void aRetryBeforeTheOldMasterHasResyncedIsDiscardedToo() {
+  void anotherScriptBeforeTheOldMasterHasResyncedIsDiscardedToo() {
     bystanders.stop();
     cluster.nodes().forEach(node -> node.configure("script-timeout-ms", "1000"));
     sendBetweenWrites(WRITE + LOOP);
@@ -188,7 +284,7 @@ class LongScriptSimTest {
     awaitScriptReply();
     replies.clear();
 
-    send(List.of(push("c"), eval(WRITE + LOOP), push("d")));
+    send(List.of(push("c"), eval(WRITE + WRITE + LOOP), push("d")));
 
     assertThat(awaitScriptReply()).contains("script was busy");
     before.replicas().forEach(it -> network.delay(master, cluster.node(it.node()), 0));
@@ -278,6 +374,11 @@ class LongScriptSimTest {
 
   private static List<String> eval(String script) {
     return List.of("EVAL", script, "1", KEY);
+  }
+
+  private static String sha(List<String> eval) {
+    byte[] source = eval.get(1).getBytes(StandardCharsets.US_ASCII);
+    return Sha1.hex(source, 0, source.length);
   }
 
   private String awaitScriptReply() {

@@ -8,6 +8,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
@@ -432,6 +433,7 @@ public final class SimNode extends SimStatefulProcess {
     switch (message) {
       case HealthCheck check -> forward(check.shard(), check);
       case Fence fence -> forward(fence.shard(), fence);
+      case OverdueScript script -> forward(script.shard(), script);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case TopologyUpdate update -> {
         switch (stored.offer(update.topology())) {
@@ -491,7 +493,11 @@ public final class SimNode extends SimStatefulProcess {
             identity(),
             layout.sentinels().size(),
             outbox,
-            (_, _) -> {},
+            (peer, message) -> {
+              if (message instanceof OverdueScript) {
+                network.send(this, peer, message);
+              }
+            },
             SettingsReplicationAccess.unconnected(),
             openAdmission(),
             new EndpointDirectory(host(), config),

@@ -7,8 +7,10 @@ import io.vedette.node.proxy.upstream.queue.PendingQueue;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.node.proxy.upstream.queue.StoredRequest;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,10 +43,16 @@ final class LongScript {
     error = new String(bytes, errorFrom, to - errorFrom - 2, StandardCharsets.UTF_8);
   }
 
-  /** Logs the script's client, because the master sees only the proxy's connection. */
-  void log(String shard) {
-    if (client != null) {
-      LOG.warn("The master of {} is busy with a script of {}", shard, client.describe());
+  /** Logs the script's client, and names it to the master, which sees only the proxy. */
+  void reportClient(ShardState shard, FeatureLevel level) {
+    if (client == null) {
+      return;
+    }
+    LOG.warn("The master of {} is busy with a script of {}", shard.name(), client.describe());
+    if (level.isAtLeast(FeatureLevel.RELEASE_0_9) && shard.target() != null) {
+      byte[] request =
+          CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.CALLER, client.describe());
+      shard.ask(shard.target().endpoint(), 2, request, _ -> {});
     }
   }
 

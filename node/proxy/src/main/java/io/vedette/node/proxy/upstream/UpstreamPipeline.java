@@ -493,7 +493,7 @@ final class UpstreamPipeline {
   void onScriptBusy(byte[] bytes, int from, int to) {
     busyScript = new LongScript(queue, bytes, from, to);
     queue.get(busyScript.position()).attempt().markBusyScript();
-    busyScript.log(upstream.shard().name());
+    busyScript.reportClient(upstream.shard(), core.topology().featureLevel());
     rejectBehindScript(busyScript.position() + 1);
   }
 
