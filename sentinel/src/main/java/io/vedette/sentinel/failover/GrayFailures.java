@@ -26,6 +26,9 @@ final class GrayFailures {
   /** How long isolation must last. Outlasts stale reports after a master or replica was paused. */
   private static final int ISOLATED_MS = 1_000;
 
+  /** Lets a master name its overdue script to the replicas before a retry can reach one of them. */
+  private static final int SCRIPT_NOTICE_MS = 1_000;
+
   /** The pause after a failed attempt, because each attempt blocks writes. */
   private static final int RETRY_MS = 5_000;
 
@@ -77,7 +80,8 @@ final class GrayFailures {
     Suspicion known = suspicions.get(shard.name());
     if (known == null || known.epoch != shard.epoch()) {
       boolean isRetry = known != null && known.master.equals(shard.master());
-      long delayMs = isRetry ? RETRY_MS : isIsolated ? ISOLATED_MS : 0;
+      long firstDelayMs = isIsolated ? ISOLATED_MS : hasScriptSuccessor ? SCRIPT_NOTICE_MS : 0;
+      long delayMs = isRetry ? RETRY_MS : firstDelayMs;
       known = new Suspicion(shard.master(), shard.epoch(), nowMs, nowMs + delayMs);
       suspicions.put(shard.name(), known);
     }

@@ -156,7 +156,7 @@ class LongScriptSimTest {
   @Test
   void theRefusalEndsIfTheFormerMasterStaysDown() {
     bystanders.stop();
-    List<String> script = eval(WRITE + "for i = 1, 3e6 do end return 1");
+    List<String> script = eval(WRITE + "for i = 1, 4e6 do end return 1");
     master.configure("script-timeout-ms", "1000");
     send(List.of(push("a"), script, push("b")));
     awaitScriptReply();
@@ -177,6 +177,7 @@ class LongScriptSimTest {
   void anApplicationThatAlwaysRetriesNeedsNoOperator() {
     bystanders.stop();
     cluster.nodes().forEach(node -> node.configure("script-timeout-ms", "1000"));
+    cluster.nodes().forEach(node -> node.configure("confirm-writes", "no"));
     // The retry arrives before a resync can complete.
     for (SimNode from : cluster.nodes()) {
       cluster.nodes().forEach(to -> network.delay(from, to, 200));
@@ -257,7 +258,7 @@ class LongScriptSimTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1_300, 1_500})
+  @ValueSource(ints = {2_300, 2_500})
   void aScriptThatEndsDuringTheFailoverIsKeptIfItWasAcknowledged(int durationMs) {
     bystanders.stop();
     cluster.nodes().forEach(node -> node.configure("confirm-writes", "no"));
@@ -301,8 +302,8 @@ class LongScriptSimTest {
 
     send(
         SimRespConnection.transaction(
-            List.of(eval(WRITE + "for i = 1, 12e5 do end"), eval(WRITE), push("b"))));
-    scheduler.runFor(4_000);
+            List.of(eval(WRITE + "for i = 1, 22e5 do end"), eval(WRITE), push("b"))));
+    scheduler.runFor(5_000);
 
     assertThat(cluster.shardOf(KEY).master()).isNotEqualTo(before.master());
     assertThat(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
 import io.vedette.control.message.FenceAck;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
@@ -28,16 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(QuietServerLogs.class)
 class RestartDuringRecoverySimTest {
   private static final long TIMEOUT_MS = 40_000;
-  private static final long HOUR_MS = 3_600_000;
   private static final String KEY = "list";
   private static final String WRITE = "redis.call('RPUSH', KEYS[1], 'script') ";
-
-  /** Runs until the test advances its master's wall clock by an hour. */
-  private static final String UNTIL_CLOCK_JUMPS =
-      """
-      local start = redis.call('TIME')[1]
-      while redis.call('TIME')[1] - start < 3000 do for i = 1, 1e5 do end end
-      return 1""";
 
   private final List<Reply> replies = new ArrayList<>();
   private Scheduler scheduler;
@@ -59,7 +52,7 @@ class RestartDuringRecoverySimTest {
   @MethodSource("seeds")
   void anEndlessScriptLeavesNoTrace(long seed) {
     start(seed, 3, "confirm-writes in-sync appendonly yes");
-    runUntilFenced(List.of(push("b"), eval(WRITE + "while true do end"), push("c")));
+    runUntilFenced(firstProxy(), List.of(push("b"), eval(WRITE + "while true do end"), push("c")));
 
     restartRandomProcess();
 
@@ -73,18 +66,20 @@ class RestartDuringRecoverySimTest {
   @MethodSource("seeds")
   void aScriptThatEndsAfterTheFenceIsKeptIfItWasAcknowledged(long seed) {
     start(seed, 3, "confirm-writes no appendonly yes");
-    runUntilFenced(List.of(eval(WRITE + UNTIL_CLOCK_JUMPS)));
     cluster.sentinels().forEach(sentinel -> network.delay(sentinel, master, 400));
     cluster.nodes().forEach(node -> network.delay(master, node, 400));
-    master.advanceWallClock(HOUR_MS);
+    // A proxy would stop listening to the old master as soon as it has the new topology.
+    runUntilFenced(
+        before.masterCopy().endpoint(), List.of(eval(WRITE + "for i = 1, 1e7 do end return 1")));
+    master.speedUpScripts();
 
     restartRandomProcess();
 
-    awaitReplies();
+    scheduler.runFor(1_000);
     cluster.processes().forEach(it -> network.delay(it, master, 0));
     cluster.nodes().forEach(node -> network.delay(master, node, 0));
     List<String> list = awaitEqualCopies();
-    if (replies.getFirst() instanceof Reply.Failure) {
+    if (replies.stream().allMatch(Reply.Failure.class::isInstance)) {
       assertThat(list).isIn(List.of("a"), List.of("a", "script"));
     } else {
       assertThat(list).containsExactly("a", "script");
@@ -131,7 +126,7 @@ class RestartDuringRecoverySimTest {
     start(Seeds.one(), 2, "confirm-writes in-sync appendonly no");
     bystanders.stop();
     SimNode successor = cluster.node(before.replicas().getFirst().node());
-    runUntilFenced(List.of(eval(WRITE + "while true do end")));
+    runUntilFenced(firstProxy(), List.of(eval(WRITE + "while true do end")));
     network.delay(successor, master, 500);
     assertThat(scheduler.runUntil(() -> list(master).isEmpty(), TIMEOUT_MS)).isTrue();
 
@@ -165,13 +160,14 @@ class RestartDuringRecoverySimTest {
     cluster.nodes().forEach(SimNode::slowDownScripts);
     bystanders = new Bystanders(cluster);
     bystanders.start();
-    connect().call(List.of(push("a")), TIMEOUT_MS).orElseThrow();
+    new SimRespConnection(host, firstProxy()).call(List.of(push("a")), TIMEOUT_MS).orElseThrow();
     scheduler.runFor(1_000);
   }
 
   /** Sends a script, and returns when a sentinel receives the master's answer to its fence. */
-  private void runUntilFenced(List<List<String>> commands) {
-    bystanders.expectBusyMasters(shard -> shard.name().equals(before.name()) && replies.isEmpty());
+  private void runUntilFenced(Endpoint server, List<List<String>> commands) {
+    bystanders.expectBusyMasters(
+        shard -> shard.name().equals(before.name()) && shard.epoch() == before.epoch());
     network.dropMessages(
         (receiver, message) -> {
           if (leader == null
@@ -182,8 +178,8 @@ class RestartDuringRecoverySimTest {
           }
           return false;
         });
-    connect().send(commands, replies::addAll);
-    assertThat(scheduler.runUntil(() -> leader != null, TIMEOUT_MS)).as("fenced").isTrue();
+    new SimRespConnection(host, server).send(commands, replies::addAll);
+    assertThat(scheduler.stepUntil(() -> leader != null, TIMEOUT_MS)).as("fenced").isTrue();
   }
 
   /** Consecutive seeds take turns, so that four of them cover each node and a sentinel. */
@@ -223,8 +219,8 @@ class RestartDuringRecoverySimTest {
     return node.lists(before.name(), List.of(KEY)).getOrDefault(KEY, List.of());
   }
 
-  private SimRespConnection connect() {
-    return new SimRespConnection(host, cluster.proxies().getFirst().address());
+  private Endpoint firstProxy() {
+    return cluster.proxies().getFirst().address();
   }
 
   private <T> T pick(List<T> choices) {

@@ -152,6 +152,11 @@ public final class SimNode extends SimStatefulProcess {
     hasSlowScripts = true;
   }
 
+  /** Lets a paused script run to its end without another pause. */
+  void speedUpScripts() {
+    hasSlowScripts = false;
+  }
+
   boolean hasSlowScripts() {
     return hasSlowScripts;
   }
