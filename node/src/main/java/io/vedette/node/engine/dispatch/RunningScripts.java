@@ -4,6 +4,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
@@ -21,6 +22,9 @@ public interface RunningScripts {
 
   /** Returns the running script's SHA or function name. */
   String scriptName();
+
+  /** Refuses further calls of these scripts and functions, and of no others. */
+  void setRefused(Set<String> names);
 
   /** Ends the running script by throwing. Only the action of {@link #onInterval} may call it. */
   void abort();

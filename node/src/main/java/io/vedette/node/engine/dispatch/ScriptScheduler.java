@@ -16,6 +16,7 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps a shard copy responsive during a long script. It pauses the script periodically and serves
@@ -119,6 +120,10 @@ public final class ScriptScheduler {
   /** Describes the paused script if it has exceeded its time limit and cannot be killed. */
   public Optional<String> overdueScript() {
     return isPaused() && busy ? scripts.overdueScript() : Optional.empty();
+  }
+
+  public void setRefused(Set<String> names) {
+    scripts.setRefused(names);
   }
 
   /** Returns the paused script's SHA or function name. */

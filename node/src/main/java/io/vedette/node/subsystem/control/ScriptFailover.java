@@ -9,13 +9,10 @@ import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.ReplicaProgress;
-import io.vedette.node.subsystem.script.RefusedScripts;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.store.command.ScriptGate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +63,7 @@ public final class ScriptFailover implements Subsystem {
   @Override
   public void tick() {
     if (!incidents.isEmpty() && incidents.values().removeIf(this::isOver)) {
-      updateGate();
+      scripts.setRefused(incidents.keySet());
     }
     Optional<String> script = scripts.overdueScript();
     if (script.isPresent() && !wasOverdue) {
@@ -103,7 +100,7 @@ public final class ScriptFailover implements Subsystem {
   private void refuse(OverdueScript overdue) {
     long untilMs = copy.clock().monotonicMs() + MAX_REFUSAL_MS;
     incidents.put(overdue.script(), new Incident(overdue.node(), untilMs));
-    updateGate();
+    scripts.setRefused(incidents.keySet());
   }
 
   private boolean isOver(Incident incident) {
@@ -113,14 +110,6 @@ public final class ScriptFailover implements Subsystem {
             && replication.replicas().attached().stream()
                 .anyMatch(
                     it -> it.node().equals(node) && it.hasAcknowledged() && !it.isRebuildingAof());
-  }
-
-  private void updateGate() {
-    copy.commands()
-        .setScriptGate(
-            incidents.isEmpty()
-                ? ScriptGate.OPEN
-                : new RefusedScripts(copy.commands().table(), Set.copyOf(incidents.keySet())));
   }
 
   private void discardScript(Shard next) {

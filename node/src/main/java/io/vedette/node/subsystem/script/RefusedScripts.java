@@ -16,7 +16,7 @@ import java.util.Set;
  *
  * @param names SHAs and function names, as {@link ScriptWatchdog#scriptName} returns them
  */
-public record RefusedScripts(CommandTable table, Set<String> names) implements ScriptGate {
+record RefusedScripts(CommandTable table, Set<String> names) implements ScriptGate {
   private static final Refusal REFUSAL =
       Refusal.of(
           ErrorCode.BUSY,

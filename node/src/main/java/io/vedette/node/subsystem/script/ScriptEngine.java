@@ -14,6 +14,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ScriptGate;
 import io.vedette.store.keyspace.scripts.CachedScript;
 import io.vedette.store.keyspace.scripts.ScriptCache;
 import io.vedette.store.script.ScriptFlag;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 public final class ScriptEngine implements RunningScripts {
   private static final String SHUTDOWN = "shutdown";
 
+  private final Commands commands;
   private final ScriptRun run;
   private final ScriptWatchdog watch;
   private final ScriptCache cache;
@@ -37,11 +39,13 @@ public final class ScriptEngine implements RunningScripts {
   private final FunctionReporter reporter;
 
   private ScriptEngine(
+      Commands commands,
       ScriptRun run,
       ScriptWatchdog watch,
       ScriptCache cache,
       FunctionRegistry functions,
       FunctionReporter reporter) {
+    this.commands = commands;
     this.run = run;
     this.watch = watch;
     this.cache = cache;
@@ -91,7 +95,7 @@ public final class ScriptEngine implements RunningScripts {
           new FunctionCommands(runner, functions, port, reporter).register(all);
           new BusyScript(run, watch, functions, isolation.scripts()).register(all);
         });
-    return new ScriptEngine(run, watch, cache, functions, reporter);
+    return new ScriptEngine(commands, run, watch, cache, functions, reporter);
   }
 
   @Override
@@ -124,6 +128,14 @@ public final class ScriptEngine implements RunningScripts {
   @Override
   public String scriptName() {
     return watch.scriptName();
+  }
+
+  @Override
+  public void setRefused(Set<String> names) {
+    commands.setScriptGate(
+        names.isEmpty()
+            ? ScriptGate.OPEN
+            : new RefusedScripts(commands.table(), Set.copyOf(names)));
   }
 
   @Override
