@@ -19,6 +19,7 @@ import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -257,6 +258,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case CatchUp asked -> tell(asked.shard(), asked);
       case LeaseRequest request -> tell(request.appointment().shard(), request);
       case LeaseGrant grant -> tell(grant.appointment().shard(), grant);
+      case OverdueScript script -> tell(script.shard(), script);
       case Published published ->
           copies.keySet().stream()
               .filter(shard -> !published.isKnownTo(shard, identity.name()))

@@ -20,6 +20,7 @@ import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.InSyncReport;
 import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.control.message.Role;
@@ -324,7 +325,7 @@ final class LargeCluster {
             heartbeat
                 .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
                 .ifPresent(reply -> send(heartbeat.from(), reply));
-        case Published _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
+        case Published _, OverdueScript _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
           // The model ignores these messages.
         }
         case CatchUp asked ->

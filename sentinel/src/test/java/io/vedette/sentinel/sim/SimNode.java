@@ -12,6 +12,7 @@ import io.vedette.control.message.Heartbeat;
 import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
@@ -223,7 +224,7 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(fence.shard()))
                       .ifPresent(copy -> copy.onFence(fence)));
-      case Published _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
+      case Published _, OverdueScript _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
         // The model ignores these messages.
       }
     }

@@ -2,8 +2,7 @@ package io.vedette.control.message;
 
 /**
  * A control message for a node ({@code /user/node}) or, for topology updates only, a proxy ({@code
- * /user/proxy}). Sentinels send all of these except {@link Published} and the two messages of the
- * replica lease.
+ * /user/proxy}). Sentinels send those up to {@link ClusterStatus}, and nodes send the others.
  */
 public sealed interface ToMember extends ControlMessage
     permits Heartbeat,
@@ -13,5 +12,6 @@ public sealed interface ToMember extends ControlMessage
         TopologyUpdate,
         ClusterStatus,
         Published,
+        OverdueScript,
         LeaseRequest,
         LeaseGrant {}

@@ -127,6 +127,8 @@ final class Samples {
             List.of(new ClusterStatus.CopyStatus(text(), text(), random.nextBoolean(), number()))),
         new LeaseRequest(from, appointment(), number()),
         new LeaseGrant(from, text(), appointment(), number()),
+        new OverdueScript(from, text(), text(), text()),
+        new FilesDamaged(from, text(), text()),
         new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));
   }
 

@@ -10,6 +10,7 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
 import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
+import io.vedette.control.message.OverdueScript;
 import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
@@ -152,6 +153,11 @@ public final class SimNode extends SimStatefulProcess {
   /** Makes long scripts yield and take virtual time. */
   void slowDownScripts() {
     hasSlowScripts = true;
+  }
+
+  /** Lets a paused script run to its end without another pause. */
+  void speedUpScripts() {
+    hasSlowScripts = false;
   }
 
   boolean hasSlowScripts() {
@@ -435,6 +441,7 @@ public final class SimNode extends SimStatefulProcess {
     switch (message) {
       case HealthCheck check -> forward(check.shard(), check);
       case Fence fence -> forward(fence.shard(), fence);
+      case OverdueScript script -> forward(script.shard(), script);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case LeaseRequest request -> forward(request.appointment().shard(), request);
       case LeaseGrant grant -> forward(grant.appointment().shard(), grant);
