@@ -1,5 +1,6 @@
 package io.vedette.tests.simulation;
 
+import io.vedette.control.message.Fence;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -386,6 +387,25 @@ final class AimedFaults {
       repairs.add(
           network.partition(
               node, cluster.sentinels().stream().filter(it -> !returning.contains(it)).toList()));
+      if (!returning.isEmpty() && between(0, 2) == 0) {
+        // The restart erases the replica's last grant.
+        triggerCancellations.add(
+            timing.atEvent(
+                ProtocolEvent.Kind.FENCE, _ -> injectBriefly(Fault.KILL, node, 0, " at a fence")));
+      }
+    }
+    if (between(0, 1) == 0) {
+      triggerCancellations.add(
+          timing.atEvent(
+              ProtocolEvent.Kind.FENCE_ACK,
+              event -> {
+                // The restart erases the fence, and the sentinels do not repeat it.
+                injectBriefly(Fault.KILL, event.sender(), 0, " at " + event);
+                network.dropMessages((_, message) -> message instanceof Fence);
+                timing.within(
+                    between(900, 1_500),
+                    track("loss of fences", () -> network.dropMessages((_, _) -> false)));
+              }));
     }
     return all(repairs);
   }

@@ -60,6 +60,11 @@ public final class FaultScheduler {
             action));
   }
 
+  /** Like {@link #atRoutineEvent}, but waits for the next event of this kind. */
+  public Runnable atEvent(Kind kind, Consumer<ProtocolEvent> action) {
+    return add(new Trigger(List.of(kind), 0, action));
+  }
+
   /** Runs an action after a delay. One in three runs earlier, if it meets a step of a recovery. */
   public void within(long delayMs, Runnable action) {
     AtomicBoolean hasRun = new AtomicBoolean();
