@@ -325,6 +325,9 @@ public final class ShardRig {
 
   /** Runs the timers that are due. */
   public void fireTimers() {
+    if (timers.isEmpty()) {
+      return;
+    }
     List<RigTimer> due = timers.stream().filter(timer -> timer.dueMs <= nowMs).toList();
     timers.removeAll(due);
     due.forEach(timer -> inTurn(timer.task));

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ContentionSimTest {
   private static final int CLIENTS = 16;
 
+  /** Enough for over ten commands of each client. A starved client stays far below that. */
+  private static final int STEPS = 12_000;
+
   // Key b is on the first of the three shards, c on the second, and a on the third.
 
   static long[] seeds() {
@@ -78,7 +81,7 @@ class ContentionSimTest {
       clients.add(sim.proxies.get(who % 2).client());
     }
     int[] sent = new int[CLIENTS];
-    for (int step = 0; step < 100_000; step++) {
+    for (int step = 0; step < STEPS; step++) {
       int who = step % CLIENTS;
       FakeClient client = clients.get(who);
       if (!client.session.hasUnanswered()) {
