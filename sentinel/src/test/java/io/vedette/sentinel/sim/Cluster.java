@@ -287,11 +287,6 @@ final class Cluster {
     if (topology.isNone()) {
       return false;
     }
-    for (SimSentinel sentinel : sentinels.values()) {
-      if (!sentinel.isUp() || !sentinel.core.ledger().committed().equals(topology)) {
-        return false;
-      }
-    }
     for (Shard shard : topology.shards()) {
       if (!shard.isSettled()) {
         return false;
@@ -302,7 +297,9 @@ final class Cluster {
         }
       }
     }
-    return true;
+    // This comes last, because comparing topologies is slow.
+    return sentinels.values().stream()
+        .allMatch(it -> it.isUp() && it.core.ledger().committed().equals(topology));
   }
 
   @Override

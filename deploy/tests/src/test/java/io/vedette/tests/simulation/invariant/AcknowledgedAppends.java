@@ -192,7 +192,7 @@ public final class AcknowledgedAppends implements SimWorkload {
     if (isSampled && topology == atRequest && isPromised.getAsBoolean()) {
       require(
           !ShardCopies.of(cluster, topology)
-              .isUnsynced(shard.name(), copy -> copy.element(key, index).isPresent()),
+              .isUnsynced(shard.name(), copy -> copy.hasElement(key, index)),
           "a write to %s would not survive a power failure",
           key);
     }
@@ -230,7 +230,7 @@ public final class AcknowledgedAppends implements SimWorkload {
             for (CopyInspector copy :
                 electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
               require(
-                  copy.element(key, known.length - 1).isPresent()
+                  copy.hasElement(key, known.length - 1)
                       && (known.lastIndex < 0
                           || copy.element(key, known.lastIndex)
                               .orElseThrow()

@@ -87,7 +87,7 @@ public final class ClusterInvariants {
       consensus.onSent(sentinel, event.receiver(), event.message());
     }
     switch (event.message()) {
-      case PeerMessage message -> transactions.onSent(event, message, copies());
+      case PeerMessage message -> transactions.onSent(event, message, this::copies);
       case Fence fence when !fence.handover() ->
           failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
       case FenceAck ack

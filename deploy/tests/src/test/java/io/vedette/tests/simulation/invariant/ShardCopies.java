@@ -5,6 +5,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.server.CopyInspector;
 import io.vedette.tests.simulation.server.SimCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,8 +15,9 @@ record ShardCopies(Topology topology, List<CopyInspector> all) {
   private record Answer(CopyInspector copy, ReplicationProgress progress) {}
 
   static ShardCopies of(SimCluster cluster, Topology topology) {
-    return new ShardCopies(
-        topology, cluster.nodes().stream().flatMap(node -> node.loadedCopies().stream()).toList());
+    List<CopyInspector> all = new ArrayList<>();
+    cluster.nodes().forEach(node -> all.addAll(node.loadedCopies()));
+    return new ShardCopies(topology, all);
   }
 
   Stream<CopyInspector> of(String shard) {
@@ -56,21 +58,29 @@ record ShardCopies(Topology topology, List<CopyInspector> all) {
     if (shard == null) {
       return List.of();
     }
-    List<Answer> trusted =
-        of(name)
-            .map(copy -> new Answer(copy, copy.progress()))
-            .filter(
-                it ->
-                    it.progress.isTrusted(
-                        shard, it.copy.node().host(), it.copy.node().incarnation()))
-            .toList();
-    Stream<CopyInspector> winners =
-        trusted.stream()
-            .filter(
-                it ->
-                    trusted.stream().filter(other -> !other.progress.isAheadOf(it.progress)).count()
-                        >= shard.voters().half())
-            .map(Answer::copy);
-    return Stream.concat(of(name).filter(this::isAppointed), winners).distinct().toList();
+    // Most events lead here, and streams would be several times slower than loops.
+    List<CopyInspector> electable = new ArrayList<>();
+    List<Answer> trusted = new ArrayList<>();
+    for (CopyInspector copy : all) {
+      if (copy.shard().equals(name)) {
+        Answer answer = new Answer(copy, copy.progress());
+        if (answer.progress.isTrusted(shard, copy.node().host(), copy.node().incarnation())) {
+          trusted.add(answer);
+        }
+        if (isAppointed(copy)) {
+          electable.add(copy);
+        }
+      }
+    }
+    for (Answer candidate : trusted) {
+      int votes = 0;
+      for (Answer voter : trusted) {
+        votes += voter.progress.isAheadOf(candidate.progress) ? 0 : 1;
+      }
+      if (votes >= shard.voters().half() && !electable.contains(candidate.copy)) {
+        electable.add(candidate.copy);
+      }
+    }
+    return electable;
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Checks that each message of two-phase commit would still be true after its sender's failover. */
 final class TransactionInvariants {
@@ -24,7 +25,7 @@ final class TransactionInvariants {
     return process.network().lastImpairedMs(process, process) >= process.scheduler().nowMs() - 1;
   }
 
-  void onSent(ProtocolEvent event, PeerMessage message, ShardCopies copies) {
+  void onSent(ProtocolEvent event, PeerMessage message, Supplier<ShardCopies> inspection) {
     String id = message.id();
     Predicate<CopyInspector> claim =
         switch (message) {
@@ -35,9 +36,13 @@ final class TransactionInvariants {
           case PeerMessage.Abort _ -> copy -> !copy.hasCommitRecord(id);
           default -> null;
         };
+    if (claim == null && !(message instanceof PeerMessage.Voted)) {
+      return;
+    }
     if (message instanceof PeerMessage.Commit || message instanceof PeerMessage.Abort) {
       decided.add(id);
     }
+    ShardCopies copies = inspection.get();
     Optional<CopyInspector> sender =
         copies.of(event.shard()).filter(copy -> copy.node() == event.sender()).findAny();
     // A vote leaves as soon as its lock is confirmed. Other messages may be queued or repeated.

@@ -75,13 +75,21 @@ public final class CopyInspector {
     return data.commitRecords().get(transaction) != null;
   }
 
+  public boolean hasElement(String key, int index) {
+    return listWith(key, index).isPresent();
+  }
+
   /** Does what LINDEX does, ignoring locks and the copy's role. */
   public Optional<String> element(String key, int index) {
+    return listWith(key, index)
+        .map(list -> new String(list.texts(index, index + 1, false)[0], StandardCharsets.US_ASCII));
+  }
+
+  private Optional<ListValue> listWith(String key, int index) {
     byte[] name = key.getBytes(StandardCharsets.US_ASCII);
     return Optional.ofNullable(data.database(0).peek(name, 0, name.length))
         .map(ListValue.KIND::of)
-        .filter(list -> index < list.elements())
-        .map(list -> new String(list.texts(index, index + 1, false)[0], StandardCharsets.US_ASCII));
+        .filter(list -> index < list.elements());
   }
 
   @Override

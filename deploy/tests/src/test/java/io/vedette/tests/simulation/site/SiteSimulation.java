@@ -432,16 +432,10 @@ final class SiteSimulation {
   private void await(String what, BooleanSupplier condition) {
     long endMs = scheduler.nowMs() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
-      assertThat(scheduler.nowMs())
-          .withFailMessage(
-              () ->
-                  "timed out waiting for "
-                      + what
-                      + "; "
-                      + describe(primary)
-                      + "; "
-                      + describe(standby))
-          .isLessThan(endMs);
+      if (scheduler.nowMs() >= endMs) {
+        throw new AssertionError(
+            "timed out waiting for " + what + "; " + describe(primary) + "; " + describe(standby));
+      }
       primary.work(states::put);
       standby.work(states::put);
       scheduler.runFor(STEP_MS);
