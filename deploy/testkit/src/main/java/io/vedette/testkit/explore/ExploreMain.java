@@ -24,7 +24,12 @@ import java.util.concurrent.TimeUnit;
  * are the duration in minutes and, optionally, the test classes. Exits with 1 if a seed fails.
  */
 final class ExploreMain {
-  private static final Duration MAX_RUN_TIME = Duration.ofMinutes(3);
+  /** The limit of one seed. It counts CPU time, so that a busy machine causes no failure. */
+  private static final Duration MAX_CPU_TIME = Duration.ofMinutes(3);
+
+  /** Ends a seed that is blocked, and so uses no CPU time. */
+  private static final Duration MAX_RUN_TIME = Duration.ofMinutes(20);
+
   private static final int PROGRESS_SECONDS = 15;
   private static final int MAX_MESSAGE_LINES = 20;
   private static final int MAX_LINE_LENGTH = 400;
@@ -51,6 +56,7 @@ final class ExploreMain {
     Exploration exploration = new Exploration(tests);
     int cores = Runtime.getRuntime().availableProcessors();
     System.out.println("Exploring " + tests.size() + " test methods in " + cores + " JVMs");
+    Duration cpuTime = Duration.ZERO;
     try (ExecutorService workers = Executors.newFixedThreadPool(cores);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       timer.scheduleAtFixedRate(
@@ -59,16 +65,18 @@ final class ExploreMain {
           PROGRESS_SECONDS,
           PROGRESS_SECONDS,
           TimeUnit.SECONDS);
-      Callable<Object> worker = () -> explore(exploration, end);
-      for (Future<Object> finished : workers.invokeAll(Collections.nCopies(cores, worker))) {
-        finished.get();
+      Callable<Duration> worker = () -> explore(exploration, end);
+      for (Future<Duration> finished : workers.invokeAll(Collections.nCopies(cores, worker))) {
+        cpuTime = cpuTime.plus(finished.get());
       }
     }
+    System.out.println("The workers used " + cpuTime.toSeconds() + " s of CPU time");
     exploration.summary().forEach(System.out::println);
     System.exit(exploration.hasFailures() ? 1 : 0);
   }
 
-  private static Void explore(Exploration exploration, Instant end) throws IOException {
+  /** Returns the CPU time that the worker has used. */
+  private static Duration explore(Exploration exploration, Instant end) throws IOException {
     try (WorkerJvm jvm = new WorkerJvm(SeedRunner.class, List.of(), Map.of())) {
       Optional<ExploredTest> next;
       while (until(end).isPositive() && (next = exploration.startNext()).isPresent()) {
@@ -79,8 +87,8 @@ final class ExploreMain {
           System.out.println(describe(next.get(), seed, message));
         }
       }
+      return jvm.cpuTime();
     }
-    return null;
   }
 
   static long newSeed() {
@@ -92,8 +100,12 @@ final class ExploreMain {
     boolean isLast = timeLeft.compareTo(MAX_RUN_TIME) < 0;
     SeedRunner.Request request = new SeedRunner.Request(test.selector(), seed);
     Duration timeout = isLast ? timeLeft : MAX_RUN_TIME;
-    return switch (jvm.call(request, SeedResult.class, timeout, Writer.nullWriter())) {
+    Duration cpuLimit = jvm.cpuTime().plus(MAX_CPU_TIME);
+    return switch (jvm.call(
+        request, SeedResult.class, timeout, MAX_CPU_TIME, Writer.nullWriter())) {
       case WorkerJvm.Replied(SeedResult result) -> result;
+      case WorkerJvm.TimedOut() when jvm.cpuTime().compareTo(cpuLimit) >= 0 ->
+          new SeedResult.Failed("no result after " + MAX_CPU_TIME.toSeconds() + " s of CPU time");
       case WorkerJvm.TimedOut() when isLast -> new SeedResult.Unfinished();
       case WorkerJvm.TimedOut() ->
           new SeedResult.Failed("no result after " + timeout.toSeconds() + " s");

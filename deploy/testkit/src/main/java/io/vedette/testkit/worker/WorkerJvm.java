@@ -45,10 +45,14 @@ public final class WorkerJvm implements AutoCloseable {
 
   private static final Path JDK_PROGRAMS = Path.of(System.getProperty("java.home"), "bin");
   private static final int THREAD_DUMP_SECONDS = 30;
+  private static final Duration CPU_CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final Duration NO_CPU_LIMIT = Duration.ofDays(365);
 
   private final String marker = UUID.randomUUID().toString();
   private final ProcessBuilder builder;
   private Process process;
+  private Duration replacedCpuTime = Duration.ZERO;
+  private Duration lastCpuTime = Duration.ZERO;
 
   public WorkerJvm(Class<?> mainClass, List<String> options, Map<String, String> environment) {
     this(mainClass, options, environment, List.of());
@@ -83,6 +87,18 @@ public final class WorkerJvm implements AutoCloseable {
   public <T> Outcome<T> call(
       Serializable request, Class<T> replyType, Duration timeout, Writer output)
       throws IOException {
+    return call(request, replyType, timeout, NO_CPU_LIMIT, output);
+  }
+
+  /** Like the other overload, but also times out when the worker has used this much CPU time. */
+  public <T> Outcome<T> call(
+      Serializable request,
+      Class<T> replyType,
+      Duration timeout,
+      Duration maxCpuTime,
+      Writer output)
+      throws IOException {
+    Duration cpuLimit = cpuTime().plus(maxCpuTime);
     if (process == null) {
       process = builder.start();
     }
@@ -90,7 +106,7 @@ public final class WorkerJvm implements AutoCloseable {
     FutureTask<String> exchange = new FutureTask<>(() -> exchange(worker, request, output));
     Thread.ofPlatform().daemon().start(exchange);
     try {
-      String reply = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      String reply = awaitReply(exchange, timeout, cpuLimit);
       if (reply != null) {
         return new Replied<>(WorkerProtocol.decode(reply, replyType));
       }
@@ -103,6 +119,22 @@ public final class WorkerJvm implements AutoCloseable {
       return new TimedOut<>();
     } catch (ExecutionException | InterruptedException e) {
       throw new IOException(e);
+    }
+  }
+
+  private String awaitReply(FutureTask<String> exchange, Duration timeout, Duration cpuLimit)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    long endNanos = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      try {
+        return exchange.get(
+            Math.min(endNanos - System.nanoTime(), CPU_CHECK_INTERVAL.toNanos()),
+            TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        if (System.nanoTime() - endNanos >= 0 || cpuTime().compareTo(cpuLimit) >= 0) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -137,11 +169,13 @@ public final class WorkerJvm implements AutoCloseable {
     return jcmd.inputReader(StandardCharsets.UTF_8).readAllAsString();
   }
 
-  /** Returns the CPU time of the current JVM, including that of its compiler. */
+  /** Returns the CPU time of the current JVM and the replaced ones, including their compilers. */
   public Duration cpuTime() {
-    return Optional.ofNullable(process)
+    // The time of a JVM that has exited can no longer be read.
+    Optional.ofNullable(process)
         .flatMap(it -> it.info().totalCpuDuration())
-        .orElse(Duration.ZERO);
+        .ifPresent(current -> lastCpuTime = replacedCpuTime.plus(current));
+    return lastCpuTime;
   }
 
   /** Returns the running processes that the worker has started, directly or indirectly. */
@@ -173,6 +207,7 @@ public final class WorkerJvm implements AutoCloseable {
   @Override
   public void close() {
     if (process != null) {
+      replacedCpuTime = cpuTime();
       List<ProcessHandle> started = startedProcesses();
       process.toHandle().destroyForcibly();
       started.forEach(ProcessHandle::destroyForcibly);

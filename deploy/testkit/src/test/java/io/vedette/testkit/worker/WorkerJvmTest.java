@@ -26,6 +26,11 @@ class WorkerJvmTest {
       System.out.print("unfinished line of " + request);
       switch (request) {
         case "hang" -> new Semaphore(0).acquireUninterruptibly();
+        case "spin" -> {
+          while (true) {
+            Thread.onSpinWait();
+          }
+        }
         case "crash" -> Runtime.getRuntime().halt(9);
         case "throw" -> {
           Thread.ofPlatform().start(new Semaphore(0)::acquireUninterruptibly);
@@ -75,6 +80,15 @@ class WorkerJvmTest {
     assertThat(call("hang", Duration.ofMillis(100))).isEqualTo(new WorkerJvm.TimedOut<>());
     assertThat(output.toString()).contains("Full thread dump");
     awaitExit(server);
+  }
+
+  @Test
+  void aBusyWorkerIsKilledAtItsLimitOfCpuTime() throws IOException {
+    Duration limit = Duration.ofMillis(300);
+
+    assertThat(jvm.call("spin", Long.class, Duration.ofDays(1), limit, output))
+        .isEqualTo(new WorkerJvm.TimedOut<>());
+    assertThat(jvm.cpuTime()).isGreaterThanOrEqualTo(limit);
   }
 
   @Test
