@@ -42,6 +42,11 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
               + "-(\\d{1,18})-(\\p{XDigit}{1,16})-(\\d{1,18})");
   private static final int HEX = 16;
 
+  /** Returns the record that names a site as the primary of a term. */
+  public static SiteRecord ofPrimary(long term, long siteId, long cutMs) {
+    return new SiteRecord(term == 0 ? Kind.ORIGIN : Kind.PRIMARY, term, siteId, cutMs);
+  }
+
   static Optional<SiteRecord> parse(String name) {
     Matcher parts = NAME.matcher(name);
     return parts.matches()

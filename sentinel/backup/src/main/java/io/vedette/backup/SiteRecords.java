@@ -29,16 +29,19 @@ public record SiteRecords(List<SiteRecord> all, List<StandbyReport> reports) {
   }
 
   /**
-   * Records the primary of term 0, unless the destination names a primary. This must precede the
-   * first cut: after the loss of the destination, a standby can fence only a primary whose ID it
-   * has read.
+   * Records the primary of a term, unless the destination names one of this or a later term. This
+   * must precede the first cut: after the loss of the destination, a standby can fence only a
+   * primary whose ID and term it has read.
+   *
+   * @param cutMs the time of the cut from which the term started
    */
-  public static void recordOrigin(BackupStorage destination, long term, long siteId)
+  public static void recordPrimary(BackupStorage destination, long term, long siteId, long cutMs)
       throws IOException {
-    if (term == 0
-        && siteId != Topology.NO_ID
-        && read(destination).primary().equals(SiteRecord.FIRST_PRIMARY)) {
-      new SiteRecord(SiteRecord.Kind.ORIGIN, 0, siteId, 0).write(destination);
+    if (siteId != Topology.NO_ID) {
+      SiteRecord current = read(destination).primary();
+      if (current.term() < term || current.equals(SiteRecord.FIRST_PRIMARY)) {
+        SiteRecord.ofPrimary(term, siteId, cutMs).write(destination);
+      }
     }
   }
 

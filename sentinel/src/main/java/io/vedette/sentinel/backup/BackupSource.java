@@ -103,6 +103,11 @@ final class BackupSource implements BackupJob.Database {
   }
 
   @Override
+  public long termStartMs() {
+    return topology.site().cutMs();
+  }
+
+  @Override
   public long databaseId() {
     return topology.databaseId();
   }

@@ -52,6 +52,7 @@ public final class Archiver {
   private final SourceCluster cluster;
   private final BackupStorage destination;
   private final ArchiveFiles files;
+  private final long termStartMs;
   private final ArchiveHealth health;
   private final Supplier<Duration> interval;
   private final ArchivePace pace = new ArchivePace();
@@ -71,6 +72,7 @@ public final class Archiver {
     this.cluster = cluster;
     this.destination = destination;
     this.files = new ArchiveFiles(destination, System::currentTimeMillis, cluster.term());
+    this.termStartMs = cluster.termStartMs();
     this.health = new ArchiveHealth(log);
   }
 
@@ -101,7 +103,7 @@ public final class Archiver {
     try {
       while (true) {
         try {
-          SiteRecords.recordOrigin(destination, files.term(), cluster.databaseId());
+          SiteRecords.recordPrimary(destination, files.term(), cluster.databaseId(), termStartMs);
           Optional<ArchivedCut> last = files.lastCut();
           ArchiveState state = new ArchiveState(files, health, cluster::access, pace);
           health.onSuccess(OPENING);

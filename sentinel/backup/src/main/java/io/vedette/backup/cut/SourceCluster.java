@@ -20,6 +20,11 @@ public interface SourceCluster {
     return 0;
   }
 
+  /** Returns the cluster's {@link io.vedette.protocol.topology.SiteState#cutMs}. */
+  default long termStartMs() {
+    return 0;
+  }
+
   /** Returns the cluster's database ID; {@link Topology#NO_ID} if it is unknown. */
   default long databaseId() {
     return Topology.NO_ID;

@@ -103,10 +103,13 @@ final class PrimarySite {
    */
   private void claim(SiteState site, SiteRecords records) throws IOException {
     boolean isNeeded = site.term() > 0 || cluster.archivedUntilMs() > 0;
-    boolean isMissing = site.term() > claimedTerm || records.primary().term() < site.term();
+    boolean lacksPeer =
+        site.peerId() != Topology.NO_ID && !records.has(SiteRecord.Kind.STANDBY, site.peerId());
+    boolean isMissing =
+        site.term() > claimedTerm || records.primary().term() < site.term() || lacksPeer;
     if (isNeeded && isMissing && destination.isMember(records)) {
       destination.claim(site.term(), site.cutMs(), records.primary());
-      if (site.peerId() != Topology.NO_ID) {
+      if (lacksPeer) {
         destination.mark(SiteRecord.Kind.STANDBY, site.peerId(), records);
       }
       claimedTerm = site.term();

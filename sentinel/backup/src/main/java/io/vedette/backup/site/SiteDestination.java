@@ -28,8 +28,7 @@ record SiteDestination(BackupStorage storage, SiteCluster cluster) {
   /** Records this cluster as the primary of a term, and allows its sentinels to write backups. */
   void claim(long term, long cutMs, SiteRecord current) throws IOException {
     new OwnerFile(storage).add(cluster.sentinelIds());
-    SiteRecord.Kind kind = term == 0 ? SiteRecord.Kind.ORIGIN : SiteRecord.Kind.PRIMARY;
-    SiteRecord claim = new SiteRecord(kind, term, cluster.topology().databaseId(), cutMs);
+    SiteRecord claim = SiteRecord.ofPrimary(term, cluster.topology().databaseId(), cutMs);
     // Some stores allow only one write per second to a key.
     if (!claim.equals(current)) {
       claim.write(storage);

@@ -181,7 +181,7 @@ final class StandbySite {
         primary.term() == site.term()
             && primary.siteId() != site.peerId()
             && primary.siteId() != Topology.NO_ID;
-    if (!isNamed && (primary.term() > site.term() || isNewPeer && request.isEmpty())) {
+    if (!isNamed && (primary.term() > site.term() || isNewPeer)) {
       // A promotion without the destination must still choose a higher term, and fence this
       // primary.
       cluster.request(

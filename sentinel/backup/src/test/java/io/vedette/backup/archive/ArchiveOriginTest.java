@@ -17,13 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a standby can identify the first primary as soon as the archive has a cut. */
+/** Checks that a standby can identify the primary as soon as the archive has a cut. */
 class ArchiveOriginTest {
   private final MapStorage storage = new MapStorage();
 
   private record Cluster(
       long term, long databaseId, BackupStorage storage, CompletableFuture<SiteRecords> atFirstCut)
       implements SourceCluster {
+    @Override
+    public long termStartMs() {
+      return term * 1_000;
+    }
+
     @Override
     public ClientAccess access() {
       return ClientAccess.OPEN;
@@ -64,10 +69,16 @@ class ArchiveOriginTest {
   }
 
   @Test
-  void aPromotedOrReplacedPrimaryRecordsNoOrigin() throws Exception {
-    assertThat(recordsAtFirstCut(storage, 1)).isEmpty();
+  void aPromotedPrimaryRecordsItsTermInANewDestination() throws Exception {
+    assertThat(recordsAtFirstCut(storage, 2))
+        .containsExactly(new SiteRecord(SiteRecord.Kind.PRIMARY, 2, 7, 2_000));
+  }
+
+  @Test
+  void aReplacedPrimaryRecordsNothing() throws Exception {
     SiteRecord promotion = new SiteRecord(SiteRecord.Kind.PRIMARY, 1, 8, 1_000);
     promotion.write(storage);
     assertThat(recordsAtFirstCut(storage, 0)).containsExactly(promotion);
+    assertThat(recordsAtFirstCut(storage, 1)).containsExactly(promotion);
   }
 }

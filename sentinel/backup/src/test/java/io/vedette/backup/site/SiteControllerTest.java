@@ -356,6 +356,27 @@ class SiteControllerTest {
     assertThat(SiteRecords.read(storage).primary().siteId()).isEqualTo(7);
   }
 
+  @Test
+  void aStandbyThatIsPromotedInItsFirstRoundCanFenceTheOldPrimary() throws IOException {
+    archive(10);
+    new SiteRecord(SiteRecord.Kind.ORIGIN, 0, 8, 0).write(storage);
+
+    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, 0)).isEqualTo(SiteRole.PRIMARY);
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.STANDBY, 8)).isTrue();
+  }
+
+  @Test
+  void aPrimaryRecordsItsPeerAgainAfterItsArchiverHasRecordedTheTerm() throws IOException {
+    becomePrimary();
+    cluster.topology = cluster.topology.withSite(new SiteState(SiteRole.PRIMARY, 1, CUT_MS, 8));
+    runSeconds(1);
+    new SiteRecord(SiteRecord.Kind.STANDBY, 0, 8, 0).delete(storage);
+
+    runSeconds(1);
+
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.STANDBY, 8)).isTrue();
+  }
+
   private void finishUpgrade() {
     cluster.topology =
         cluster.topology.withSentinels(

@@ -37,7 +37,8 @@ final class SimArchiver {
     if (!site.storage().list().contains(BackupInventory.OWNER)) {
       new OwnerFile(site.storage()).add(site.sentinelIds());
     }
-    SiteRecords.recordOrigin(site.storage(), term, site.cluster().topology().databaseId());
+    Topology topology = site.cluster().topology();
+    SiteRecords.recordPrimary(site.storage(), term, topology.databaseId(), topology.site().cutMs());
     this.writer = new SimArchiveWriter(site.storage(), site.operator()::wallMs, term);
   }
 
