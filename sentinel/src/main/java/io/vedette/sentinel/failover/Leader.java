@@ -270,17 +270,37 @@ public final class Leader {
     forgetFailedHandover(machine);
   }
 
-  /** Repeats the vote request while a handover waits for copies, unless a master has failed. */
+  /** Repeats the vote request while a handover waits for copies, unless a failover is waiting. */
   private void keepLeadership(LeaderPlan plan, long nowMs, Outbox out) {
     boolean isHandingOver =
         slotHandovers.stream().anyMatch(SlotHandover::isActive)
             || machines.values().stream().anyMatch(it -> it.isPlanned() && it.isFencing());
-    if (isHandingOver && plan.failovers().isEmpty() && nowMs - keepaliveMs >= KEEPALIVE_MS) {
+    if (isHandingOver && nowMs - keepaliveMs >= KEEPALIVE_MS && !canFailOver(plan, nowMs)) {
       keepaliveMs = nowMs;
       RequestVote request =
           new RequestVote(config.control(), epoch, ledger.accepted().version(), List.of());
       monitor.peers().forEach(peer -> out.toSentinel(peer.control(), request));
     }
+  }
+
+  /**
+   * Returns whether a failed master could be replaced now. A shard that waits for its copies must
+   * not cut short the handovers of the others, because that can last for hours.
+   */
+  private boolean canFailOver(LeaderPlan plan, long nowMs) {
+    return plan.failovers().stream().anyMatch(shard -> hasEnoughCopies(shard, nowMs));
+  }
+
+  private boolean hasEnoughCopies(Shard shard, long nowMs) {
+    List<FenceQuorum.Answer> answers =
+        FenceQuorum.Answer.allOf(
+            monitor
+                .copies(shard)
+                .flatMap(copy -> copy.report().stream().filter(_ -> !copy.isAbsent()))
+                .toList());
+    return reconciler.operatorRequests().promotion(shard.name()).isPresent()
+        || new FenceQuorum(config, monitor, shard).evaluateAnswers(answers, nowMs)
+            != FenceQuorum.Verdict.WAIT;
   }
 
   private void handOverSlots(LeaderPlan plan, long nowMs, Outbox out) {
@@ -300,9 +320,9 @@ public final class Leader {
       boolean released = handover.isReleasing();
       int failures = reconciler.reshardRequests().failures(handover.move());
       handover.tick(
-          plan.failovers().isEmpty()
-              ? handover.timeoutMs(monitor, failures)
-              : SlotHandover.MIN_TIMEOUT_MS,
+          canFailOver(plan, nowMs)
+              ? SlotHandover.MIN_TIMEOUT_MS
+              : handover.timeoutMs(monitor, failures),
           nowMs,
           out);
       if (handover.isReleasing() && !released) {

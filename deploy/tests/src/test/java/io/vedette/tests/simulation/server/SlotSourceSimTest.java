@@ -11,12 +11,13 @@ import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a slot migration whose source has replicas that lag or have failed. */
+/** Tests a slot migration while copies lag or have failed. */
 @ExtendWith(QuietServerLogs.class)
 class SlotSourceSimTest {
   private static final long TIMEOUT_MS = 30_000;
@@ -87,6 +88,28 @@ class SlotSourceSimTest {
     connect().send(List.of(List.of("MSET", "a", "1", "b", "1")), _ -> {});
     assertThat(scheduler.runUntil(this::hasMoved, 8_000)).isTrue();
     assertThat(countKeys()).isEqualTo("2");
+  }
+
+  @Test
+  void aShardThatCannotFailOverDoesNotBlockAMigrationBetweenSlowDisks() {
+    String directives = "appendonly yes protected-mode no lost-writes-max-bytes 0";
+    cluster =
+        new SimCluster(
+            network, new SimClusterLayout(6, 3, 1, List.of(directives.split(" ")), 1_000));
+    host.start();
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+    cluster.nodes().forEach(node -> node.slowDownFsyncs(900));
+    host.every(300, () -> connect().send(List.of(List.of("INCR", "a")), _ -> {}));
+    scheduler.runFor(3_000);
+    assertThat(cluster.sentinels().getFirst().requestReshard(2)).isTrue();
+    assertThat(scheduler.stepUntil(() -> !cluster.topology().moves().isEmpty(), TIMEOUT_MS))
+        .isTrue();
+
+    Shard lost = cluster.topology().shard("shard-1").orElseThrow();
+    lost.copies().forEach(copy -> cluster.node(copy.node()).kill());
+
+    assertThat(scheduler.runUntil(() -> cluster.topology().hasMoved(), TIMEOUT_MS)).isTrue();
   }
 
   private boolean hasMoved() {
