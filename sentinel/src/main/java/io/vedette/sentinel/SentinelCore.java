@@ -319,13 +319,20 @@ public final class SentinelCore {
     if (shards.stream().map(Shard::name).anyMatch(this::isChangingMaster)) {
       return FailoverResult.IN_PROGRESS;
     }
-    if (!shards.stream().allMatch(monitor.replicas()::hasHandoverCandidate)) {
+    if (!shards.stream().allMatch(this::hasSuccessor)) {
       return FailoverResult.NO_GOOD_REPLICA;
     }
     shards.forEach(
         shard -> reconciler.requestHandover(shard.name(), Optional.empty(), cause, nowMs));
     tickScheduler.alert(nowMs);
     return FailoverResult.STARTED;
+  }
+
+  /** A successor with a worse disk would hand back at once, unless the master is leaving. */
+  private boolean hasSuccessor(Shard shard) {
+    return monitor.hasWorkingDisk(shard, shard.master()) && !monitor.isLeaving(shard.master())
+        ? monitor.replicas().hasCandidateWithWorkingDisk(shard)
+        : monitor.replicas().hasHandoverCandidate(shard);
   }
 
   private boolean isChangingMaster(String shard) {

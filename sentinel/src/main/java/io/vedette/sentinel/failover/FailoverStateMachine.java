@@ -343,12 +343,19 @@ public final class FailoverStateMachine {
     List<FenceAck> caughtUp =
         replicaAnswers(fencing).stream()
             .filter(answer -> maySucceed(answer.node()))
-            .filter(answer -> successor.isEmpty() || successor.get().node().equals(answer.node()))
+            .filter(answer -> isWantedSuccessor(answer.node()))
             .filter(answer -> hasAllOf(master.progress(), answer.progress()))
             .toList();
     ReplicaSelector.select(caughtUp)
         .map(best -> new Selected(best.node(), best.incarnation(), true, Optional.empty()))
         .ifPresent(next -> select(next, out));
+  }
+
+  private boolean isWantedSuccessor(String node) {
+    return successor.isPresent()
+        ? successor.get().node().equals(node)
+        : monitor.hasWorkingDisk(shard, node)
+            || !monitor.replicas().hasCandidateWithWorkingDisk(shard);
   }
 
   /** An overdue script keeps its master from finishing or canceling a change of the voters. */

@@ -124,6 +124,11 @@ public final class HealthMonitor {
         .isPresent();
   }
 
+  /** Returns whether a running copy reports that its disk completes operations. */
+  public boolean hasWorkingDisk(Shard shard, String node) {
+    return liveReport(shard, node).filter(it -> it.condition().disk().isWorking()).isPresent();
+  }
+
   /** Returns the state of a node's disk according to each of its running copies. */
   public Stream<DiskHealth> disksOf(String node) {
     return copies.keySet().stream()

@@ -227,9 +227,18 @@ public final class ReplicaFailureDetector {
 
   /** Returns whether a replica could take over in a planned handover. */
   public boolean hasHandoverCandidate(Shard shard) {
+    return handoverCandidates(shard).findAny().isPresent();
+  }
+
+  /** Returns whether the disk of a replica that could take over works. */
+  public boolean hasCandidateWithWorkingDisk(Shard shard) {
+    return handoverCandidates(shard).anyMatch(it -> it.condition().disk().isWorking());
+  }
+
+  private Stream<HealthReport> handoverCandidates(Shard shard) {
     return shard.replicas().stream()
         .filter(copy -> shard.voters().isStaying(copy.node()))
         .flatMap(copy -> monitor.liveReport(shard, copy.node()).stream())
-        .anyMatch(it -> it.linkUp() && it.progress().intact() && it.priority() != 0);
+        .filter(it -> it.linkUp() && it.progress().intact() && it.priority() != 0);
   }
 }

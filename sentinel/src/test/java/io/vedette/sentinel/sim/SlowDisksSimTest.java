@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.testkit.Seeds;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -187,6 +188,48 @@ class SlowDisksSimTest {
           old.crash();
           awaitSuccessorOf(old, 500);
         });
+  }
+
+  @Test
+  void aHandoverSkipsAReplicaWhoseDiskHasFailed() {
+    forEachSeed(
+        () -> {
+          SimNode old = cluster.masterNode(SHARD);
+          List<SimNode> replicas = replicaNodes();
+          SimNode failed = replicas.get(cluster.world.random.nextInt(replicas.size()));
+          failed.diskHealth = DiskHealth.FAILED;
+          cluster.world.runFor(2_000);
+
+          assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
+          awaitSuccessorOf(old, 1_000);
+
+          assertThat(cluster.masterNode(SHARD)).isNotSameAs(failed);
+        });
+  }
+
+  @Test
+  void aHandoverToAFailedDiskIsRefusedUnlessTheMastersDiskHasFailedToo() {
+    forEachSeed(
+        () -> {
+          SimNode old = cluster.masterNode(SHARD);
+          replicaNodes().forEach(node -> node.diskHealth = DiskHealth.FAILED);
+          cluster.world.runFor(2_000);
+          assertThat(requestHandover()).isEqualTo(FailoverResult.NO_GOOD_REPLICA);
+
+          old.diskHealth = DiskHealth.FAILED;
+          cluster.world.runFor(2_000);
+          assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
+          awaitSuccessorOf(old, 1_000);
+        });
+  }
+
+  private List<SimNode> replicaNodes() {
+    return cluster.nodes.values().stream().filter(it -> it != cluster.masterNode(SHARD)).toList();
+  }
+
+  private FailoverResult requestHandover() {
+    SimSentinel asked = anySentinel();
+    return asked.core.requestFailover(SHARD, asked.clockMs());
   }
 
   @Test
