@@ -18,6 +18,7 @@ final class TransactionInvariants {
   private static final int CLAIMS_PER_DISK_CHECK = 50;
 
   private final Set<String> decided = new HashSet<>();
+  private final Set<String> committed = new HashSet<>();
   private int claims;
 
   /** A process can be paused between a decision and its message. */
@@ -33,9 +34,14 @@ final class TransactionInvariants {
           case PeerMessage.Voted _ when !decided.contains(id) -> copy -> copy.hasLock(id);
           case PeerMessage.Commit _ when !decided.contains(id) -> copy -> copy.hasCommitRecord(id);
           case PeerMessage.Acknowledged _ -> copy -> !copy.hasLock(id);
-          case PeerMessage.Abort _ -> copy -> !copy.hasCommitRecord(id);
+          // A participant that has only read is not in the commit record, and may get an abort.
+          case PeerMessage.Abort _ when !committed.contains(id) ->
+              copy -> !copy.hasCommitRecord(id);
           default -> null;
         };
+    if (message instanceof PeerMessage.Commit commit && commit.isWrite()) {
+      committed.add(id);
+    }
     if (claim == null && !(message instanceof PeerMessage.Voted)) {
       return;
     }
