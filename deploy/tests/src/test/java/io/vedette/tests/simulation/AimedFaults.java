@@ -12,6 +12,7 @@ import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -42,6 +43,8 @@ final class AimedFaults {
     SLOW_DISK,
     ISOLATE,
     CUT_FROM_SENTINELS,
+    /** The sentinels lose the process one after the other, and may restart at that moment. */
+    CUT_FROM_SENTINELS_IN_TURN,
     /** Only the sentinels still reach the process. */
     CUT_DATA_LINKS,
     CUT_SOME_ROUTES,
@@ -63,6 +66,7 @@ final class AimedFaults {
           Fault.FREEZE,
           Fault.ISOLATE,
           Fault.CUT_FROM_SENTINELS,
+          Fault.CUT_FROM_SENTINELS_IN_TURN,
           Fault.CUT_DATA_LINKS,
           Fault.HAND_OVER,
           Fault.RESHARD,
@@ -105,7 +109,8 @@ final class AimedFaults {
             Fault.KILL, Fault.KILL, Fault.KILL, Fault.CUT_SOME_ROUTES, Fault.DELAY_SOME_ROUTES));
     followUps = scheduler.pick(all, between(2, 6));
     network.observe(this::resetImport);
-    if (scenario.isAimed() && between(0, 3) == 0) {
+    if (scenario.isAimed()
+        && (between(0, 3) == 0 || openings.contains(Fault.CUT_FROM_SENTINELS_IN_TURN))) {
       // One sentinel can then start a failover, so that only the leases protect a running master.
       log.add("quorum 1");
       cluster.sentinels().forEach(sentinel -> sentinel.setQuorum(1));
@@ -316,6 +321,7 @@ final class AimedFaults {
       case SLOW_DISK -> slowDownDisk(victim, durationMs);
       case ISOLATE -> network.partition(victim, cluster.processes());
       case CUT_FROM_SENTINELS -> network.partition(victim, cluster.sentinels());
+      case CUT_FROM_SENTINELS_IN_TURN -> cutFromSentinelsInTurn(victim);
       case CUT_DATA_LINKS ->
           all(
               List.of(
@@ -361,6 +367,30 @@ final class AimedFaults {
       if (!victim.isAlive()) {
         victim.start();
       }
+    };
+  }
+
+  /** One sentinel then finds a master down while the grants of the others are still valid. */
+  private Runnable cutFromSentinelsInTurn(SimProcess victim) {
+    List<Runnable> repairs = new ArrayList<>();
+    AtomicBoolean isOver = new AtomicBoolean();
+    int delayMs = 0;
+    for (SimSentinel sentinel : scheduler.pick(cluster.sentinels(), cluster.sentinels().size())) {
+      scheduler.after(
+          delayMs * 1000L,
+          () -> {
+            if (!isOver.get()) {
+              repairs.add(network.partition(victim, List.of(sentinel)));
+              if (repairs.size() > 1 && between(0, 1) == 0) {
+                injectBriefly(Fault.KILL, sentinel, between(0, 3), "");
+              }
+            }
+          });
+      delayMs += between(200, 800);
+    }
+    return () -> {
+      isOver.set(true);
+      repairs.forEach(Runnable::run);
     };
   }
 
