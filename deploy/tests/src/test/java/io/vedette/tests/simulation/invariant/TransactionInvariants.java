@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Checks that each message of two-phase commit would still be true after its sender's failover. */
 final class TransactionInvariants {
@@ -17,6 +18,7 @@ final class TransactionInvariants {
   private static final int CLAIMS_PER_DISK_CHECK = 50;
 
   private final Set<String> decided = new HashSet<>();
+  private final Set<String> committed = new HashSet<>();
   private int claims;
 
   /** A process can be paused between a decision and its message. */
@@ -24,7 +26,7 @@ final class TransactionInvariants {
     return process.network().lastImpairedMs(process, process) >= process.scheduler().nowMs() - 1;
   }
 
-  void onSent(ProtocolEvent event, PeerMessage message, ShardCopies copies) {
+  void onSent(ProtocolEvent event, PeerMessage message, Supplier<ShardCopies> inspection) {
     String id = message.id();
     Predicate<CopyInspector> claim =
         switch (message) {
@@ -32,12 +34,21 @@ final class TransactionInvariants {
           case PeerMessage.Voted _ when !decided.contains(id) -> copy -> copy.hasLock(id);
           case PeerMessage.Commit _ when !decided.contains(id) -> copy -> copy.hasCommitRecord(id);
           case PeerMessage.Acknowledged _ -> copy -> !copy.hasLock(id);
-          case PeerMessage.Abort _ -> copy -> !copy.hasCommitRecord(id);
+          // A participant that has only read is not in the commit record, and may get an abort.
+          case PeerMessage.Abort _ when !committed.contains(id) ->
+              copy -> !copy.hasCommitRecord(id);
           default -> null;
         };
+    if (message instanceof PeerMessage.Commit commit && commit.isWrite()) {
+      committed.add(id);
+    }
+    if (claim == null && !(message instanceof PeerMessage.Voted)) {
+      return;
+    }
     if (message instanceof PeerMessage.Commit || message instanceof PeerMessage.Abort) {
       decided.add(id);
     }
+    ShardCopies copies = inspection.get();
     Optional<CopyInspector> sender =
         copies.of(event.shard()).filter(copy -> copy.node() == event.sender()).findAny();
     // A vote leaves as soon as its lock is confirmed. Other messages may be queued or repeated.
