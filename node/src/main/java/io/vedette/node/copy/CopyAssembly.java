@@ -302,10 +302,11 @@ public final class CopyAssembly {
               cutHolds,
               adapters.peers().orElseGet(this::peerConnector),
               peer ->
-                  control
-                          .downReports()
-                          .count(peer.name(), peer.master(), copy.clock().monotonicMs())
-                      == 0,
+                  !control.control().hasOnlyReplicaLease(copy.clock().leaseMs())
+                      && control
+                              .downReports()
+                              .count(peer.name(), peer.master(), copy.clock().monotonicMs())
+                          == 0,
               () -> control.control().role() == CopyRole.MASTER);
       control.setExpectsMessages(transactions::expectsMessages);
       add(new ExactlyOnceSubsystem(copy, internal));

@@ -61,6 +61,10 @@ public record RecoveryView(
       return state.equals("loading");
     }
 
+    public boolean isUnreachable() {
+      return state.equals("unreachable");
+    }
+
     public boolean isDown() {
       return !isRunning() && !isLoading();
     }

@@ -92,7 +92,9 @@ public final class ClusterStatsJson {
       return "disk hangs or fails";
     }
     if (isMaster) {
-      return report.leaseHeld() ? "" : "rejecting writes: no lease";
+      return report.leaseHeld() || report.condition().hasOnlyReplicaLease()
+          ? ""
+          : "rejecting writes: no lease";
     }
     return report.linkUp() ? "" : "link to the master is down";
   }

@@ -94,7 +94,8 @@ final class RecoverCommand implements Callable<Integer> {
     }
     System.out.println(
         "This makes the running sentinels the only voting sentinels. If the others are only cut off, or start"
-            + " again with their directories, a shard can get two masters and lose writes.");
+            + " again with their directories, a shard can get two masters and lose writes."
+            + " So can nodes that are cut off and still run: stop them first.");
     if (!isConfirmed && !Confirmation.ask()) {
       return NOT_RECOVERED;
     }

@@ -115,6 +115,7 @@ final class RecoveryPlan {
         "Adopting it loses any later failover or reshard known only to "
             + or(recovery.silentNodes())
             + ".");
+    warnOfOldMaster(recovery.silentNodes());
     steps.add(
         new Step(
             "adopt topology " + recovery.offeredTopology(),
@@ -148,17 +149,27 @@ final class RecoveryPlan {
     } else if (running.isEmpty()) {
       block(
           "  No copy is running. Start a node of this shard, with an empty directory if all are lost.");
+      warnOfOldMaster(unreachable(shard));
     } else {
       running.forEach(
           copy -> line("  Promoting " + copy.node() + " " + cost(copy, shard, down) + "."));
-      if (!down.isEmpty() && running.stream().noneMatch(Holding::isVoter)) {
-        line(
-            "  First stop "
-                + String.join(" and ", down)
-                + ". A master that is only cut off can keep serving with its other copies.");
-      }
+      warnOfOldMaster(unreachable(shard));
       promote(shard, choose(shard, running, choice), down);
     }
+  }
+
+  /** A running copy proves nothing, because it may have taken the name of one that is cut off. */
+  private void warnOfOldMaster(List<String> nodes) {
+    if (!nodes.isEmpty()) {
+      line(
+          "  First make sure that these nodes are stopped: "
+              + String.join(", ", nodes)
+              + ". A master that is only cut off can keep serving with its replicas.");
+    }
+  }
+
+  private static List<String> unreachable(BlockedShard shard) {
+    return shard.copies().stream().filter(Holding::isUnreachable).map(Holding::node).toList();
   }
 
   private static String problem(BlockedShard shard) {

@@ -76,12 +76,14 @@ class RecoveryPlanTest {
   }
 
   @Test
-  void asksToStopTheMissingNodesIfNoVoterCanEndTheMastersLease() {
-    Holding added = new Holding("node-2", "running", false, 2, 700, 0);
-    assertThat(new RecoveryPlan(survey(false, LOST, added), Map.of()).text())
-        .contains("First stop node-1.");
+  void asksToStopTheNodesThatMayOnlyBeCutOff() {
+    Holding silent = new Holding("node-4", "unreachable", true, 2, 700, 0);
+    assertThat(new RecoveryPlan(survey(false, LOST, silent, EMPTY), Map.of()).text())
+        .contains("these nodes are stopped: node-4.");
+    assertThat(new RecoveryPlan(survey(false, LOST, silent), Map.of()).text())
+        .contains("these nodes are stopped: node-4.");
     assertThat(new RecoveryPlan(survey(false, LOST, BEHIND), Map.of()).text())
-        .doesNotContain("First stop");
+        .doesNotContain("are stopped");
   }
 
   @Test

@@ -470,7 +470,7 @@ public final class ControlSubsystem implements Subsystem {
 
   /** Refuses while the sentinels could replace the master, because a grant would delay that. */
   private void onLeaseRequest(LeaseRequest request) {
-    if (responder.sentinelsHeard(clock.leaseMs()) < control.sentinelMajority()) {
+    if (!control.hearsSentinels(clock.leaseMs())) {
       grantor
           .tryGrant(request, control.promisedEpoch(), clock.monotonicMs())
           .ifPresent(grant -> peers.accept(request.from(), grant));

@@ -406,7 +406,7 @@ public final class CopyRoleController {
         role instanceof Replica ? replication.linkDownMs() : 0,
         role instanceof Replica replica ? Optional.of(replica.master()) : Optional.empty(),
         priority,
-        refusal(nowMs) == null && lease.isHeld(nowMs),
+        refusal(nowMs) == null && renewedLease(nowMs).isHeld(nowMs),
         role instanceof Master ? replication.replicas() : List.of(),
         new HealthReport.More(announced, List.of(), Optional.empty()));
   }
@@ -487,8 +487,11 @@ public final class CopyRoleController {
     return role instanceof Master && !retired && holdsLease(nowMs);
   }
 
+  /** The first check spares a master without sentinels the lock of each attempt to renew. */
   private boolean holdsLease(long nowMs) {
-    return renewedLease(nowMs).isHeld(nowMs) || replicaLease.isHeld(nowMs);
+    return replicaLease.admitsWrites(nowMs)
+        || renewedLease(nowMs).isHeld(nowMs)
+        || replicaLease.isHeld(nowMs);
   }
 
   /** Whether this master serves only because the other copies have granted it a lease. */
@@ -515,6 +518,10 @@ public final class CopyRoleController {
         && featureLevel.isAtLeast(FeatureLevel.RELEASE_0_9)
         && site.role() == SiteRole.PRIMARY
         && (!isArchiving || site.hasLagLimit());
+  }
+
+  boolean hearsSentinels(long nowMs) {
+    return responder.hearsMajority(lease, nowMs);
   }
 
   void onLeaseGrant(LeaseGrant grant) {

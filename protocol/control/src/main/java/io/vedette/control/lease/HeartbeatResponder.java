@@ -37,8 +37,8 @@ public final class HeartbeatResponder {
    */
   public static final int MAX_RUNNING_MS = 60_000;
 
-  /** An idle sentinel checks a replica every 400 ms, or after two fifths of a shorter lease. */
-  private static final int MAX_SILENCE_MS = 500;
+  /** An idle sentinel checks a replica every 400 ms. Both times shrink with a lease below 1 s. */
+  private static final int MAX_SILENCE_MS = 450;
 
   /** Why the copy does not answer. Each variant of its last report has a revision of its own. */
   private enum Delay {
@@ -149,7 +149,7 @@ public final class HeartbeatResponder {
    * @return the answer; empty if the copy has not started or hangs
    */
   public synchronized Optional<HealthReport> onHeartbeat(HealthCheck check, long nowMs) {
-    long silenceMs = Math.min(check.leaseMs() / 2, MAX_SILENCE_MS);
+    long silenceMs = (long) Math.min(check.leaseMs(), 1_000) * MAX_SILENCE_MS / 1_000;
     contacts.put(check.from(), new Contact(check.epoch(), nowMs + silenceMs));
     if (check.leaseEchoMs() >= 0) {
       grants.put(check.from(), check);
@@ -208,9 +208,12 @@ public final class HeartbeatResponder {
     return contacts.values().stream().filter(it -> it.epoch <= epoch).count();
   }
 
-  /** Counts the sentinels whose checks still arrive. */
-  public synchronized long sentinelsHeard(long nowMs) {
-    return contacts.values().stream().filter(it -> nowMs < it.overdueMs).count();
+  /** Returns whether checks still arrive from a majority of the lease's sentinels. */
+  public synchronized boolean hearsMajority(Lease lease, long nowMs) {
+    return contacts.entrySet().stream()
+            .filter(it -> lease.isVoter(it.getKey()) && nowMs < it.getValue().overdueMs)
+            .count()
+        >= lease.majority();
   }
 
   private boolean isHung(long nowMs) {

@@ -35,7 +35,7 @@ public final class Lease {
   static final int ADMISSION_MARGIN_PERCENT = 10;
 
   /** While the sentinels renew a lease, more than half of it is left at all times. */
-  private static final int LOW_PERCENT = 25;
+  private static final int LOW_PERCENT = 35;
 
   private record Grant(long epoch, long echoMs, long untilMs) {}
 
@@ -116,6 +116,10 @@ public final class Lease {
     return majority;
   }
 
+  public boolean isVoter(Endpoint sentinel) {
+    return voters.isEmpty() || voters.contains(sentinel);
+  }
+
   /** Returns whether the copy may acknowledge writes. */
   public boolean isHeld(long nowMs) {
     return nowMs < untilMs;
@@ -145,7 +149,7 @@ public final class Lease {
   private long majorityUntilMs() {
     long[] ends =
         grants.entrySet().stream()
-            .filter(it -> voters.isEmpty() || voters.contains(it.getKey()))
+            .filter(it -> isVoter(it.getKey()))
             .map(Map.Entry::getValue)
             .filter(grant -> grant.epoch == epoch)
             .mapToLong(Grant::untilMs)

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param linkDownMs how long the replication link has been down; 0 while it is up
  * @param master the master's RESP endpoint as known to this replica
  * @param priority {@code replica-priority}; a copy with priority 0 is never promoted
- * @param leaseHeld whether the copy is a master that may acknowledge writes right now
+ * @param leaseHeld whether the copy is an unfenced master with a lease from the sentinels
  * @param replicas the connected replicas, on a master
  * @param more the state of announcement, slot migration, load and disk
  */
