@@ -78,6 +78,9 @@ public final class SentinelCore {
   private static final int MIN_TILT_MS = 1_000;
   private static final int FAILED_LEADER_PAUSE_MS = 200;
 
+  /** The peers of a busy sentinel can be silent for a moment, which must not fail a request. */
+  private static final int PEER_GRACE_MS = 2_000;
+
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Tilt tilt;
@@ -308,7 +311,16 @@ public final class SentinelCore {
    * @param name a shard, or the database for all shards; if one is rejected, none is handed over
    */
   public FailoverResult requestFailover(String name, long nowMs) {
-    return requestHandover(name, "an operator requested a handover", nowMs);
+    return lacksMajority(nowMs)
+        ? FailoverResult.NO_QUORUM
+        : requestHandover(name, "an operator requested a handover", nowMs);
+  }
+
+  private boolean lacksMajority(long nowMs) {
+    return !reconciler.groupChanges().isStarting(nowMs)
+        && !monitor
+            .sentinels()
+            .isMajorityRunning(monitor.electorate().voters(), nowMs - PEER_GRACE_MS);
   }
 
   private FailoverResult requestHandover(String name, String cause, long nowMs) {
@@ -350,6 +362,9 @@ public final class SentinelCore {
    * @return empty if the request is accepted
    */
   public Optional<Refusal> requestReshard(int shards, long nowMs) {
+    if (lacksMajority(nowMs)) {
+      return Optional.of(Refusal.error("no majority of the voting sentinels is running"));
+    }
     return reconciler
         .reshardRequests()
         .request(ledger.committed(), shards, ReshardRequests.Origin.OPERATOR, nowMs);

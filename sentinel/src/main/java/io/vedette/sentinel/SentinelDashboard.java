@@ -173,6 +173,8 @@ final class SentinelDashboard implements DashboardSource {
                   case STARTED -> WebResponse.text(200, "handover started");
                   case IN_PROGRESS -> WebResponse.text(409, "a failover is already in progress");
                   case NO_GOOD_REPLICA -> WebResponse.text(409, "no suitable replica to promote");
+                  case NO_QUORUM ->
+                      WebResponse.text(409, "no majority of the sentinels is running");
                   case UNKNOWN_SHARD -> WebResponse.text(404, "no such shard");
                 }));
     return answer;

@@ -23,7 +23,9 @@ public enum ProblemCode {
   PROCESS_STUCK(Severity.WARNING, "read the log of the process, and restart it"),
   PROCESS_REFUSED(Severity.WARNING, "correct the release, name or directory of the process"),
   NO_QUORUM(Severity.CRITICAL, "start the stopped sentinels, or repair their network"),
-  NO_FAILOVER(Severity.WARNING, "start the stopped sentinels, or repair their network"),
+  NO_FAILOVER(
+      Severity.WARNING,
+      "start the sentinels, or repair their network; restart no node until then, or its shards stop"),
   NO_TOPOLOGY(Severity.CRITICAL, "start all nodes and sentinels, and open their control ports"),
   ELECTION_BLOCKED(
       Severity.CRITICAL, "start the shard's nodes, and wait until they have loaded their data"),

@@ -7,6 +7,8 @@ public enum FailoverResult {
   IN_PROGRESS,
   /** No replica is alive, in sync and allowed to become the master. */
   NO_GOOD_REPLICA,
+  /** Too few sentinels are running to change the topology. */
+  NO_QUORUM,
   /** No shard of that name. */
   UNKNOWN_SHARD
 }

@@ -162,6 +162,7 @@ final class SentinelSubcommands {
                       case STARTED -> "+OK";
                       case IN_PROGRESS -> "-INPROG Failover already in progress";
                       case NO_GOOD_REPLICA -> "-NOGOODSLAVE No suitable replica to promote";
+                      case NO_QUORUM -> "-NOQUORUM No majority of the voting sentinels is running";
                       case UNKNOWN_SHARD -> "-" + ViewReply.UNKNOWN_MASTER;
                     })));
   }

@@ -10,6 +10,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.testkit.Seeds;
 import java.util.Optional;
@@ -302,6 +303,19 @@ class MultipleFailuresSimTest {
           .isEmpty();
       assertThat(shard(cluster).master()).as("seed %d, %s", seed, cluster).isEqualTo("node-2");
     }
+  }
+
+  @Test
+  void aSentinelWithoutAMajorityRefusesChangesAtOnce() {
+    Cluster cluster = ready(1, 3, 3, Retention.DISK, 0);
+    cluster.sentinels.values().stream().skip(1).forEach(SimSentinel::crash);
+    cluster.world.runFor(6_000);
+    SimSentinel lone = sentinel(cluster);
+
+    assertThat(lone.core.requestFailover(SHARD, lone.clockMs()))
+        .isEqualTo(FailoverResult.NO_QUORUM);
+    assertThat(lone.core.requestReshard(2, lone.clockMs()).orElseThrow().reply())
+        .contains("no majority");
   }
 
   /** The master may not know the returning copy, and hold a lease from the copies that it knows. */

@@ -120,9 +120,13 @@ public final class ClusterSurvey {
     List<Reply> listed = latest.map(SentinelReport::shards).orElse(List.of());
     Supplier<List<ShardView>> shards =
         Parallel.start(() -> Parallel.each(listed, shard -> queryShard(shard.fields())));
-    BooleanSupplier hasMasters =
-        () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
-    Supplier<List<ProxyView>> proxies = Parallel.start(() -> queryProxies(hasMasters));
+    // Without a sentinel, only the proxies can show that the masters still serve.
+    BooleanSupplier mayServe =
+        () ->
+            reports.stream().noneMatch(SentinelReport::isReachable)
+                || !listed.isEmpty()
+                    && shards.get().stream().allMatch(it -> it.master().isMaster());
+    Supplier<List<ProxyView>> proxies = Parallel.start(() -> queryProxies(mayServe));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
     List<Optional<Problem>> refusals =
         Parallel.each(served, shard -> refusal(shard, inventory.access()));
@@ -174,25 +178,25 @@ public final class ClusterSurvey {
     return CopyInfo.ask(SentinelReport.address(copy.fields()), inventory.access());
   }
 
-  private List<ProxyView> queryProxies(BooleanSupplier hasMasters) {
+  private List<ProxyView> queryProxies(BooleanSupplier mayServe) {
     return Parallel.each(
         inventory.members(ProcessRole.PROXY),
         it ->
             new ProxyView(
-                it.address(), queryProxy(it, hasMasters), it.condition() == Condition.SILENT));
+                it.address(), queryProxy(it, mayServe), it.condition() == Condition.SILENT));
   }
 
   /**
-   * @param hasMasters waits for the shards, and returns whether each has a master; if not, DBSIZE
+   * @param mayServe waits for the shards, and returns false if one lacks a master, so that DBSIZE
    *     would block
    */
-  private String queryProxy(Entry proxy, BooleanSupplier hasMasters) {
+  private String queryProxy(Entry proxy, BooleanSupplier mayServe) {
     if (proxy.condition() != Condition.RUNNING) {
       return "process " + proxy.condition().text();
     }
     try (RespClient client = RespClient.connect(proxy.address(), TIMEOUT_MS, inventory.access())) {
       String pong = client.call("PING").text();
-      if (!hasMasters.getAsBoolean()) {
+      if (!mayServe.getAsBoolean()) {
         return pong.equals("PONG") ? "waiting for masters" : pong;
       }
       String version = client.call("INFO", "replication").infoFields().get("topology_version");

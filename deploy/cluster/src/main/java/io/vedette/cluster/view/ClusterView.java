@@ -154,7 +154,12 @@ public record ClusterView(
     }
     missing.addAll(group.findings());
     missing.addAll(recovery.findings());
-    if (shards.isEmpty() && inventory.shards() > 0) {
+    boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
+    if (shards.isEmpty() && inventory.shards() > 0 && isServed) {
+      missing.add(
+          ProblemCode.NO_FAILOVER.of(
+              Problem.CLUSTER, "all shards serve, but no sentinel answers, so none can fail over"));
+    } else if (shards.isEmpty() && inventory.shards() > 0) {
       missing.add(
           ProblemCode.NO_TOPOLOGY.of(
               Problem.CLUSTER, "0 of " + inventory.shards() + " shards have a master"));
@@ -162,7 +167,6 @@ public record ClusterView(
     shards.forEach(shard -> missing.addAll(shard.obstacles(inventory.replicas())));
     missing.addAll(refusals);
     missing.addAll(gaps);
-    boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
     for (ProxyView proxy : proxies) {
       if (!proxy.serves() && !(proxy.silent() && isServed)) {
         missing.add(

@@ -24,8 +24,13 @@ class ClusterViewTest {
   /** Returns the readiness problems of a cluster with no shards and the given node. */
   private static List<String> missing(
       Condition node, Map<Address, String> copies, ProxyView... proxies) {
+    return missing(0, node, copies, proxies);
+  }
+
+  private static List<String> missing(
+      int shards, Condition node, Map<Address, String> copies, ProxyView... proxies) {
     Entry entry = new Entry(ProcessRole.NODE, "node-4", NODE, Optional.empty(), 7, node);
-    ClusterInventory roster = new ClusterInventory(0, 0, List.of(entry), ClientAccess.OPEN);
+    ClusterInventory roster = new ClusterInventory(shards, 0, List.of(entry), ClientAccess.OPEN);
     return new ClusterView(
             roster,
             List.of(),
@@ -57,6 +62,16 @@ class ClusterViewTest {
         .containsExactly("node-4 is unreachable from all sentinels (it shut down cleanly)");
     assertThat(missing(Condition.ENDED, Map.of(), SERVING)).hasSize(1);
     assertThat(missing(Condition.RUNNING, Map.of(), GONE)).hasSize(1);
+  }
+
+  @Test
+  void shardsThatServeWithoutSentinelsAreNotReportedAsDown() {
+    assertThat(missing(3, Condition.RUNNING, Map.of(), SERVING))
+        .singleElement()
+        .asString()
+        .contains("all shards serve");
+    assertThat(missing(3, Condition.RUNNING, Map.of(), GONE))
+        .anyMatch(it -> it.contains("0 of 3 shards"));
   }
 
   @Test
