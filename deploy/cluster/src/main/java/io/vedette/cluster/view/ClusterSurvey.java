@@ -31,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 public final class ClusterSurvey {
   private static final int TIMEOUT_MS = 2000;
   private static final int PROBE_TIMEOUT_MS = 500;
+  private static final int PROBE_KEYS_PER_SHARD = 4;
 
   private final ClusterInventory inventory;
 
@@ -120,13 +122,16 @@ public final class ClusterSurvey {
     List<Reply> listed = latest.map(SentinelReport::shards).orElse(List.of());
     Supplier<List<ShardView>> shards =
         Parallel.start(() -> Parallel.each(listed, shard -> queryShard(shard.fields())));
-    // Without a sentinel, only the proxies can show that the masters still serve.
-    BooleanSupplier mayServe =
-        () ->
-            reports.stream().noneMatch(SentinelReport::isReachable)
-                || !listed.isEmpty()
-                    && shards.get().stream().allMatch(it -> it.master().isMaster());
-    Supplier<List<ProxyView>> proxies = Parallel.start(() -> queryProxies(mayServe));
+    BooleanSupplier hasMasters =
+        () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
+    // Without a sentinel, only a write through a proxy can show that the masters still serve.
+    boolean hasSentinel = reports.stream().anyMatch(SentinelReport::isReachable);
+    Supplier<List<ProxyView>> proxies =
+        Parallel.start(
+            () ->
+                hasSentinel
+                    ? queryProxies(hasMasters, "DBSIZE")
+                    : queryProxies(() -> true, writeToAllShards()));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
     List<Optional<Problem>> refusals =
         Parallel.each(served, shard -> refusal(shard, inventory.access()));
@@ -178,37 +183,47 @@ public final class ClusterSurvey {
     return CopyInfo.ask(SentinelReport.address(copy.fields()), inventory.access());
   }
 
-  private List<ProxyView> queryProxies(BooleanSupplier mayServe) {
+  private List<ProxyView> queryProxies(BooleanSupplier hasMasters, String... probe) {
     return Parallel.each(
         inventory.members(ProcessRole.PROXY),
         it ->
             new ProxyView(
-                it.address(), queryProxy(it, mayServe), it.condition() == Condition.SILENT));
+                it.address(),
+                queryProxy(it, hasMasters, probe),
+                it.condition() == Condition.SILENT));
   }
 
   /**
-   * @param mayServe waits for the shards, and returns false if one lacks a master, so that DBSIZE
-   *     would block
+   * @param hasMasters waits for the shards, and returns whether each has a master; if not, the
+   *     probe would block
+   * @param probe a command that needs every shard's master
    */
-  private String queryProxy(Entry proxy, BooleanSupplier mayServe) {
+  private String queryProxy(Entry proxy, BooleanSupplier hasMasters, String... probe) {
     if (proxy.condition() != Condition.RUNNING) {
       return "process " + proxy.condition().text();
     }
     try (RespClient client = RespClient.connect(proxy.address(), TIMEOUT_MS, inventory.access())) {
       String pong = client.call("PING").text();
-      if (!mayServe.getAsBoolean()) {
+      if (!hasMasters.getAsBoolean()) {
         return pong.equals("PONG") ? "waiting for masters" : pong;
       }
       String version = client.call("INFO", "replication").infoFields().get("topology_version");
       if (TopologyVersion.NONE.toString().equals(version)) {
-        // The proxy would hold DBSIZE.
+        // The proxy would hold the probe.
         return "waiting for the topology";
       }
-      // The proxy answers PING itself, while DBSIZE needs every shard's master.
-      return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;
+      return client.call(probe) instanceof Reply.Failure(String message) ? message : pong;
     } catch (IOException e) {
       return e.getMessage();
     }
+  }
+
+  /** The shards' slots are unknown, so this names keys all over the range. None of them exists. */
+  private String[] writeToAllShards() {
+    int keys = PROBE_KEYS_PER_SHARD * Math.max(1, inventory.shards());
+    return Stream.concat(
+            Stream.of("DEL"), IntStream.range(0, keys).mapToObj(i -> keyIn(SlotSet.even(i, keys))))
+        .toArray(String[]::new);
   }
 
   private static Optional<Problem> refusal(ShardView shard, ClientAccess access) {

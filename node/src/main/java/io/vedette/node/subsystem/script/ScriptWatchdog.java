@@ -166,7 +166,7 @@ final class ScriptWatchdog implements LuaHost {
   /** Handles {@link ProxyCommands#CALLER}, unless the proxy's script has ended meanwhile. */
   void onCallerNamed(String client) {
     if (run.isRunning() && run.caller().session().proxy() != null) {
-      proxiedClient = shorten(client);
+      proxiedClient = shorten(client).replaceAll("\\p{Cntrl}", " ");
     }
   }
 
