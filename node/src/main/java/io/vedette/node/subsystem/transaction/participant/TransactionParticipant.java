@@ -21,6 +21,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.MessagesQueued;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Refused;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Request;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Response;
+import io.vedette.node.subsystem.transaction.message.PeerMessage.Running;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Voted;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.Wounded;
 import io.vedette.node.subsystem.transaction.message.TransactionAbort;
@@ -151,8 +152,11 @@ public final class TransactionParticipant {
       case Commit commit when state == State.ACTIVE -> finishRead(coordinator, commit);
       case Commit _ -> refuse(coordinator, id, lostLock());
       case Abort _ when state != State.DECIDED -> abort(coordinator, id);
+      // The refusal may have gone to the coordinator's previous master. Without it, the coordinator
+      // would keep its locks until a timeout.
+      case Running _ when state == State.IN_DOUBT -> refuse(coordinator, id, lostLock());
       default -> {
-        // Ignore a repeated Abort message, or a Running message.
+        // Ignore a repeated Abort message, or any other Running message.
       }
     }
   }
