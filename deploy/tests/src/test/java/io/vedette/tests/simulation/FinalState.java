@@ -144,7 +144,7 @@ final class FinalState {
 
   private List<Reply> call(Endpoint server, List<List<String>> commands) {
     SimRespConnection connection = new SimRespConnection(clients, server);
-    Optional<List<Reply>> replies = connection.call(commands, TIMEOUT_MS);
+    Optional<List<Reply>> replies = connection.download(commands, TIMEOUT_MS);
     connection.close();
     return replies.orElseThrow(
         () ->

@@ -31,6 +31,7 @@ final class SimPeerConnector implements PeerConnector {
     private final CommandReader reader = new CommandReader();
     private final ByteArrayOutputStream chunks = new ByteArrayOutputStream();
     private boolean isClosed;
+    private boolean hasSentMessages;
 
     PeerConnection(Endpoint to, Listener listener) {
       this.listener = listener;
@@ -66,12 +67,16 @@ final class SimPeerConnector implements PeerConnector {
         chunks.reset();
         while (messages.nextArray()) {
           PeerMessage message = PeerMessage.decode(messages);
+          // A vote that has waited for the handshake may have outlived the lease that it needed.
+          Object checked =
+              hasSentMessages || !(message instanceof PeerMessage.Voted) ? message : null;
           ProtocolEvent.Kind.of(message)
               .map(
                   kind ->
-                      new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), message))
+                      new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), checked))
               .ifPresent(copy.node().network()::report);
         }
+        hasSentMessages = true;
       }
     }
 

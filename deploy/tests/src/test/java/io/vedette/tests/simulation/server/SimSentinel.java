@@ -149,7 +149,7 @@ public final class SimSentinel extends SimStatefulProcess {
   }
 
   /** Sets the database's settings. They survive a wipe, because every process has a replica. */
-  void setSettings(Map<String, String> newSettings) {
+  public void setSettings(Map<String, String> newSettings) {
     settings = newSettings;
     if (isAlive()) {
       execute(() -> core.onSettings(settings));

@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
 final class SimSite {
   static final long CUT_INTERVAL_MS = 300;
 
+  private static final Map<String, String> ARCHIVE =
+      Map.of("backup-destination", "/backups", "backup-archive", "yes");
+
   private final String name;
   private final SimCluster cluster;
   private final SimProcess operator;
@@ -59,6 +62,7 @@ final class SimSite {
     this.storage = new SimStorage(files, "", () -> isStorageDown);
     this.keys = keys;
     this.log = log;
+    cluster.sentinels().forEach(sentinel -> sentinel.setSettings(ARCHIVE));
   }
 
   SimCluster cluster() {

@@ -224,14 +224,18 @@ final class SiteSimulation {
     return started;
   }
 
-  /** The old primary loses power, or only its access to the destination, and keeps its clients. */
+  /** The old primary loses power, its sentinels, or its access to the destination. */
   private void loseSite() {
     awaitHealthy(standby);
     await("the standby to know its lag", () -> standby.reportedCutMs() > 0);
     long reportedMs = standby.reportedCutMs();
     boolean keepsRunning = scheduler.random().nextBoolean();
     primary.log(keepsRunning ? "is given up, but keeps running" : "loses power");
-    if (keepsRunning) {
+    boolean losesSentinels = keepsRunning && scheduler.random().nextBoolean();
+    if (losesSentinels) {
+      primary.log("loses its sentinels");
+      primary.cluster().sentinels().forEach(SimProcess::powerOff);
+    } else if (keepsRunning) {
       primary.setStorageDown(scheduler.random().nextBoolean());
     } else {
       primary.cluster().processes().forEach(SimProcess::powerOff);
@@ -241,6 +245,12 @@ final class SiteSimulation {
     }
     faults.schedule(standby, true);
     promote(reportedMs);
+    if (losesSentinels) {
+      // No process of the old primary can learn of the promotion.
+      await(
+          "the old primary to stop",
+          () -> !(call(standby, "DEL", "probe") instanceof Reply.Number));
+    }
     rejoin();
   }
 

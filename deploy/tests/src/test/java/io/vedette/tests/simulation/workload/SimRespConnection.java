@@ -29,6 +29,7 @@ public final class SimRespConnection implements SimSocket.Handler {
   private final Deque<Request> requests = new ArrayDeque<>();
   private boolean isLost;
   private boolean isReset;
+  private long receivedBytes;
 
   public SimRespConnection(SimProcess client, Endpoint server) {
     this.client = client;
@@ -90,12 +91,24 @@ public final class SimRespConnection implements SimSocket.Handler {
         : Optional.empty();
   }
 
+  /** Like {@link #call}, for large replies: it gives up only if no byte arrives for the timeout. */
+  public Optional<List<Reply>> download(List<List<String>> commands, long idleTimeoutMs) {
+    List<Reply> replies = new ArrayList<>();
+    send(commands, replies::addAll);
+    for (long before = -1; receivedBytes > before && replies.isEmpty(); ) {
+      before = receivedBytes;
+      client.scheduler().runUntil(() -> !replies.isEmpty(), idleTimeoutMs);
+    }
+    return replies.isEmpty() ? Optional.empty() : Optional.of(replies);
+  }
+
   public void close() {
     socket.close();
   }
 
   @Override
   public void onBytes(byte[] bytes) {
+    receivedBytes += bytes.length;
     for (byte[] reply : reader.read(bytes)) {
       accept(parse(ByteBuffer.wrap(reply)));
     }
