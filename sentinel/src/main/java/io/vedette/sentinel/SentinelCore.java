@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
@@ -17,12 +18,14 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.Vote;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -47,6 +50,8 @@ import io.vedette.sentinel.failover.ReshardRequests;
 import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
 import io.vedette.sentinel.failover.TopologyRecovery;
+import io.vedette.sentinel.history.HistoryEntry;
+import io.vedette.sentinel.history.OutageRecorder;
 import io.vedette.sentinel.history.PendingChanges;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.JournalLatency;
@@ -57,6 +62,7 @@ import io.vedette.sentinel.monitor.Tilt;
 import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotRebalancer;
+import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.CoreViews;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +101,7 @@ public final class SentinelCore {
   private final ReplicaResyncTracker resyncTracker;
   private final TopologyPublisher publisher;
   private final PendingChanges changes;
+  private final OutageRecorder outages = new OutageRecorder();
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
@@ -201,11 +208,23 @@ public final class SentinelCore {
     }
     monitor.onAnnounce(heartbeat, nowMs, out);
     recovery.onAnnounce(heartbeat, nowMs, out);
+    record(outages.onReport(heartbeat.notices().service().outages(), () -> diagnose(nowMs)));
     if (heartbeat.leaving()) {
       handOverMastersOf(heartbeat.name(), nowMs);
     } else if (heartbeat.role() == Role.NODE
         && monitor.members().isAwaitingAdmission(heartbeat.name(), nowMs)) {
       out.add(new Effect.InviteMember(heartbeat.from()));
+    }
+  }
+
+  /** Returns the problems that this sentinel knows without asking another process. */
+  public List<Problem> diagnose(long nowMs) {
+    return ClusterDiagnosis.of(views(nowMs), BackupStatus.OFF, SiteStatus.NONE, List.of());
+  }
+
+  private void record(List<HistoryEntry> entries) {
+    if (!entries.isEmpty()) {
+      out.add(new Effect.RecordOutages(entries));
     }
   }
 
@@ -243,6 +262,7 @@ public final class SentinelCore {
     updateTilt(nowMs);
     trackDiskWaits(nowMs);
     monitor.members().forgetRemoved(nowMs);
+    record(outages.endAllBut(() -> monitor.members().outages(nowMs)));
     if (!monitor.tick(tickScheduler.isIdle(nowMs), nowMs, out)) {
       tickScheduler.alert(nowMs);
     }

@@ -15,6 +15,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.history.HistoryAdapter;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
@@ -116,6 +117,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       }
       case Effect.RecordChanges(List<ClusterChange> changes, boolean isLeader) ->
           history.record(changes, isLeader);
+      case Effect.RecordOutages(List<HistoryEntry> entries) -> history.record(entries);
       case Effect.Explain(String text) -> LOG.info("{}", text);
       case Effect.DownMember(Endpoint control) -> membership.down(control);
       case Effect.InviteMember(Endpoint control) -> membership.invite(control);

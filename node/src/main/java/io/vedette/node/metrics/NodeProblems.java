@@ -2,6 +2,7 @@ package io.vedette.node.metrics;
 
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRole;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,11 @@ public final class NodeProblems {
   private static Optional<Problem> checkMaster(CopyStatsSnapshot master) {
     String shard = master.shard();
     String refusal = master.text("write_refusal");
-    if (!refusal.isEmpty() && !refusal.equals(SiteRole.STANDBY.writeRefusal().reply())) {
+    // The sentinels know whether a handover or a lease's renewal takes too long.
+    boolean isRoleRefusal = ErrorCode.startOf(refusal).equals(Optional.of(ErrorCode.READONLY));
+    if (!refusal.isEmpty()
+        && !isRoleRefusal
+        && !refusal.equals(SiteRole.STANDBY.writeRefusal().reply())) {
       return Optional.of(ProblemCode.WRITES_REFUSED.of(shard, shard + ": " + refusal));
     }
     if (master.number("lacks_memory") != 0) {

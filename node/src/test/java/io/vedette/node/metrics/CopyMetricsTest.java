@@ -90,6 +90,15 @@ class CopyMetricsTest {
   }
 
   @Test
+  void aHandoverIsNoRefusalOfWrites() {
+    CopyStatsSnapshot master = copy("shard-0", "master");
+    master.text("write_refusal", "READONLY This master is handing over to another copy.");
+    assertThat(NodeProblems.of("node-1", List.of(master))).isEmpty();
+    master.text("write_refusal", "NOREPLICAS Not enough good replicas to write.");
+    assertThat(NodeProblems.of("node-1", List.of(master))).hasSize(1);
+  }
+
+  @Test
   void damagedFilesAreReportedWithTheirShardAndNode() {
     CopyStatsSnapshot replica = copy("shard-0", "slave").count("loading", 1);
     assertThat(NodeProblems.of("node-1", List.of(replica))).isEmpty();

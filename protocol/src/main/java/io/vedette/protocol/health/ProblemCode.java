@@ -39,6 +39,9 @@ public enum ProblemCode {
   WRITES_PAUSED(Severity.WARNING, "wait, or send CLIENT UNPAUSE to the master"),
   WRITES_REFUSED(Severity.CRITICAL, "look up the error in the runbook"),
   NO_PROXY(Severity.CRITICAL, "start a proxy"),
+  COMMANDS_FAILING(
+      Severity.CRITICAL,
+      "solve the other problems first; then look up the error in the runbook, or send SLOWLOG GET"),
   DISK_SLOW(Severity.WARNING, "reduce the other load on the disk, or use a faster one"),
   REPLICA_EXCLUDED(Severity.WARNING, "start the replica's node, or repair its disk or network"),
   REPLICA_SYNCING(Severity.WARNING, "wait until the replica has caught up"),

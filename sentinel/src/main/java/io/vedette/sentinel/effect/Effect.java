@@ -6,6 +6,7 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent;
+import io.vedette.sentinel.history.HistoryEntry;
 import java.util.List;
 
 /**
@@ -39,6 +40,9 @@ public sealed interface Effect {
 
   /** Adds committed changes to the history. Nothing waits for that. */
   record RecordChanges(List<ClusterChange> changes, boolean isLeader) implements Effect {}
+
+  /** Adds outages to the history. */
+  record RecordOutages(List<HistoryEntry> entries) implements Effect {}
 
   /** Publishes an event to subscribers and logs it. */
   record Emit(SentinelEvent event) implements Effect {}

@@ -1,6 +1,8 @@
 package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.control.message.Outage;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -16,6 +18,12 @@ import java.util.stream.Collectors;
  */
 public final class ChangeHistory {
   static final int MAX_ENTRIES = 2_000;
+
+  /** An application that keeps hitting a limit must not displace the failovers. */
+  static final int MAX_OUTAGES = 500;
+
+  /** Allows for the proxies' clocks, and for a client's retry delay. */
+  private static final int MAX_OUTAGE_GAP_MS = 3_000;
 
   /** Keeps a reply small, because it shares a connection with the votes. */
   private static final int MAX_BATCH_ENTRIES = 100;
@@ -35,7 +43,10 @@ public final class ChangeHistory {
   private static final Comparator<Stored> BEST_FIRST =
       Comparator.comparing(
               (Stored it) -> it.entry.change().explanation().equals(Explanation.UNKNOWN))
+          // The report of a proxy that was cut off from a sentinel is incomplete there.
+          .thenComparing(it -> !it.entry.outage().map(Outage::hasEnded).orElse(true))
           .thenComparing(it -> !it.entry.isFromLeader())
+          .thenComparing(it -> -it.entry.rank())
           .thenComparing(OLDEST_FIRST)
           .thenComparing(Stored::line);
 
@@ -54,15 +65,35 @@ public final class ChangeHistory {
     }
     byId.put(entry.id(), added);
     entries.add(added);
+    if (entry.outage().isPresent()) {
+      List<Stored> outages = entries.stream().filter(it -> it.entry.outage().isPresent()).toList();
+      if (outages.size() > MAX_OUTAGES) {
+        entries.remove(byId.remove(outages.getFirst().entry.id()));
+      }
+    }
     if (entries.size() > MAX_ENTRIES) {
       byId.remove(entries.removeFirst().entry.id());
     }
     return byId.containsKey(entry.id());
   }
 
-  /** Returns the entries, oldest first. */
+  /** Returns the entries, oldest first. The proxies' reports of one outage become one entry. */
   public synchronized List<HistoryEntry> entries() {
-    return entries.stream().map(Stored::entry).toList();
+    List<HistoryEntry> merged = new ArrayList<>();
+    int lastOutage = -1;
+    for (Stored stored : entries) {
+      HistoryEntry entry = stored.entry;
+      if (entry.outage().isPresent()
+          && lastOutage >= 0
+          && entry.atMs() - merged.get(lastOutage).outage().orElseThrow().endMs()
+              <= MAX_OUTAGE_GAP_MS) {
+        merged.set(lastOutage, merged.get(lastOutage).plus(entry));
+      } else {
+        lastOutage = entry.outage().isPresent() ? merged.size() : lastOutage;
+        merged.add(entry);
+      }
+    }
+    return merged;
   }
 
   synchronized List<String> lines() {

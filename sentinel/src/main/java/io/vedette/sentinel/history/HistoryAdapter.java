@@ -83,11 +83,18 @@ public final class HistoryAdapter implements AutoCloseable {
   /** Records the changes of a commit, and returns at once. */
   public void record(List<ClusterChange> changes, boolean isLeader) {
     long atMs = System.currentTimeMillis();
+    record(changes.stream().map(it -> new HistoryEntry(atMs, isLeader, it)).toList());
+  }
+
+  /** Records entries, and returns at once. */
+  public void record(List<HistoryEntry> entries) {
     worker.execute(
         () -> {
-          for (ClusterChange change : changes) {
-            HistoryEntry entry = new HistoryEntry(atMs, isLeader, change);
-            history.add(entry);
+          for (HistoryEntry entry : entries) {
+            ClusterChange change = entry.change();
+            if (!history.add(entry) && entry.outage().isPresent()) {
+              continue;
+            }
             LOG.info(
                 "{} {} {}: {}",
                 change.subject(),

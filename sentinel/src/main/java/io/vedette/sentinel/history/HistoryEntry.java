@@ -3,14 +3,15 @@ package io.vedette.sentinel.history;
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Step;
 import io.vedette.control.message.MalformedMessageException;
+import io.vedette.control.message.Outage;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
+import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,17 +19,57 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * A committed change.
+ * A committed change, or an outage.
  *
- * @param atMs the Unix time at which the recording sentinel learned of the commit
- * @param isFromLeader whether that sentinel led the change, so that the time is exact
+ * @param atMs the Unix time at which the recording sentinel learned of the commit, or at which the
+ *     outage began
+ * @param isFromLeader whether that sentinel led the change, so that the time is exact, or has
+ *     observed the outage
  */
-public record HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change) {
+public record HistoryEntry(
+    long atMs, boolean isFromLeader, ClusterChange change, Optional<Outage> outage) {
   private static final int CHECKSUM_CHARS = 16;
+
+  public HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change) {
+    this(atMs, isFromLeader, change, Optional.empty());
+  }
+
+  /**
+   * @param cause empty if the sentinel knows none
+   * @param isObserved whether the sentinel heard of the outage while it lasted
+   */
+  static HistoryEntry ofOutage(Outage outage, String cause, boolean isObserved) {
+    return new HistoryEntry(
+        outage.startMs(),
+        isObserved,
+        new ClusterChange(
+            Topology.none().version(),
+            outage.shards().size() == 1 ? outage.shards().getFirst() : "database",
+            ClusterChange.Kind.OUTAGE,
+            outage.symptom(),
+            ClusterChange.Explanation.of(cause)),
+        Optional.of(outage));
+  }
+
+  /** Combines this outage with one that did not start earlier. */
+  HistoryEntry plus(HistoryEntry later) {
+    HistoryEntry informed = later.rank() > rank() ? later : this;
+    return ofOutage(
+        outage.orElseThrow().plus(later.outage.orElseThrow()),
+        informed.change.explanation().cause(),
+        informed.isFromLeader);
+  }
+
+  /** Prefers the sentinel that has observed an outage, and then the one that knows more causes. */
+  int rank() {
+    return outage.isPresent() && isFromLeader ? 1 + change.explanation().cause().length() : 0;
+  }
 
   /** Identifies the change, whichever sentinel has recorded it. */
   public String id() {
-    return change.version() + " " + change.subject() + " " + change.description();
+    return outage
+        .map(it -> it.proxies() + " " + it.startMs())
+        .orElseGet(() -> change.version() + " " + change.subject() + " " + change.description());
   }
 
   /** Returns how long the shard had no master; empty if that is unknown or does not apply. */
@@ -37,17 +78,26 @@ public record HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change
     return steps.isEmpty() ? OptionalLong.empty() : OptionalLong.of(steps.getLast().afterMs());
   }
 
+  private String cause() {
+    String known = change.explanation().cause();
+    return outage.isEmpty() || !known.isEmpty()
+        ? known
+        : outage
+            .map(Outage::error)
+            .filter(it -> !it.isEmpty())
+            .orElse("no known cause; send SLOWLOG GET to a proxy");
+  }
+
   /** Returns the cause and the consequences as one line. */
   public String summary() {
-    List<String> parts = new ArrayList<>(List.of(change.explanation().cause()));
-    noMasterMs()
-        .ifPresent(
-            ms ->
-                parts.add(
-                    "no master for "
-                        + (ms < 1_000
-                            ? ms + " ms"
-                            : String.format(Locale.ROOT, "%.1f s", ms / 1e3))));
+    List<String> parts = new ArrayList<>(List.of(cause()));
+    if (!change.explanation().cause().isEmpty()) {
+      outage
+          .map(Outage::error)
+          .filter(it -> !it.isEmpty())
+          .ifPresent(it -> parts.add("clients got " + it));
+    }
+    noMasterMs().ifPresent(ms -> parts.add("no master for " + Outage.duration(ms)));
     if (!change.explanation().writes().isEmpty()) {
       parts.add(change.explanation().writes());
     }
@@ -62,7 +112,12 @@ public record HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change
     fields.put("subject", change.subject());
     fields.put("kind", change.kind().label());
     fields.put("change", change.description());
-    fields.put("cause", change.explanation().cause());
+    fields.put("cause", cause());
+    outage.ifPresent(
+        it -> {
+          fields.put("durationMs", it.durationMs());
+          fields.put("failedCommands", it.failedCommands());
+        });
     noMasterMs().ifPresent(ms -> fields.put("noMasterMs", ms));
     if (!change.explanation().writes().isEmpty()) {
       fields.put("writes", change.explanation().writes());
@@ -77,6 +132,7 @@ public record HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change
     out.writeLong(atMs);
     out.writeBoolean(isFromLeader);
     ClusterChange.write(out, change);
+    outage.ifPresent(it -> Outage.write(out, it));
     byte[] bytes = out.toByteArray();
     return checksum(bytes) + Base64.getEncoder().encodeToString(bytes);
   }
@@ -90,7 +146,12 @@ public record HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change
       byte[] bytes = Base64.getDecoder().decode(line.substring(CHECKSUM_CHARS));
       WireReader in = new WireReader(bytes);
       return line.startsWith(checksum(bytes))
-          ? Optional.of(new HistoryEntry(in.readLong(), in.readBoolean(), ClusterChange.read(in)))
+          ? Optional.of(
+              new HistoryEntry(
+                  in.readLong(),
+                  in.readBoolean(),
+                  ClusterChange.read(in),
+                  in.hasMore() ? Optional.of(Outage.read(in)) : Optional.empty()))
           : Optional.empty();
     } catch (IllegalArgumentException | MalformedMessageException e) {
       return Optional.empty();

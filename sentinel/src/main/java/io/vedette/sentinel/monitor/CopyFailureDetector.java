@@ -36,6 +36,8 @@ public final class CopyFailureDetector {
   /** An fsync that is reported this soon after a stall may be the one that stalled. */
   private static final int AFTER_STALL_MS = 1_000;
 
+  private static final int LEASE_GRACE_MS = 1_500;
+
   private final String shard;
   private CopyLocation copy;
   private long seq;
@@ -72,6 +74,7 @@ public final class CopyFailureDetector {
   private boolean isAttemptOutdated;
 
   private long appointedAtSeq;
+  private long leasedOrAppointedMs;
   private long downSinceMs = -1;
   private int eagerChecks = EAGER_CHECKS;
   private long masterSinceEpoch;
@@ -192,7 +195,7 @@ public final class CopyFailureDetector {
   }
 
   /** Records the epoch in which this copy is master, and returns whether it has changed. */
-  boolean updateAppointment(Shard appointed) {
+  boolean updateAppointment(Shard appointed, long nowMs) {
     if (appointed.epoch() == masterSinceEpoch) {
       return false;
     }
@@ -201,7 +204,15 @@ public final class CopyFailureDetector {
     isRefusalOutdated = report.isEmpty() || isRestartedMaster(appointed);
     isAttemptOutdated |= isRefusalOutdated;
     appointedAtSeq = seq;
+    leasedOrAppointedMs = nowMs;
     return true;
+  }
+
+  /** Whether this master has been without a lease for longer than a handover takes. */
+  public boolean isLeaseOverdue(long nowMs) {
+    return report.isPresent()
+        && !report.get().leaseHeld()
+        && nowMs - leasedOrAppointedMs >= LEASE_GRACE_MS;
   }
 
   void renewEagerChecks() {
@@ -255,6 +266,7 @@ public final class CopyFailureDetector {
     }
     recordWeight(newReport);
     reportedMs = nowMs;
+    leasedOrAppointedMs = newReport.leaseHeld() ? nowMs : leasedOrAppointedMs;
     lastSeenAwakeMs = awakeMs;
     return true;
   }

@@ -419,7 +419,7 @@ public final class HealthMonitor {
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     }
     if (place.node().equals(shard.master())
-        && (copy.updateAppointment(shard)
+        && (copy.updateAppointment(shard, nowMs)
             || failoverVotes.isSettledSince(shard.name(), followedEpoch))) {
       copy.renewEagerChecks();
       checks.send(shard, copy, nowMs, out);

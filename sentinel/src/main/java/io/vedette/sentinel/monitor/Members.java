@@ -3,6 +3,7 @@ package io.vedette.sentinel.monitor;
 import io.vedette.control.MemberState;
 import io.vedette.control.MembershipEvent;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.Outage;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
@@ -231,6 +232,13 @@ public final class Members {
   /** Returns the proxies, ordered by name. */
   public Collection<Member> proxies() {
     return proxies.values();
+  }
+
+  /** Returns the outages in the last heartbeats of the running proxies. */
+  public Stream<Outage> outages(long nowMs) {
+    return proxies.values().stream()
+        .filter(proxy -> proxy.isFresh(nowMs))
+        .flatMap(proxy -> proxy.announce().notices().service().outages().stream());
   }
 
   public Optional<Member> node(String name) {

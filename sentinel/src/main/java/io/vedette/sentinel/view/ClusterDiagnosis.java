@@ -4,6 +4,7 @@ import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.Outage;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.CertificateRenewal;
 import io.vedette.protocol.health.Problem;
@@ -112,6 +113,17 @@ public final class ClusterDiagnosis {
           .ifPresent(it -> add(ProblemCode.PROCESS_STUCK, name, title + ": " + it.reason()));
     }
     checkNotices(name, process.notices());
+    process.notices().service().ongoing().ifPresent(this::reportOutage);
+  }
+
+  private void reportOutage(Outage outage) {
+    String symptom = outage.symptom() + (outage.error().isEmpty() ? "" : ": " + outage.error());
+    if (outage.shards().size() == 1) {
+      String shard = outage.shards().getFirst();
+      add(ProblemCode.COMMANDS_FAILING, shard, shard + ": " + symptom);
+    } else {
+      add(ProblemCode.COMMANDS_FAILING, Problem.CLUSTER, symptom);
+    }
   }
 
   private void checkNotices(String name, Notices notices) {
@@ -160,7 +172,7 @@ public final class ClusterDiagnosis {
           ProblemCode.NO_FAILOVER,
           name,
           name + " serves on a lease from its replicas, but cannot fail over");
-    } else if (!master.get().leaseHeld()) {
+    } else if (views.copies(name).getFirst().isLeaseOverdue()) {
       add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
     }
     long linked =

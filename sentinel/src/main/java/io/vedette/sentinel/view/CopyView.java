@@ -7,8 +7,13 @@ import java.util.Optional;
 /**
  * A shard copy as this sentinel sees it.
  *
+ * @param isLeaseOverdue for a master, whether it has lacked a lease for longer than a handover
  * @param report its latest health report
  * @param weight its size and load; empty until it reports them
  */
 public record CopyView(
-    String node, boolean down, Optional<HealthReport> report, Optional<CopyWeight> weight) {}
+    String node,
+    boolean down,
+    boolean isLeaseOverdue,
+    Optional<HealthReport> report,
+    Optional<CopyWeight> weight) {}

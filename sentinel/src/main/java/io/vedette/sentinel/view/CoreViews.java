@@ -196,6 +196,7 @@ public final class CoreViews implements SentinelViews {
     return new CopyView(
         node,
         seen.map(CopyFailureDetector::isDown).orElse(false),
+        seen.filter(it -> it.isLeaseOverdue(nowMs)).isPresent(),
         seen.flatMap(CopyFailureDetector::report),
         seen.flatMap(CopyFailureDetector::weight));
   }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.control.message.Outage;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,21 @@ class ChangeHistoryTest {
     assertThat(history.add(entry(5, true))).isTrue();
     assertThat(history.add(new HistoryEntry(3, false, change))).isFalse();
     assertThat(history.entries()).containsExactly(entry(5, true));
+  }
+
+  @Test
+  void outagesAreStoredAndDisplaceNoChange() throws IOException {
+    history.add(entry(1, true));
+    for (int i = 1; i <= ChangeHistory.MAX_ENTRIES; i++) {
+      Outage outage = new Outage(List.of("proxy-1"), i * 60_000L, 5, List.of(), 1, 0, "OOM", true);
+      history.add(HistoryEntry.ofOutage(outage, "", true));
+    }
+    new HistoryFile(dir.resolve("history"), history).update();
+
+    assertThat(reload())
+        .isEqualTo(history.entries())
+        .hasSize(1 + ChangeHistory.MAX_OUTAGES)
+        .startsWith(entry(1, true));
   }
 
   @Test

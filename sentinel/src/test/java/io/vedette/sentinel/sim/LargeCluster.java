@@ -224,6 +224,7 @@ final class LargeCluster {
           case Effect.Emit(var event) -> events.add(event.toString());
           case Effect.Publish _,
               Effect.RecordChanges _,
+              Effect.RecordOutages _,
               Effect.Explain _,
               Effect.Stop _,
               Effect.DownMember _,

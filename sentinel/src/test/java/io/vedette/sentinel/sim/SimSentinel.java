@@ -176,6 +176,7 @@ final class SimSentinel extends Process {
         world.note(event);
         events.add(event);
       }
+      case Effect.RecordOutages(var entries) -> entries.forEach(history::add);
       case Effect.RecordChanges(var changes, boolean isLeader) ->
           changes.forEach(it -> history.add(new HistoryEntry(world.nowMs(), isLeader, it)));
       case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 /** The {@code events} command: prints the sentinels' history of changes. */
 @Command(
     name = "events",
-    description = "Show the changes of masters, voters, members and slots, with their causes.")
+    description =
+        "Show the outages and the changes of masters, voters, members and slots, with their causes.")
 final class EventsCommand implements Runnable {
   private static final int TIMEOUT_MS = 2_000;
   private static final Pattern AGE = Pattern.compile("(\\d{1,9})([smhd])");
@@ -128,7 +129,10 @@ final class EventsCommand implements Runnable {
         .forEachOrdered(
             it ->
                 byId.putIfAbsent(
-                    List.of(it.get("version"), it.get("subject"), it.get("change")), it));
+                    it.containsKey("durationMs")
+                        ? List.of(atMs(it))
+                        : List.of(it.get("version"), it.get("subject"), it.get("change")),
+                    it));
     return byId.values().stream().filter(it -> atMs(it) >= sinceMs).toList();
   }
 

@@ -4,6 +4,7 @@ import io.vedette.client.Reply;
 import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
 import io.vedette.tests.simulation.invariant.ClusterInvariants;
+import io.vedette.tests.simulation.invariant.HealthInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.server.SimSentinel;
@@ -163,6 +164,9 @@ final class Simulation {
       backups.start();
     }
     scheduler.runFor(200);
+    HealthInvariants health = new HealthInvariants(cluster, clients);
+    health.requireCalm();
+    health.poll();
   }
 
   /** The initial data must survive every fault, whatever the policy of the run is. */

@@ -191,6 +191,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
             .withNotices(
                 Notices.ofProcess(warnings)
                     .withUnreachableShards(port.unreachableShards())
+                    .withService(port.reportService())
                     .withTakingOver(!port.isListening()));
     wire.recipients(config.sentinels())
         .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));

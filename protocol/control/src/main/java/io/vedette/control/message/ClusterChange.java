@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One change of a master, the voters, the members or the slots, described for an operator.
+ * An outage, or a change of a master, the voters, the members or the slots, for an operator.
  *
  * @param version the topology in which the change was first proposed
  * @param subject a shard's name, {@code sentinels} or {@code database}
@@ -22,7 +22,8 @@ public record ClusterChange(
     HANDOVER,
     VOTER,
     MEMBER,
-    SLOTS;
+    SLOTS,
+    OUTAGE;
 
     public boolean changesMaster() {
       return this == FAILOVER || this == HANDOVER;

@@ -34,6 +34,7 @@ final class MemberMessages {
     m.notices().write(out);
     if (m.role() == Role.PROXY) {
       out.writeLong(m.replicaPort());
+      m.notices().service().write(out);
     }
   }
 
@@ -64,10 +65,14 @@ final class MemberMessages {
           announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
     }
     announce = announce.withNotices(Notices.read(in));
-    // Release 0.7 has no replica port.
-    return announce.role() == Role.PROXY && in.hasMore()
-        ? announce.withReplicaPort(in.readInt())
-        : announce;
+    // Release 0.7 has no replica port, and release 0.8 no service report.
+    if (announce.role() == Role.PROXY && in.hasMore()) {
+      announce = announce.withReplicaPort(in.readInt());
+      if (in.hasMore()) {
+        announce = announce.withNotices(announce.notices().withService(ServiceReport.read(in)));
+      }
+    }
+    return announce;
   }
 
   static void write(WireWriter out, HealthCheck m) {

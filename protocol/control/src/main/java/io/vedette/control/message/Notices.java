@@ -11,15 +11,23 @@ import java.util.OptionalLong;
  * @param certificateDays whole days until its TLS certificate or CA expires; empty without TLS
  * @param unreachableShards the shards whose masters do not answer this proxy
  * @param isTakingOver whether the proxy that this one replaces still serves the clients
+ * @param service what a proxy's clients get
  */
 public record Notices(
     List<String> warnings,
     OptionalLong certificateDays,
     List<String> unreachableShards,
     ProcessRelease release,
-    boolean isTakingOver) {
+    boolean isTakingOver,
+    ServiceReport service) {
   public static final Notices NONE =
-      new Notices(List.of(), OptionalLong.empty(), List.of(), ProcessRelease.OWN, false);
+      new Notices(
+          List.of(),
+          OptionalLong.empty(),
+          List.of(),
+          ProcessRelease.OWN,
+          false,
+          ServiceReport.NONE);
 
   public Notices {
     warnings = List.copyOf(warnings);
@@ -27,15 +35,20 @@ public record Notices(
   }
 
   public Notices withUnreachableShards(List<String> shards) {
-    return new Notices(warnings, certificateDays, shards, release, isTakingOver);
+    return new Notices(warnings, certificateDays, shards, release, isTakingOver, service);
   }
 
   public Notices withRelease(ProcessRelease other) {
-    return new Notices(warnings, certificateDays, unreachableShards, other, isTakingOver);
+    return new Notices(warnings, certificateDays, unreachableShards, other, isTakingOver, service);
   }
 
   public Notices withTakingOver(boolean isStillTakingOver) {
-    return new Notices(warnings, certificateDays, unreachableShards, release, isStillTakingOver);
+    return new Notices(
+        warnings, certificateDays, unreachableShards, release, isStillTakingOver, service);
+  }
+
+  public Notices withService(ServiceReport report) {
+    return new Notices(warnings, certificateDays, unreachableShards, release, isTakingOver, report);
   }
 
   /** Returns the notices of this process. */
@@ -47,7 +60,8 @@ public record Notices(
             .findAny(),
         List.of(),
         ProcessRelease.OWN,
-        false);
+        false,
+        ServiceReport.NONE);
   }
 
   void write(WireWriter out) {
@@ -65,6 +79,7 @@ public record Notices(
         in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
         in.readList(WireReader::readString),
         ProcessRelease.read(in),
-        in.hasMore() && in.readBoolean());
+        in.hasMore() && in.readBoolean(),
+        ServiceReport.NONE);
   }
 }

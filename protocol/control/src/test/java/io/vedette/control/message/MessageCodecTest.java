@@ -115,7 +115,10 @@ class MessageCodecTest {
   private static int bytesAfterRelease07(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
-      case Announce m when m.role() == Role.PROXY -> out.writeLong(m.replicaPort());
+      case Announce m when m.role() == Role.PROXY -> {
+        out.writeLong(m.replicaPort());
+        m.notices().service().write(out);
+      }
       case DownVotes m -> MessageCodec.writeOptional(out, m.standing().proxyVote());
       case Propose m -> ProposedChanges.write(out, m.changes());
       case Fence m -> out.writeBoolean(m.mayMasterServe());
@@ -204,7 +207,10 @@ class MessageCodecTest {
       ControlMessage read =
           MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - bytesAfterRelease07(message)));
       if (message instanceof Announce sent) {
-        assertThat(read).isEqualTo(sent.withReplicaPort(0));
+        assertThat(read)
+            .isEqualTo(
+                sent.withReplicaPort(0)
+                    .withNotices(sent.notices().withService(ServiceReport.NONE)));
       } else if (read instanceof DownVotes votes) {
         assertThat(votes.standing().proxyVote()).isEmpty();
       }

@@ -43,12 +43,24 @@ final class Samples {
                 version())
             .withZone(text())
             .withStored(new TopologyStamp(random.nextLong(), version()))
-            .withNotices(new Notices(List.of(), OptionalLong.of(-3), List.of(), release(), false)),
+            .withNotices(
+                new Notices(
+                    List.of(),
+                    OptionalLong.of(-3),
+                    List.of(),
+                    release(),
+                    false,
+                    ServiceReport.NONE)),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
             .withReplicaPort(6390)
             .withNotices(
                 new Notices(
-                    List.of(text()), OptionalLong.empty(), List.of(text()), release(), true)),
+                    List.of(text()),
+                    OptionalLong.empty(),
+                    List.of(text()),
+                    release(),
+                    true,
+                    service())),
         new HealthCheck(from, text(), number(), number(), -1, 1_000),
         report(from),
         new Heartbeat(
@@ -250,6 +262,15 @@ final class Samples {
 
   private String text() {
     return "näme-" + random.nextInt(1_000);
+  }
+
+  private ServiceReport service() {
+    ServiceReport.Traffic traffic =
+        new ServiceReport.Traffic(text(), number(), number(), number(), number(), number());
+    Outage outage =
+        new Outage(
+            List.of(text()), number(), number(), List.of(text()), number(), number(), text(), true);
+    return new ServiceReport(7, traffic, List.of(traffic), Optional.of(outage), List.of(outage));
   }
 
   private ProcessRelease release() {

@@ -47,6 +47,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private long parkTimeoutMs = 3_000;
   private long parkMaxBytes = 1 << 20;
   private boolean hasAtomicCommands = true;
+  private ProxyProcessInfo info;
   private ProxyCore core;
   private ProxyAccess routing;
 
@@ -167,8 +168,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     isFlushScheduled = false;
     isTickScheduled = false;
     MemoryLedger ledger = new MemoryLedger(budgets);
-    ProxyProcessInfo info =
-        ProxyAccess.processInfo(config, ReplicationHistory.newId(scheduler.random()));
+    info = ProxyAccess.processInfo(config, ReplicationHistory.newId(scheduler.random()));
     if (minBufferBytes > 0) {
       realLoop = new ProxyLoopAccess(new SimEventLoop(this, minBufferBytes), ledger, info);
       core = realLoop.core();
@@ -217,12 +217,23 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
                 PORT,
                 1,
                 topology.version())
-            .withNotices(Notices.NONE.withUnreachableShards(core.shards().unreachable()));
+            .withNotices(
+                Notices.NONE
+                    .withUnreachableShards(core.shards().unreachable())
+                    .withService(
+                        info.clients()
+                            .service()
+                            .report(host(), info.clients().count(), monotonicMs())));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 
   private void probeAfter(long pauseMs) {
-    startTimer(Math.clamp(pauseMs, 1, MAX_PROBE_PAUSE_MS), () -> probeAfter(core.shards().probe()));
+    startTimer(
+        Math.clamp(pauseMs, 1, MAX_PROBE_PAUSE_MS),
+        () -> {
+          core.traffic().flushIfDue(info.clients().service());
+          probeAfter(core.shards().probe());
+        });
   }
 
   // ---- the event loop as the core uses it

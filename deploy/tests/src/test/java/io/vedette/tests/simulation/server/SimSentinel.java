@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
@@ -127,6 +128,10 @@ public final class SimSentinel extends SimStatefulProcess {
     slowFsyncUs = delayMs * 1000;
   }
 
+  public List<Problem> problems() {
+    return core.diagnose(monotonicMs());
+  }
+
   public RecoveryView recoveryReport() {
     return core.views(monotonicMs()).recovery();
   }
@@ -245,6 +250,7 @@ public final class SimSentinel extends SimStatefulProcess {
       case Effect.CloseLivenessConnection close ->
           Optional.ofNullable(connections.remove(close.endpoint()))
               .ifPresent(connection -> connection.socket.close());
+      case Effect.RecordOutages(var entries) -> entries.forEach(history::add);
       case Effect.RecordChanges(var changes, boolean isLeader) ->
           changes.forEach(it -> history.add(new HistoryEntry(scheduler.nowMs(), isLeader, it)));
       case Effect.Emit _,

@@ -229,7 +229,7 @@ final class SiteSimulation {
     awaitHealthy(standby);
     await("the standby to know its lag", () -> standby.reportedCutMs() > 0);
     long reportedMs = standby.reportedCutMs();
-    boolean keepsRunning = scheduler.random().nextBoolean();
+    boolean keepsRunning = scheduler.random().nextInt(3) > 0;
     primary.log(keepsRunning ? "is given up, but keeps running" : "loses power");
     boolean losesSentinels = keepsRunning && scheduler.random().nextBoolean();
     if (losesSentinels) {

@@ -3,7 +3,9 @@ package io.vedette.tests.simulation.workload;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The application: clients that each run one random operation after the other through a proxy. */
 public final class SimClients extends SimProcess {
@@ -14,6 +16,7 @@ public final class SimClients extends SimProcess {
   private static final int MAX_LONG_PAUSE_US = 200_000;
   private static final int OPERATIONS_PER_BURST = 4;
 
+  private final Map<SimRespConnection, Endpoint> connections = new LinkedHashMap<>();
   private int running;
   private boolean isStopping;
 
@@ -37,13 +40,22 @@ public final class SimClients extends SimProcess {
     return scheduler.runUntil(() -> running == 0, timeoutMs);
   }
 
+  /** Whether a client of the proxy has got only errors, or no reply, since this time. */
+  public boolean hasFailedSince(Endpoint proxy, long sinceMs) {
+    return connections.entrySet().stream()
+        .filter(it -> it.getValue().equals(proxy) && !it.getKey().isLost())
+        .anyMatch(it -> it.getKey().servedMs() < sinceMs);
+  }
+
   private void next(Endpoint proxy, SimRespConnection previous, List<SimWorkload> workloads) {
+    connections.remove(previous);
     if (isStopping) {
       running--;
       return;
     }
     SimRespConnection connection =
         previous.isLost() ? new SimRespConnection(this, proxy) : previous;
+    connections.put(connection, proxy);
     scheduler
         .pick(workloads)
         .start(connection, () -> schedule(pauseUs(), () -> next(proxy, connection, workloads)));

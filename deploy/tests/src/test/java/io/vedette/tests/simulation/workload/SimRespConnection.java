@@ -30,9 +30,11 @@ public final class SimRespConnection implements SimSocket.Handler {
   private boolean isLost;
   private boolean isReset;
   private long receivedBytes;
+  private long servedMs;
 
   public SimRespConnection(SimProcess client, Endpoint server) {
     this.client = client;
+    this.servedMs = client.scheduler().nowMs();
     this.socket = client.network().connect(client, server, this);
   }
 
@@ -52,6 +54,11 @@ public final class SimRespConnection implements SimSocket.Handler {
   /** The texts in an array reply. */
   public static List<String> texts(Reply array) {
     return array.items().stream().map(Reply::text).toList();
+  }
+
+  /** When a request last ended without an error, or else when the connection was opened. */
+  long servedMs() {
+    return servedMs;
   }
 
   public boolean isLost() {
@@ -137,6 +144,9 @@ public final class SimRespConnection implements SimSocket.Handler {
     request.replies.add(reply);
     if (request.replies.size() == request.commands) {
       requests.remove();
+      if (request.replies.stream().noneMatch(it -> it instanceof Reply.Failure)) {
+        servedMs = client.scheduler().nowMs();
+      }
       request.callback.accept(request.replies);
     }
   }

@@ -4,6 +4,7 @@ import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.node.proxy.sample.KeySampler;
+import io.vedette.node.proxy.service.ServiceMonitor;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +31,7 @@ public final class ClientRegistry {
   private final KeySampler keySampler = new KeySampler();
   private final LongAdder crossShardTransactions = new LongAdder();
   private final PeerProxies peers = new PeerProxies();
+  private final ServiceMonitor service = new ServiceMonitor();
   private final ProxyPause pause = new ProxyPause();
   private volatile int maxClients;
 
@@ -87,6 +89,10 @@ public final class ClientRegistry {
 
   public PeerProxies peers() {
     return peers;
+  }
+
+  public ServiceMonitor service() {
+    return service;
   }
 
   ProxyPause pause() {

@@ -97,6 +97,7 @@ public final class ProxyCore implements UpstreamContext {
   private List<ProxySession> paused = new ArrayList<>();
   private final ReplyLatencies replyLatencies = new ReplyLatencies();
   private final SlowCommandReporter slowCommands = new SlowCommandReporter(this);
+  private final TrafficObserver traffic;
   private long nowNs;
   private long nowMs;
   private long lastWaitId;
@@ -108,6 +109,7 @@ public final class ProxyCore implements UpstreamContext {
     this.parking = parking;
     this.ledger = ledger;
     this.shell = shell;
+    this.traffic = new TrafficObserver(this, shell);
     this.publishOrder = new PublishOrder(this, shell);
     this.replicas = new ReplicaPool(this, shell);
     this.maintenance = new LoopMaintenanceNotifier(this, shell);
@@ -278,6 +280,10 @@ public final class ProxyCore implements UpstreamContext {
   @Override
   public void setSlowLogRules(SlowLogRules rules) {
     slowCommands.setRules(rules);
+  }
+
+  public TrafficObserver traffic() {
+    return traffic;
   }
 
   public ReplyLatencies replyLatencies() {

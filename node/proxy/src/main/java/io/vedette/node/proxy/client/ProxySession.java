@@ -209,6 +209,10 @@ public final class ProxySession implements SessionReads.Client {
     return !replies.isEmpty();
   }
 
+  PendingCommand firstUnanswered() {
+    return replies.first();
+  }
+
   @Override
   public CommandQueue queue() {
     return queue;
@@ -216,7 +220,9 @@ public final class ProxySession implements SessionReads.Client {
 
   @Override
   public void endTiming(PendingCommand command) {
-    core.slowCommands().onEnded(command, info);
+    long tookMicros = command.timing().stopMicros(core.nowNs());
+    core.traffic().onEnded(command, tookMicros);
+    core.slowCommands().onEnded(command, info, tookMicros);
   }
 
   @Override

@@ -33,8 +33,7 @@ final class SlowCommandReporter {
     this.rules = rules;
   }
 
-  void onEnded(PendingCommand command, ProxyClientInfo client) {
-    long tookMicros = command.timing().stopMicros(core.nowNs());
+  void onEnded(PendingCommand command, ProxyClientInfo client, long tookMicros) {
     if (tookMicros >= rules.thresholdMicros()
         && isReportable(command)
         && isWithinLimit(tookMicros)) {

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.local;
 
+import io.vedette.control.message.ServiceReport;
 import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.proxy.client.ProxyClientInfo;
@@ -52,6 +53,15 @@ public final class ProxyMetrics {
         "vedette_proxy_commands_total",
         "Total number of commands received from clients",
         processInfo.commands().sum());
+    ServiceReport.Traffic traffic = processInfo.clients().service().last().total();
+    out.counter(
+        "vedette_proxy_failed_commands_total",
+        "Total number of commands that failed through the database's fault",
+        traffic.failedCommands());
+    out.gauge(
+        "vedette_proxy_oldest_command_seconds",
+        "How long the oldest unanswered command has waited, apart from blocking commands",
+        traffic.oldestWaitMs() / 1e3);
     out.counter(
         "vedette_proxy_cross_shard_transactions_total",
         "Total number of commands, scripts and MULTI blocks run as cross-shard transactions",

@@ -425,6 +425,7 @@ class ProxyLoop implements ProxyCore.Shell {
     probeAgainMs = core.shards().probe();
     unreachableShards = core.shards().unreachable();
     processInfo.commands().sample(core.nowMs());
+    core.traffic().flushIfDue(registry.service());
     long timeoutMs = processInfo.settings().timeoutSeconds() * 1000L;
     if (timeoutMs > 0 && core.nowMs() - idleCheckedMs >= IDLE_CHECK_MS) {
       idleCheckedMs = core.nowMs();

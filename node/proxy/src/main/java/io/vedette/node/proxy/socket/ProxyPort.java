@@ -11,6 +11,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.ServiceReport;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.http.metrics.FamilyLatencies;
 import io.vedette.http.metrics.MetricSet;
@@ -335,6 +336,12 @@ public final class ProxyPort implements AutoCloseable {
         .flatMap(loop -> loop.unreachableShards().stream())
         .distinct()
         .toList();
+  }
+
+  /** Returns what the clients get, for the next heartbeat. Thread-safe. */
+  public ServiceReport reportService() {
+    ClientRegistry clients = processInfo.clients();
+    return clients.service().report(config.name(), clients.count(), System.nanoTime() / 1_000_000);
   }
 
   /** Returns the event loops that serve clients. */

@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.upstream.link;
 
+import io.vedette.node.proxy.service.TrafficCounter;
+
 /** What an event loop knows about the master of one shard, and about its predecessors. */
 public class KnownMaster {
   private final String name;
@@ -14,6 +16,8 @@ public class KnownMaster {
   private long generation = 1;
 
   public final HandoverCheck handovers = new HandoverCheck();
+
+  public final TrafficCounter traffic = new TrafficCounter();
 
   protected KnownMaster(String name, int index) {
     this.name = name;

@@ -61,6 +61,11 @@ public final class CommandQueue {
     return messageGates.hasClosedGate() && command.route().effect().mayPublish();
   }
 
+  /** Returns the oldest command, or null. */
+  public PendingCommand first() {
+    return commands.first();
+  }
+
   public boolean hasHeld() {
     return heldCount > 0;
   }

@@ -3,7 +3,10 @@ package io.vedette.node.proxy.upstream.queue;
 import io.vedette.store.client.WaitCause;
 import java.util.List;
 
-/** Measures a client's command for the slow log, with the event loop's existing timestamps. */
+/**
+ * Measures a client's command for the slow log and the health, with the event loop's existing
+ * timestamps.
+ */
 public final class CommandTiming {
   private static final byte[] NO_KEY = {};
 
@@ -47,6 +50,17 @@ public final class CommandTiming {
     isRunning = false;
     endHold(nowNs);
     return (nowNs - startedNs) / 1000;
+  }
+
+  public long startedMs() {
+    return startedNs / 1_000_000;
+  }
+
+  /** Returns the time so far, without that for which the client's unread replies have held it. */
+  public long waitedMs(long nowNs) {
+    return isRunning && heldFor != WaitCause.MEMORY
+        ? (nowNs - startedNs - memoryNs) / 1_000_000
+        : 0;
   }
 
   void beginHold(WaitCause cause, long nowNs) {

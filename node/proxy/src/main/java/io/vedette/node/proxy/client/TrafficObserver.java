@@ -1,0 +1,76 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.service.ServiceMonitor;
+import io.vedette.node.proxy.service.TrafficCounter;
+import io.vedette.node.proxy.upstream.queue.Carrier;
+import io.vedette.node.proxy.upstream.queue.PendingCommand;
+
+/**
+ * Counts what one event loop's clients get, for the {@link ServiceMonitor}. Confined to the loop.
+ */
+public final class TrafficObserver {
+  private static final int INTERVAL_MS = 400;
+
+  private final ProxyCore core;
+  private final ProxyCore.Shell shell;
+  private final TrafficCounter withoutShard = new TrafficCounter();
+  private long dueMs = Long.MIN_VALUE;
+
+  TrafficObserver(ProxyCore core, ProxyCore.Shell shell) {
+    this.core = core;
+    this.shell = shell;
+  }
+
+  private TrafficCounter counterOf(PendingCommand command) {
+    return command.route().carrier() instanceof Carrier carrier && !carrier.isRetired()
+        ? carrier.shard().traffic
+        : withoutShard;
+  }
+
+  void onEnded(PendingCommand command, long tookMicros) {
+    if (tookMicros >= 0 && isDataCommand(command)) {
+      counterOf(command).onEnded(tookMicros);
+    }
+  }
+
+  /** Other commands, such as WAIT and SAVE, take as long as the client has asked for. */
+  private static boolean isDataCommand(PendingCommand command) {
+    return (command.request().isStored() || command.timing().requests() != null)
+        && command.kind() != PendingCommand.Kind.WAIT;
+  }
+
+  void onError(PendingCommand command, byte[] bytes, int from, int to) {
+    // The time for which a command has blocked is not part of an outage.
+    long receivedMs = command.hasBlocked() ? core.nowMs() : command.timing().startedMs();
+    counterOf(command).onError(bytes, from, to, receivedMs, core.nowMs());
+  }
+
+  /** Counts an error that the proxy has returned without starting the command. */
+  void onError(byte[] bytes, int length) {
+    withoutShard.onError(bytes, 0, length, core.nowMs(), core.nowMs());
+  }
+
+  /** Passes the counts to the monitor. Call it at least once a second. */
+  public void flushIfDue(ServiceMonitor monitor) {
+    if (core.nowMs() < dueMs) {
+      return;
+    }
+    dueMs = core.nowMs() + INTERVAL_MS;
+    for (ProxySession session : shell.sessions()) {
+      if (session.hasUnanswered() && session.state().deliversReplies()) {
+        // The first is a cross-shard transaction, and the second may be part of a split command.
+        observe(session.firstUnanswered());
+        observe(session.queue().first());
+      }
+    }
+    long wallMs = core.wallMicros() / 1000;
+    monitor.drain(ServiceMonitor.NO_SHARD, withoutShard, core.nowMs(), wallMs);
+    core.shards().all().forEach(it -> monitor.drain(it.name(), it.traffic, core.nowMs(), wallMs));
+  }
+
+  private void observe(PendingCommand command) {
+    if (command != null && isDataCommand(command)) {
+      counterOf(command).onWaiting(command.timing().waitedMs(core.nowNs()));
+    }
+  }
+}
