@@ -90,7 +90,7 @@ public final class CopyStats {
     inBatch[batchSize++] = spec.id();
   }
 
-  /** Records a command that had blocked, with its total execution time. */
+  /** Records a command that had blocked, with its execution time. */
   public void recordBlockedCall(CommandSpec spec, long elapsedNs) {
     commands++;
     calls[spec.id()]++;

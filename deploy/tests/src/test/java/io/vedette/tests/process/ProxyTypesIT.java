@@ -456,7 +456,7 @@ class ProxyTypesIT {
     same("SLOWLOG", "GET", "-2");
     assertThat(proxied.call("LATENCY", "RESET")).isInstanceOf(Reply.Number.class);
     assertThat(proxied.call("LATENCY", "HISTORY", "command").items()).isEmpty();
-    for (String form : List.of("PSYNC ? -1", "LATENCY DOCTOR", "DEBUG RELOAD")) {
+    for (String form : List.of("PSYNC ? -1", "LATENCY GRAPH command", "DEBUG RELOAD")) {
       assertThat(proxied.call(words(form)).text()).contains("not possible through the proxy");
     }
     assertThat(proxied.call("PING")).isEqualTo(new Reply.Text("PONG"));

@@ -18,7 +18,6 @@ public final class BlockedClient {
   private final CommandBatch command;
   private final KeyWait wait;
   private final boolean muted;
-  private final long sinceMs;
   final long deadlineMs;
 
   /** The sequence number, in arrival order. */
@@ -38,7 +37,6 @@ public final class BlockedClient {
       CommandBatch command,
       KeyWait wait,
       boolean muted,
-      long sinceMs,
       long deadlineMs,
       long number) {
     this.session = session;
@@ -46,7 +44,6 @@ public final class BlockedClient {
     this.command = command;
     this.wait = wait;
     this.muted = muted;
-    this.sinceMs = sinceMs;
     this.deadlineMs = deadlineMs;
     this.number = number;
     this.memoryBytes = HeapLayout.arrayBytes(command.heldBytes()) + 2L * command.bufferedBytes();
@@ -63,11 +60,6 @@ public final class BlockedClient {
   /** Returns a private batch that holds only the blocked command. */
   public CommandBatch command() {
     return command;
-  }
-
-  /** Returns when the client blocked, in monotonic milliseconds. */
-  public long sinceMs() {
-    return sinceMs;
   }
 
   /** Whether the reply to the blocked command is suppressed. */

@@ -70,7 +70,7 @@ public final class BlockedClients {
     boolean ends = wait.timeoutMs() > 0 && wait.timeoutMs() < BlockedClient.NEVER - nowMs;
     long deadlineMs = ends ? nowMs + wait.timeoutMs() : BlockedClient.NEVER;
     BlockedClient client =
-        new BlockedClient(session, spec, command, wait, muted, nowMs, deadlineMs, ++lastNumber);
+        new BlockedClient(session, spec, command, wait, muted, deadlineMs, ++lastNumber);
     List<AwaitedKey> keys = new ArrayList<>(wait.keys());
     for (int i = wait.firstKey(); i < wait.firstKey() + wait.keys(); i++) {
       int from = command.offset(0, i);

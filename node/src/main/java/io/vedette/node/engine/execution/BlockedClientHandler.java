@@ -213,6 +213,7 @@ public final class BlockedClientHandler {
     reply.protocol(session.protocol());
     Refusal refusal = preconditions.refusal(client.spec(), session, client.command(), 0);
     boolean changed = false;
+    long startedNs = clock.monotonicNs();
     if (refusal != null) {
       stats.rejected(client.spec(), refusal);
       reply.error(refusal);
@@ -235,16 +236,15 @@ public final class BlockedClientHandler {
         return false;
       }
     }
-    answer(client, changed, invoker.takeExposedOffset());
+    answer(client, changed, invoker.takeExposedOffset(), clock.monotonicNs() - startedNs);
     invoker.shown(offsetExposedByOthers);
     return true;
   }
 
   /** Sends the reply to an unblocked client. */
-  private void answer(BlockedClient client, boolean wrote, long shown) {
+  private void answer(BlockedClient client, boolean wrote, long shown, long tookNs) {
     Session session = client.session();
-    long waitedMs = clock.monotonicMs() - client.sinceMs();
-    invoker.recordUnblocked(session, client.command(), client.spec(), waitedMs * 1_000_000);
+    invoker.recordUnblocked(session, client.command(), client.spec(), tookNs);
     int size = client.isMuted() ? 0 : reply.size();
     ConfirmPolicy awaited = held.requiredPolicy(session, wrote, shown, stream.writtenOffset());
     boolean unconfirmed = awaited != ConfirmPolicy.NO;
@@ -293,14 +293,14 @@ public final class BlockedClientHandler {
       // running batch.
       invoker.shown(Math.max(shown, invoker.takeExposedOffset()));
     }
-    answer(client, false, shown);
+    answer(client, false, shown, 0);
   }
 
   private void answerError(BlockedClient client, String error) {
     reply.clear();
     reply.error(error);
     stats.failed(client.spec(), error);
-    answer(client, false, Durability.NOTHING);
+    answer(client, false, Durability.NOTHING, 0);
   }
 
   /** All blocked clients share one timer. It is rescheduled only for an earlier deadline. */

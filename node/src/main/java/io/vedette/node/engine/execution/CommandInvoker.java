@@ -190,12 +190,14 @@ public final class CommandInvoker {
   }
 
   /**
-   * Records the completion of a blocked command. The client asked for the wait, so it is not slow.
+   * Records the completion of a blocked command.
+   *
+   * @param tookNs the execution time, without the wait that the client asked for
    */
   void recordUnblocked(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
     stats.recordBlockedCall(spec, tookNs);
     if (observer.shouldTime(spec)) {
-      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), 0);
+      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), tookNs);
     }
   }
 

@@ -19,6 +19,9 @@ import java.util.Map;
  * to the shard's thread.
  */
 final class ProxySlowReports {
+  /** A report's time in transit makes its command seem to have ended later by up to this much. */
+  private static final long USUAL_TRANSIT_MS = 100;
+
   private final ShardCopyContext copy;
   private final DiagnosticsSettings settings;
   private final SlowLog log;
@@ -59,6 +62,7 @@ final class ProxySlowReports {
 
   private void record(SlowReport report, long endMs, long nowMs) {
     long startMs = endMs - report.tookMicros() / 1000;
+    long earliestEndMs = Math.max(startMs, endMs - USUAL_TRANSIT_MS);
     long executedMicros = 0;
     SlowLog.Entry last = null;
     for (byte[][] command : report.commands()) {
@@ -72,10 +76,10 @@ final class ProxySlowReports {
     WaitCause cause = mainCause(report, waitedMicros, startMs, endMs);
     if (last != null) {
       last.complete(report, report.tookMicros(), waitedMicros > executedMicros ? cause : null);
-    } else if (settings.isSlow(waitedMicros) && !log.wasClearedBetween(endMs, nowMs)) {
+    } else if (settings.isSlow(waitedMicros) && !log.wasClearedBetween(earliestEndMs, nowMs)) {
       log.add(report, endMs, cause, settings.slowLogEntries);
     }
-    if (!latency.wasResetBetween(cause.event(), endMs, nowMs)) {
+    if (!latency.wasResetBetween(cause.event(), earliestEndMs, nowMs)) {
       latency.add(cause.event(), nowMs, waitedMicros * 1000);
     }
   }

@@ -160,6 +160,53 @@ class SlowLogSimTest {
     assertThat(events()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 5})
+  void aResetRightAfterASlowCommandCoversItsReport(int transitMs) {
+    network.delay(cluster.proxies().getFirst(), master("a"), transitMs);
+    delayReplication();
+    call(client, "INCR a");
+    call(client, "SLOWLOG RESET", "LATENCY RESET");
+    assertThat(logged()).isEmpty();
+    assertThat(events()).isEmpty();
+    call(client, "INCR a");
+    call(operator, "SLOWLOG RESET", "LATENCY RESET");
+    assertThat(logged()).isEmpty();
+    assertThat(events()).isEmpty();
+  }
+
+  @Test
+  void aCommandThatIsStillWaitingDuringAResetIsLogged() {
+    delayReplication();
+    client.send(List.of(SimRespConnection.command("INCR a")), _ -> {});
+    scheduler.runFor(10);
+    call(operator, "SLOWLOG RESET");
+    assertThat(logged()).containsExactly("shop: INCR a");
+  }
+
+  @Test
+  void theTimeThatAClientAsksToBlockIsNotExecutionTime() {
+    call(client, "BLPOP {a}q 0.3", "XREAD BLOCK 300 STREAMS {a}s $", "WAIT 5 300");
+    client.send(List.of(SimRespConnection.command("BRPOP {a}q 0")), _ -> {});
+    scheduler.runFor(300);
+    call(operator, "RPUSH {a}q job");
+    assertThat(call(operator, "INFO commandstats").text().lines())
+        .filteredOn(line -> line.matches("cmdstat_(blpop|brpop|xread):.*"))
+        .hasSize(3)
+        .allMatch(line -> line.contains(":calls=1,usec=0,"));
+  }
+
+  @Test
+  void theDoctorNamesTheShardsOfEachReport() {
+    assertThat(call(operator, "LATENCY DOCTOR").text())
+        .startsWith("shard-0, shard-1, shard-2:\nNo event took 50 ms");
+    delayReplication();
+    call(client, "INCR a");
+    scheduler.runFor(HEARTBEAT_MS);
+    assertThat(call(operator, "LATENCY DOCTOR").text())
+        .contains(cluster.shardOf("a").name() + ":\nEvents of at least 50 ms", "wait-replicas");
+  }
+
   @Test
   void changedSettingsApply() {
     configure("slowlog-log-slower-than", "-1");

@@ -14,9 +14,12 @@ import io.vedette.protocol.resp.ReplyScanner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Merges the shards' replies to ACL LOG, SLOWLOG and LATENCY. */
 final class DiagnosticsGathers {
@@ -128,6 +131,37 @@ final class DiagnosticsGathers {
     @Override
     long timeOf(byte[] bytes, int firstElement, int end) {
       return numberOf(bytes, firstElement);
+    }
+  }
+
+  /** Merges LATENCY DOCTOR: each distinct report, below the names of the shards that gave it. */
+  static final class Reports extends Gather {
+    private static final String VERBATIM_FORMAT = "txt:";
+
+    private final List<String> shards;
+    private final String[] reports;
+
+    Reports(ProxyCore core, PendingCommand place, int parts) {
+      super(core, place, parts);
+      shards = IntStream.range(0, parts).mapToObj(index -> core.shard(index).name()).toList();
+      reports = new String[parts];
+    }
+
+    @Override
+    void merge(int index, byte[] bytes, int from, int to) {
+      String text = ReplyBytes.textOf(bytes, from);
+      reports[index] = bytes[from] == '=' ? text.substring(VERBATIM_FORMAT.length()) : text;
+    }
+
+    @Override
+    void finish(ReplyBuffer out) {
+      Map<String, StringJoiner> sections = new LinkedHashMap<>();
+      for (int i = 0; i < reports.length; i++) {
+        sections
+            .computeIfAbsent(reports[i], report -> new StringJoiner(", ", "", ":\n" + report))
+            .add(shards.get(i));
+      }
+      out.verbatim(String.join("\n", sections.values().stream().map(Object::toString).toList()));
     }
   }
 

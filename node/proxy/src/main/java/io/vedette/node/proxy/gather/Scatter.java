@@ -201,6 +201,7 @@ public final class Scatter {
           case "slowlog|get", "commandlog|get" ->
               new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
           case "hotkeys|get" -> new HotKeysMerge(core, place, shards);
+          case "latency|doctor" -> new DiagnosticsGathers.Reports(core, place, shards);
           case "latency|latest" -> new DiagnosticsGathers.Events(core, place, shards);
           case "latency|histogram" -> new LatencyHistogramMerge(core, place, shards);
           case "latency|history" -> new DiagnosticsGathers.Samples(core, place, shards);

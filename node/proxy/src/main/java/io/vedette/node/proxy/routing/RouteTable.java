@@ -27,6 +27,7 @@ final class RouteTable {
           "bgrewriteaof",
           "memory|stats",
           "randomkey",
+          "latency|doctor",
           "latency|histogram",
           "latency|history",
           "latency|latest",
