@@ -1,5 +1,6 @@
 package io.vedette.sentinel;
 
+import io.vedette.control.ComparedSettings;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
@@ -31,26 +32,33 @@ final class ProblemCollector {
   private final SentinelConfig config;
   private final ControlTransport wire;
   private final NodeStatsCache replies;
+  private final NodeStatsCache settings;
 
   ProblemCollector(SentinelControl control, SentinelConfig config, ControlTransport wire) {
     this.wire = wire;
     this.control = control;
     this.config = config;
-    this.replies =
-        new NodeStatsCache(
-            peer -> wire.queries().ask(peer, ProblemQuery.SUBJECT, ""),
-            SentinelGuardian::monotonicMs,
-            REPLY_TIMEOUT_MS);
+    this.replies = cacheOf(ProblemQuery.SUBJECT);
+    this.settings = cacheOf(ComparedSettings.SUBJECT);
+  }
+
+  private NodeStatsCache cacheOf(String subject) {
+    return new NodeStatsCache(
+        peer -> wire.queries().ask(peer, subject, ""),
+        SentinelGuardian::monotonicMs,
+        REPLY_TIMEOUT_MS);
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {
     return replies
         .fetch(peers(views))
-        .thenApplyAsync(
-            byPeer -> {
+        .thenCombineAsync(
+            settings.fetch(nodesAndProxies(views)),
+            (byPeer, settingsByName) -> {
               List<Problem> reported = new ArrayList<>(ownProblems(views));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
+              reported.addAll(ComparedSettings.compare(settingsByName));
               reported.sort(Comparator.comparing(Problem::subject));
               return ClusterDiagnosis.of(
                   views, control.backupStatus(), control.siteStatus(), reported);
@@ -60,6 +68,13 @@ final class ProblemCollector {
   private List<Problem> ownProblems(SentinelViews views) {
     return ClusterDiagnosis.ofSelf(
         views, config.name(), Notices.ofProcess(control.backupConfig().warnings()));
+  }
+
+  /** An embedded proxy has its node's name and address. */
+  private static Map<String, Endpoint> nodesAndProxies(SentinelViews views) {
+    return views.processes().stream()
+        .filter(process -> process.alive() && process.role() != Role.SENTINEL)
+        .collect(Collectors.toMap(ProcessView::name, ProcessView::control, (first, _) -> first));
   }
 
   private Map<String, Endpoint> peers(SentinelViews views) {

@@ -11,6 +11,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ComparedSettings;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.DataDirectoryLock;
@@ -135,6 +136,9 @@ public final class NodeProcess {
             LwwStore.in(directory.path().resolve("users")));
     followDatabase(
         config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
+    List<String> compared = new ArrayList<>(ComparedSettings.OF_NODE);
+    proxy.ifPresent(_ -> compared.addAll(ComparedSettings.OF_PROXY));
+    ComparedSettings.registerQuery(controlTransport.queries(), config, compared);
     proxy.ifPresent(open -> open.port().join(controlTransport));
     EventLoops loops =
         new EventLoops(

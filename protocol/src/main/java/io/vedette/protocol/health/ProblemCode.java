@@ -55,6 +55,9 @@ public enum ProblemCode {
   STANDBY_FAILING(Severity.WARNING, "run 'vedette status' on both sites"),
   ZONE_AT_RISK(Severity.WARNING, "run nodes and sentinels in three zones"),
   CERTIFICATE_EXPIRING(Severity.WARNING, "replace the certificate files"),
+  SETTINGS_DIFFER(
+      Severity.WARNING,
+      "give the files the same value and restart the changed processes, or send CONFIG SET to a proxy"),
   CONFIGURATION(Severity.WARNING, "correct the setting"),
   NO_HEARTBEATS(
       Severity.WARNING, "open the control ports, and compare control-secret-file and database"),

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Address;
+import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
@@ -22,6 +23,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.Severity;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,6 +75,7 @@ final class StatusReport {
     root.put("upgradeWaitingFor", view.upgrade().map(UpgradeView::waitingFor).orElse(List.of()));
     root.put("backups", backups(view).json());
     root.put("site", site.json());
+    root.put("overrides", overrides(view));
     root.put("ready", missing(view, site).isEmpty());
     root.put("missing", missing(view, site));
     root.put("problems", ProblemClient.problems(view, site).stream().map(Problem::fields).toList());
@@ -107,6 +111,27 @@ final class StatusReport {
       }
     }
     return found;
+  }
+
+  /** Returns the stored values of CONFIG SET; none if the user may not list them. */
+  private static Map<String, String> overrides(ClusterView view) {
+    Map<String, String> overrides = new TreeMap<>();
+    for (SentinelView sentinel : view.sentinels()) {
+      if (sentinel.reachable()) {
+        try (RespClient client =
+            RespClient.connect(sentinel.address(), TIMEOUT_MS, view.inventory().access())) {
+          if (client.call("CONFIG", "OVERRIDES") instanceof Reply.Many pairs) {
+            pairs.fields().forEach((name, value) -> overrides.put(name, value.text()));
+            // A URL can contain credentials.
+            overrides.replace("backup-destination", "(not shown)");
+            break;
+          }
+        } catch (IOException _) {
+          // Another sentinel may answer.
+        }
+      }
+    }
+    return overrides;
   }
 
   static SiteStatus site(ClusterView view) {
@@ -184,6 +209,11 @@ final class StatusReport {
     if (view.placement().hasRules()) {
       out.append("together   ").append(String.join(" ", view.placement().rules())).append('\n');
     }
+    overrides(view)
+        .forEach(
+            (name, value) ->
+                out.append("override   " + name + " " + ConfigTokenizer.quoteIfNeeded(value))
+                    .append("  (from CONFIG SET, in place of the files' value)\n"));
     view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));

@@ -23,6 +23,7 @@ final class ScriptedProcess implements AutoCloseable {
   private final ServerSocket listener;
   private final AtomicInteger connections = new AtomicInteger();
   private volatile Function<String, Object> script;
+  private volatile List<String> overrides = List.of();
   private volatile Object problems = new ErrorReply("ERR unknown subcommand");
 
   ScriptedProcess() throws IOException {
@@ -39,9 +40,19 @@ final class ScriptedProcess implements AutoCloseable {
   void answerAsSentinel(Function<String, Object> replies) {
     answer(
         command ->
-            command.startsWith("SENTINEL CONFIG")
-                ? List.of("shards", "1", "replicas", "1")
-                : command.equals("SENTINEL PROBLEMS") ? problems : replies.apply(command));
+            switch (command) {
+              case "SENTINEL PROBLEMS" -> problems;
+              case "CONFIG OVERRIDES" -> overrides;
+              default ->
+                  command.startsWith("SENTINEL CONFIG")
+                      ? List.of("shards", "1", "replicas", "1")
+                      : replies.apply(command);
+            });
+  }
+
+  /** Sets the reply to {@code CONFIG OVERRIDES}. */
+  void override(String... namesAndValues) {
+    overrides = List.of(namesAndValues);
   }
 
   /** Sets the reply to {@code SENTINEL PROBLEMS}, which is otherwise unknown, as in release 0.7. */

@@ -68,6 +68,22 @@ class StatusTest {
   }
 
   @Test
+  void overridesAreListedButAreNoProblem() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess()) {
+      sentinel.answerAsSentinel(
+          _ -> List.of("processes", List.of(sentinel.entry("sentinel", "sentinel-1", true))));
+      String before = status("--sentinel", sentinel.address().toString());
+      sentinel.override("appendfsync", "no", "backup-destination", "s3://key:secret@bucket");
+
+      String after = status("--sentinel", sentinel.address().toString());
+
+      assertThat(after).contains("override   appendfsync no  (from CONFIG SET");
+      assertThat(after).contains("override   backup-destination").doesNotContain("secret");
+      assertThat(after.replaceAll("override .*\n", "")).isEqualTo(before);
+    }
+  }
+
+  @Test
   void theReleaseOfAProcessIsShownBeforeItIsAMember() throws IOException {
     try (ScriptedProcess earlier = new ScriptedProcess();
         ScriptedProcess upgraded = new ScriptedProcess();

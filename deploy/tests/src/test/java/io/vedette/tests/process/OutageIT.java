@@ -4,10 +4,12 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,6 +76,7 @@ class OutageIT {
     Map<String, String> healthy = healthyScrape.get();
 
     pauseAndRefuseWrites();
+    configureOneNodeDifferently();
 
     call("CONFIG", "SET", "maxmemory", "1");
     await().atMost(WAIT_TIMEOUT).until(() -> call("SET", "key", "1").text().startsWith("OOM"));
@@ -154,6 +157,12 @@ class OutageIT {
     call("CONFIG", "SET", "min-replicas-to-write", "9");
     MonitoringAssertions.awaitProblem(cluster, ProblemCode.WRITES_REFUSED, "shard-0");
     call("CONFIG", "SET", "min-replicas-to-write", "0");
+  }
+
+  private static void configureOneNodeDifferently() throws IOException {
+    Address node = members(ProcessRole.NODE).getFirst().member().address();
+    Servers.call(node, "CONFIG", "SET", "read-max-staleness-ms", "1234");
+    MonitoringAssertions.awaitProblem(cluster, ProblemCode.SETTINGS_DIFFER, Problem.CLUSTER);
   }
 
   /** Includes the replicas, because the master can change on a busy machine. */

@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.auth.acl.Users;
 import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ComparedSettings;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.MembershipAdapter;
@@ -84,6 +85,7 @@ public final class ProxyGuardian {
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
     ControlTransport wire = join(config, port, peerAuthentication, web.users());
     web.join(wire);
+    ComparedSettings.registerQuery(wire.queries(), values, ComparedSettings.OF_PROXY);
     SharedConfiguration.registerQuery(
         wire.queries(), config.host(), ProxyDirectives.line(arguments).file());
     boolean takesOver = values.get(ProxyDirectives.TAKE_OVER);
