@@ -6,6 +6,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Samples the latency of commands that shards answer, from reading the command to reading its
@@ -15,6 +16,9 @@ import java.util.Map;
  */
 public final class ReplyLatencies {
   static final int EVERY = 16;
+
+  /** Only the parts that these commands send to the shards are marked as waiting. */
+  private static final Set<String> WAITS = Set.of("wait", "waitaof");
 
   private final Map<String, CommandSpec> specs = new HashMap<>();
   private final FamilyLatencies times = new FamilyLatencies();
@@ -27,7 +31,11 @@ public final class ReplyLatencies {
    */
   void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
     unsampledCommands += commands;
-    if (unsampledCommands >= EVERY && last != null && !last.slot().isFilled() && !last.mayWait()) {
+    if (unsampledCommands >= EVERY
+        && last != null
+        && !last.slot().isFilled()
+        && !last.mayWait()
+        && !WAITS.contains(command)) {
       last.slot().startSample(command, unsampledCommands, nowNs);
       unsampledCommands = 0;
     }

@@ -45,6 +45,17 @@ class ReplyLatenciesTest {
   }
 
   @Test
+  void waitIsNotSampled() {
+    get(ReplyLatencies.EVERY - 1);
+    client.send("WAIT 1 0");
+    proxy.accept();
+    proxy.advance(500);
+    proxy.link(0).reply(":1");
+    get(1);
+    assertThat(told()).contains("wait_seconds_sum{family=\"string\"} 0.34\n");
+  }
+
+  @Test
   void blockingCommandsAreNotSampled() {
     get(ReplyLatencies.EVERY - 1);
     proxy.client().send("BLPOP b 0");
