@@ -55,6 +55,9 @@ tests:
       - {series: 'redis_memory_max_bytes{job="vedette", instance="a"}', values: '100x60'}
       - {series: 'redis_memory_used_bytes{job="vedette", instance="b"}', values: '97x60'}
       - {series: 'redis_memory_max_bytes{job="vedette", instance="b"}', values: '0x60'}
+      - {series: 'redis_memory_used_bytes{job="vedette", instance="c"}', values: '96x60'}
+      - {series: 'redis_memory_max_bytes{job="vedette", instance="c"}', values: '0x60'}
+      - {series: 'vedette_memory_limit_bytes{job="vedette", instance="c"}', values: '100x60'}
       - {series: 'redis_aof_delayed_fsync{job="vedette", instance="b"}', values: '0x30 1x30'}
       - {series: 'vedette_confirm_master_alone{job="vedette", instance="b", shard="shard-0"}', values: '1x60'}
       - {series: 'vedette_confirm_fallback_active{job="vedette", instance="b", shard="shard-0"}', values: '0x30 1x30'}
@@ -66,7 +69,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette, instance: a}
             exp_annotations:
-              summary: a uses 97% of maxmemory
+              summary: a uses 97% of its memory limit
+              description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
+          - exp_labels: {severity: warning, job: vedette, instance: c}
+            exp_annotations:
+              summary: c uses 96% of its memory limit
               description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
       - alertname: VedetteWritesLessSafe
         eval_time: 6m

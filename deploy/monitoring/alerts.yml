@@ -100,11 +100,11 @@ groups:
           summary: 'A failover of {{ $labels.shard }} lost writes from {{ $labels.instance }}'
           description: 'On that host, run "vedette lost-writes show" to inspect the writes and "vedette lost-writes replay" to restore them.'
       - alert: VedetteMemoryFull
-        expr: sum by (job, instance) (redis_memory_used_bytes) / on (job, instance) (redis_memory_max_bytes > 0) > 0.95
+        expr: sum by (job, instance) (redis_memory_used_bytes) / on (job, instance) (vedette_memory_limit_bytes or redis_memory_max_bytes > 0) > 0.95
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of maxmemory'
+          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit'
           description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
       - alert: VedetteDiskFails
         expr: vedette_disk_failed == 1 or redis_aof_last_write_status == 0 or redis_rdb_last_bgsave_status == 0

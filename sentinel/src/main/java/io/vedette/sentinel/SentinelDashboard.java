@@ -19,6 +19,7 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.dashboard.ClusterStatsJson;
 import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.dashboard.NodeStatsCache;
+import io.vedette.sentinel.dashboard.ServiceHistory;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ final class SentinelDashboard implements DashboardSource {
   private final SentinelControl control;
   private final SentinelConfig config;
   private final FailoverHistory history;
+  private final ServiceHistory service;
   private final NodeStatsCache use;
   private final NodeStatsCache slowCommands;
 
@@ -45,10 +47,12 @@ final class SentinelDashboard implements DashboardSource {
       SentinelControl control,
       SentinelConfig config,
       FailoverHistory history,
+      ServiceHistory service,
       PeerQueries queries) {
     this.control = control;
     this.config = config;
     this.history = history;
+    this.service = service;
     this.use = asking(DashboardQueries.NODE_USE, queries);
     this.slowCommands = asking(DashboardQueries.NODE_SLOW_COMMANDS, queries);
   }
@@ -64,8 +68,9 @@ final class SentinelDashboard implements DashboardSource {
       SentinelControl control,
       SentinelConfig config,
       FailoverHistory history,
+      ServiceHistory service,
       PeerQueries queries) {
-    SentinelDashboard page = new SentinelDashboard(control, config, history, queries);
+    SentinelDashboard page = new SentinelDashboard(control, config, history, service, queries);
     Dashboard.register(routes, config.name(), page);
     DashboardQueries.answer(queries, page);
     ProcessDescriptor.registerQuery(
@@ -129,6 +134,8 @@ final class SentinelDashboard implements DashboardSource {
     SiteStatus site = control.siteStatus();
     json.put("site", site.isInUse() ? site.summary() : "");
     json.put("use", known);
+    json.put("service", service.toJson(SentinelGuardian.monotonicMs()));
+    json.put("marks", history.marksSince(System.currentTimeMillis() - ServiceHistory.SPAN_MS));
     json.put("events", history.events());
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;

@@ -13,6 +13,7 @@ import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
+import io.vedette.control.message.Announce;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.wire.ControlDirectives;
@@ -31,6 +32,7 @@ import io.vedette.sentinel.backup.BackupSupervisor;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
+import io.vedette.sentinel.dashboard.ServiceHistory;
 import io.vedette.sentinel.history.HistoryAdapter;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.view.StopCheck;
@@ -61,6 +63,7 @@ final class SentinelGuardian {
   private final SentinelDirectory sentinels;
   private final WebRoutes routes;
   private final DefaultUserSource defaultUser;
+  private final ServiceHistory service = new ServiceHistory();
 
   private SentinelGuardian(
       SentinelSettings settings,
@@ -122,6 +125,7 @@ final class SentinelGuardian {
               Role.SENTINEL,
               message -> {
                 if (message instanceof ToSentinel toSentinel) {
+                  guardian.recordService(toSentinel);
                   sentinel.tell(toSentinel);
                 }
               });
@@ -129,6 +133,14 @@ final class SentinelGuardian {
               .onSignal(Terminated.class, terminated -> guardian.sentinelEnded(system))
               .build();
         });
+  }
+
+  private void recordService(ToSentinel message) {
+    if (message instanceof Announce heartbeat
+        && heartbeat.role() == Role.PROXY
+        && heartbeat.database().equals(config.database())) {
+      service.onReport(heartbeat.incarnation(), heartbeat.notices().service(), monotonicMs());
+    }
   }
 
   static long monotonicMs() {
@@ -176,7 +188,7 @@ final class SentinelGuardian {
         wire.checkReachability(sentinels));
     new SizeSettings(control).answer(wire.queries());
     answerStopRequests(control);
-    SentinelDashboard.register(routes, control, config, trail, wire.queries());
+    SentinelDashboard.register(routes, control, config, trail, service, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     Consumer<Topology> topologies =
         topology -> {

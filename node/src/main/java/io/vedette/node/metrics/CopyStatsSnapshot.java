@@ -184,7 +184,7 @@ public final class CopyStatsSnapshot implements StatsSink {
     return slowCommands;
   }
 
-  /** Returns the traffic of the last few minutes; empty if it was not reported. */
+  /** Returns the traffic of the last hour; empty if it was not reported. */
   Map<RecentStats.Measure, long[]> recent() {
     return recent;
   }

@@ -26,6 +26,7 @@ final class MetricNames {
           uptime_in_seconds redis_uptime_in_seconds 1 Time since the process started
           used_memory_rss redis_memory_used_rss_bytes 1 Resident set size of the process
           maxmemory redis_memory_max_bytes 1 maxmemory for all shard copies together; 0 if unlimited
+          memory_limit vedette_memory_limit_bytes 1 The lower of maxmemory and the heap's capacity
           mem_uncounted vedette_mem_uncounted_bytes 1 Live memory that no shard copy counts
           mem_capacity vedette_mem_capacity_bytes 1 Data and backlog that the process can hold now
           mem_ledger_data vedette_mem_ledger_data_bytes 1 Keys and values

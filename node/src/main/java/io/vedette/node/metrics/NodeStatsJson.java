@@ -20,11 +20,13 @@ import java.util.stream.Collectors;
 public final class NodeStatsJson {
   private NodeStatsJson() {}
 
-  /** Returns the memory use and recent traffic. */
-  public static String of(List<CopyStatsSnapshot> copies) {
+  /** Returns the memory use, free disk space and recent traffic. */
+  public static String of(List<CopyStatsSnapshot> copies, DiskSpaceHistory disk) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("usedBytes", sum(copies, "used_memory"));
     json.put("maxBytes", ofProcess(copies, "maxmemory"));
+    json.put("limitBytes", ofProcess(copies, "memory_limit"));
+    json.put("disk", disk.toJson());
     json.put("residentBytes", ofProcess(copies, "used_memory_rss"));
     json.put("machineBytes", ofProcess(copies, "total_system_memory"));
     json.put("evictedKeys", sum(copies, "evicted_keys"));

@@ -14,6 +14,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.copy.CopySubsystems;
 import io.vedette.node.metrics.CopyMetrics;
 import io.vedette.node.metrics.CopyStatsSnapshot;
+import io.vedette.node.metrics.DiskSpaceHistory;
 import io.vedette.node.metrics.NodeProblems;
 import io.vedette.node.metrics.NodeStatsJson;
 import io.vedette.node.proxy.socket.ProxyPort;
@@ -25,6 +26,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -117,6 +120,7 @@ public final class NodeHttpRoutes {
   /** Makes this process a node: adds the dashboard, and the readiness conditions of a cluster. */
   void join(
       NodeIdentity node,
+      Path directory,
       SentinelDirectory sentinels,
       ControlTransport control,
       Optional<ProxyPort> proxy) {
@@ -136,10 +140,20 @@ public final class NodeHttpRoutes {
             stats()
                 .thenApply(all -> NodeProblems.of(node.name(), all))
                 .thenApply(ProblemQuery::encode));
-    peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
+    DiskSpaceHistory disk = new DiskSpaceHistory();
+    sampleDiskSpace(directory, disk);
+    peerQueries.answer(
+        DashboardQueries.NODE_USE, _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk)));
     peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));
     Dashboard.register(routes, node.name(), DashboardQueries.to(sentinels, peerQueries));
+  }
+
+  /** Repeats itself off the event loops, because a hung disk blocks the measurement. */
+  private static void sampleDiskSpace(Path directory, DiskSpaceHistory history) {
+    history.add(directory.toFile().getUsableSpace());
+    CompletableFuture.delayedExecutor(DiskSpaceHistory.SAMPLE_EVERY_MS, TimeUnit.MILLISECONDS)
+        .execute(() -> sampleDiskSpace(directory, history));
   }
 
   Optional<WebUsers> users() {

@@ -159,7 +159,7 @@ public final class NodeProcess {
             proxy.map(NodeProxy::port),
             end);
     web.users().ifPresent(users -> controlTransport.users().subscribe(users::applyRemoteChanges));
-    web.join(identity, sentinels, controlTransport, proxy.map(NodeProxy::port));
+    web.join(identity, directory.path(), sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
 

@@ -191,7 +191,7 @@ public final class CopyStats {
     return traffic;
   }
 
-  /** Returns the command and traffic rates of the last few minutes. */
+  /** Returns the command and traffic rates of the last hour. */
   public RecentStats recent() {
     return recent;
   }

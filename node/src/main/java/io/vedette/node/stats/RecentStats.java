@@ -5,15 +5,15 @@ import io.vedette.protocol.command.CommandTable;
 import java.util.Arrays;
 
 /**
- * Keeps a time series of command and traffic rates for the last three minutes, so that the
- * dashboard can show what happened before it was opened. Confined to the shard's thread.
+ * Keeps a time series of command and traffic rates for the last hour, so that the dashboard can
+ * show what happened before it was opened. Confined to the shard's thread.
  */
 public final class RecentStats {
   /** The interval between data points. */
-  public static final int EVERY_MS = 2_000;
+  public static final int EVERY_MS = 10_000;
 
-  /** The number of data points kept, which covers three minutes. */
-  public static final int POINTS = 90;
+  /** The number of data points kept, which covers an hour. */
+  public static final int POINTS = 360;
 
   /** The per-second rates recorded at each point. */
   public enum Measure {

@@ -58,7 +58,7 @@ public interface StatsSink {
   /** Reports the recent slow commands, newest first. INFO does not show them. */
   default void slow(Iterable<SlowCommand> latest) {}
 
-  /** Reports the traffic of the last few minutes, which INFO does not show. */
+  /** Reports the traffic of the last hour, which INFO does not show. */
   default void recent(RecentStats use) {}
 
   /** The results of HOTKEYS, which INFO does not show. */

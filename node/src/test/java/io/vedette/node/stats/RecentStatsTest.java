@@ -14,7 +14,7 @@ class RecentStatsTest {
   private final long[] calls = new long[TABLE.size()];
   private final NetworkStats traffic = new NetworkStats();
   private final RecentStats use = new RecentStats(TABLE);
-  private long nowMs = 123_456_000;
+  private long nowMs = 123_450_000;
 
   private void pass(int ms) {
     nowMs += ms;
@@ -32,13 +32,13 @@ class RecentStatsTest {
   @Test
   void reportsPerSecondRatesForEachInterval() {
     pass(0);
-    call("get", 2_000);
+    call("get", 10_000);
     call("ping", 9_000);
-    call("set", 600);
-    traffic.received(50_000);
+    call("set", 3_000);
+    traffic.received(250_000);
     pass(RecentStats.EVERY_MS);
-    call("set", 200);
-    traffic.sent(ClientKind.NORMAL, 4_000);
+    call("set", 1_000);
+    traffic.sent(ClientKind.NORMAL, 20_000);
     pass(RecentStats.EVERY_MS / 2);
     pass(RecentStats.EVERY_MS / 2);
     assertThat(last(Measure.READS, 3)).containsExactly(0, 1_000, 0);
@@ -50,7 +50,7 @@ class RecentStatsTest {
   @Test
   void spreadsCountsOverIntervalsMissedDuringAStall() {
     pass(0);
-    call("get", 600);
+    call("get", 3_000);
     pass(3 * RecentStats.EVERY_MS);
     assertThat(last(Measure.READS, 4)).containsExactly(0, 100, 100, 100);
     pass(10 * RecentStats.POINTS * RecentStats.EVERY_MS);
@@ -60,11 +60,11 @@ class RecentStatsTest {
   @Test
   void ratesStayCorrectAfterACounterReset() {
     pass(0);
-    call("get", 1_000);
+    call("get", 5_000);
     pass(RecentStats.EVERY_MS);
     Arrays.fill(calls, 0);
     use.onCountersReset();
-    call("get", 200);
+    call("get", 1_000);
     pass(RecentStats.EVERY_MS);
     assertThat(last(Measure.READS, 2)).containsExactly(500, 100);
   }

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.dashboard;
 
 import io.vedette.control.message.ClusterChange;
+import io.vedette.control.message.Outage;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 /** Presents the newest part of the {@link ChangeHistory} to the dashboard. Thread-safe. */
 public record FailoverHistory(ChangeHistory history) {
   static final int MAX_ENTRIES = 20;
+  private static final int MAX_MARKS = 200;
 
   /**
    * One step of a failover.
@@ -36,6 +38,24 @@ public record FailoverHistory(ChangeHistory history) {
         .limit(MAX_ENTRIES)
         .map(FailoverHistory::event)
         .toList();
+  }
+
+  /** Returns the events for the charts' time axis as JSON objects, newest first. */
+  public List<Map<String, Object>> marksSince(long unixMs) {
+    return history.entries().reversed().stream()
+        .filter(entry -> entry.outage().map(Outage::endMs).orElse(entry.atMs()) >= unixMs)
+        .limit(MAX_MARKS)
+        .map(FailoverHistory::mark)
+        .toList();
+  }
+
+  private static Map<String, Object> mark(HistoryEntry entry) {
+    ClusterChange change = entry.change();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("atMs", entry.atMs());
+    json.put("text", change.subject() + " " + change.kind().label() + ": " + change.description());
+    entry.outage().ifPresent(outage -> json.put("durationMs", outage.durationMs()));
+    return json;
   }
 
   private static Failover failover(HistoryEntry entry) {

@@ -50,6 +50,15 @@ class FailoverHistoryTest {
   }
 
   @Test
+  void marksCoverTheirWholeTimeSpan() {
+    for (int i = 0; i < 100; i++) {
+      add(i, Kind.VOTER, "change " + i);
+    }
+    assertThat(view.marksSince(40)).hasSize(60);
+    assertThat(view.marksSince(40).getLast()).containsEntry("text", "shard-0 voter: change 40");
+  }
+
+  @Test
   void limitsTheNumberOfEntries() {
     for (int i = 0; i < 3 * FailoverHistory.MAX_ENTRIES; i++) {
       add(i, Kind.FAILOVER, "a -> node-" + i);

@@ -17,6 +17,7 @@ import io.vedette.runtime.json.Json;
 import io.vedette.tests.process.Servers;
 import io.vedette.transport.tls.Tls;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,9 @@ class DashboardIT {
               "4.2&nbsp;kB behind")
           .contains("Hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
           .contains("reads 1&nbsp;k/s, peak 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
+          .contains("p99 4&nbsp;ms, peak 2.00&nbsp;s", "connected 12, peak 14", "60&nbsp;min ago")
+          .contains("failed 37, peak 30", "node-1 5&nbsp;GB", "of 42&nbsp;MB", "bar tight")
+          .contains("class=\"outage\"", "shard-0 outage: &lt;img")
           .contains("<code>SET &lt;img src=x")
           .doesNotContain("<img", "owned</title>", "Update failed", "Cannot load");
     }
@@ -133,6 +137,19 @@ class DashboardIT {
                     List.of(copy("node-1", 0), copy("node-2", 4_200))))),
         Map.entry("use", Map.of("node-1", use())),
         Map.entry(
+            "service",
+            Map.of(
+                "everyMs", 10_000,
+                "p50Micros", Arrays.asList(200, null, 300),
+                "p99Micros", Arrays.asList(2_000_000, null, 4_000),
+                "failedCommands", Arrays.asList(30, null, 7),
+                "clients", Arrays.asList(14, null, 12))),
+        Map.entry(
+            "marks",
+            List.of(
+                Map.of(
+                    "atMs", 900_000, "durationMs", 9_000, "text", "shard-0 outage: " + HOSTILE))),
+        Map.entry(
             "failovers",
             List.of(
                 Map.of(
@@ -149,6 +166,8 @@ class DashboardIT {
     return Map.ofEntries(
         Map.entry("usedBytes", 40_000_000),
         Map.entry("maxBytes", 0),
+        Map.entry("limitBytes", 42_000_000),
+        Map.entry("disk", Map.of("everyMs", 60_000, "freeBytes", List.of(5_000_000_000L))),
         Map.entry("residentBytes", 90_000_000),
         Map.entry("machineBytes", 900_000_000),
         Map.entry("evictedKeys", 0),

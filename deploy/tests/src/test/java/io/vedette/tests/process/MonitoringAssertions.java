@@ -61,7 +61,9 @@ final class MonitoringAssertions {
             .as("the page of " + process.member().name())
             .startsWith("200")
             .contains("\"at\":\"" + process.member().name() + "\"")
-            .contains("\"residentBytes\":", "\"reads\":[");
+            .contains("\"residentBytes\":", "\"reads\":[", "\"freeBytes\":[")
+            .containsPattern("\"limitBytes\":[1-9]")
+            .containsPattern("\"clients\":\\[[^]]*\\d");
         assertThat(ask(client, at + "/slow.json")).startsWith("200");
       }
     }

@@ -432,6 +432,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         .count("mem_snapshot", account.reported(MemoryKind.SNAPSHOT))
         .count("mem_uncounted", share.process().estimate().uncountedBytes())
         .count("mem_capacity", share.maxLiveBytes())
+        .metricOnly("memory_limit", share.effectiveLimitBytes(settings.maxBytes))
         .count("mem_not_counted_for_evict", reservedClientBytes)
         .count("mem_throttled_ms", backpressure.heldMs());
     for (MemoryKind kind : MemoryKind.values()) {

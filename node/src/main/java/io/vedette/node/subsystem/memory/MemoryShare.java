@@ -178,6 +178,12 @@ public final class MemoryShare {
     return limitBytes == 0 ? capacityBytes : Math.min(limitBytes, capacityBytes) / copyCount();
   }
 
+  /** Returns how much data all copies can hold together; {@code maxBytes} is 0 for no limit. */
+  long effectiveLimitBytes(long maxBytes) {
+    return Math.min(
+        maxBytes == 0 ? Long.MAX_VALUE : maxBytes, Math.min(capacityBytes, maxLiveBytes()));
+  }
+
   /**
    * Returns how much data a copy that evicts may hold beside its share of all backlogs. Eviction
    * must start before the process {@linkplain #isExhausted is exhausted}, or a cache would refuse

@@ -64,36 +64,45 @@ function ceiling(value) {
 /**
  * Lines over the same time.
  *
- * @param series each with a name, a CSS class and points, the latest last
+ * @param series each with a name and points, the latest last and null for a gap
+ * @param everyMs between two points
  * @param format of a value
- * @param spanMs from the first point to the last
- * @param marks moments before the last point, in milliseconds, with a text
+ * @param axis its spanMs, and marks with agoMs, a text and, for an outage, durationMs
+ * @param summarize computes the legend's value from the visible points
  */
-export function chart(series, format, spanMs, marks) {
+export function chart(series, everyMs, format, {spanMs, marks}, summarize = points => points.at(-1) ?? points.at(-2)) {
   const width = 300;
   const height = 80;
-  const most = ceiling(Math.max(10, ...series.flatMap(line => line.points)));
-  const x = (i, count) => (i * width / (count - 1)).toFixed(1);
+  const lines = series.map(({name, points}, i) =>
+    ({name, kind: i ? 'two' : 'one', points: points.slice(-1 - spanMs / everyMs)}));
+  const most = ceiling(Math.max(10, ...lines.flatMap(line => line.points)));
+  const x = agoMs => Math.max(0, width - agoMs * width / spanMs).toFixed(1);
   const y = value => (height - value / most * (height - 2)).toFixed(1);
-  const drawn = series.map(line => {
-    const path = line.points.map((value, i) => (i ? 'L' : 'M') + x(i, line.points.length) + ' ' + y(value)).join('');
-    return [
-      draw('path', {class: 'area ' + line.kind, d: path + `V${height}H0Z`}),
-      draw('path', {class: 'line ' + line.kind, d: path}),
-    ];
+  const drawn = lines.map(({kind, points}) => {
+    let stroke = '';
+    let area = '';
+    points.forEach((value, i) => {
+      if (value === null) return;
+      const left = x((points.length - 1 - i) * everyMs);
+      const isFirst = (points[i - 1] ?? null) === null;
+      const to = `L${left} ${y(value)}`;
+      stroke += (isFirst ? `M${left} ${y(value)}` : '') + to;
+      area += (isFirst ? `M${left} ${height}` : '') + to + ((points[i + 1] ?? null) === null ? `V${height}Z` : '');
+    });
+    return [draw('path', {class: 'area ' + kind, d: area}), draw('path', {class: 'line ' + kind, d: stroke})];
   });
-  const lines = [0.5, 1].map(part => draw('path', {class: 'grid', d: `M0 ${y(most * part)}H${width}`}));
-  const moments = marks.filter(mark => mark.agoMs < spanMs).map(mark => {
-    const at = (width - mark.agoMs * width / spanMs).toFixed(1);
-    return draw('path', {class: 'mark', d: `M${at} 0V${height}`}, draw('title', {}, mark.text));
-  });
-  const said = series.map(line => `${line.name} ${format(line.points.at(-1))}, peak ${format(Math.max(...line.points))}`);
+  const grid = [0.5, 1].map(part => draw('path', {class: 'grid', d: `M0 ${y(most * part)}H${width}`}));
+  const events = marks.filter(mark => mark.agoMs - (mark.durationMs ?? 0) < spanMs).map(({agoMs, durationMs, text}) =>
+    draw('path', durationMs === undefined ? {class: 'mark', d: `M${x(agoMs)} 0V${height}`}
+      : {class: 'outage', d: `M${x(agoMs)} 0V${height}H${x(agoMs - durationMs)}V0Z`}, draw('title', {}, text)));
+  const legend = ({points}) => (summarize(points) ?? null) === null ? '–' : format(summarize(points));
+  const label = lines.map(line => `${line.name} ${legend(line)}, peak ${format(Math.max(0, ...line.points))}`);
   return [
-    make('dl', {class: 'legend'}, series.map(line => make('div', {class: line.kind},
-      make('dt', {}, line.name), make('dd', {}, format(line.points.at(-1)))))),
+    make('dl', {class: 'legend'}, lines.map(line => make('div', {class: line.kind},
+      make('dt', {}, line.name), make('dd', {}, legend(line))))),
     make('figure', {},
-      draw('svg', {viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': said.join('; ')},
-        lines, drawn, moments),
+      draw('svg', {viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': label.join('; ')},
+        grid, drawn, events),
       make('span', {class: 'most', 'aria-hidden': 'true'}, format(most)),
       make('figcaption', {}, make('span', {}, span(spanMs) + ' ago'), make('span', {}, 'now'))),
   ];

@@ -11,12 +11,15 @@ const MEASURES = ['reads', 'writes', 'received', 'sent'];
 const at = id => document.getElementById(id);
 
 /** Per-second rates of all nodes, kept in the browser because a node's history is lost when it stops. */
-const past = {interval: 0, everyMs: 2000};
+const past = {interval: 0, everyMs: 0};
 
 function remember(news) {
-  const nodes = Object.values(news.use);
+  // During an upgrade, the nodes of release 0.8 have a shorter interval and are left out.
+  const everyMs = Math.max(past.everyMs, ...Object.values(news.use).map(node => node.everyMs));
+  const nodes = Object.values(news.use).filter(node => node.everyMs === everyMs);
   if (!nodes.length) return;
-  past.everyMs = nodes[0].everyMs;
+  if (everyMs !== past.everyMs) past.interval = 0;
+  past.everyMs = everyMs;
   const interval = Math.floor(news.nowMs / past.everyMs);
   const added = past.interval ? interval - past.interval : Infinity;
   for (const measure of MEASURES) {
@@ -27,22 +30,26 @@ function remember(news) {
   past.interval = interval;
 }
 
-function use(news) {
+/** A sentinel of release 0.8 sends no marks and no service history, and such a node no disk space. */
+function charts(news) {
   remember(news);
-  if (!past.interval) {
-    for (const id of ['commands', 'network']) show(at(id), [make('p', {class: 'quiet'}, 'No metrics received from any node yet')]);
-    return;
-  }
-  const marks = news.failovers.map(failover => ({
-    agoMs: news.nowMs - failover.atMs - (failover.steps.find(step => step.turn)?.afterMs ?? 0), text: failover.title}));
-  const spanMs = past.everyMs * past.reads.length;
+  const axis = {
+    spanMs: Number(at('span').value),
+    marks: (news.marks ?? news.failovers).map(({atMs, durationMs, text, title}) =>
+      ({agoMs: news.nowMs - atMs, durationMs, text: new Date(atMs).toLocaleTimeString() + ' ' + (text ?? title)}))};
+  const plot = (id, source, names, format, summarize) => show(at(id), source
+    ? chart(Object.entries(names).map(([name, field]) => ({name, points: source[field]})), source.everyMs, format, axis, summarize)
+    : [make('p', {class: 'quiet'}, 'No metrics received yet')]);
   const perSecond = format => value => format(value) + '/s';
-  show(at('commands'), chart([
-    {name: 'reads', kind: 'one', points: past.reads},
-    {name: 'writes', kind: 'two', points: past.writes}], perSecond(number), spanMs, marks));
-  show(at('network'), chart([
-    {name: 'received', kind: 'one', points: past.received},
-    {name: 'sent', kind: 'two', points: past.sent}], perSecond(bytes), spanMs, marks));
+  const rates = past.interval ? past : undefined;
+  const [fullest, node] = Object.entries(news.use).filter(([, node]) => node.disk)
+    .sort(([, one], [, other]) => one.disk.freeBytes.at(-1) - other.disk.freeBytes.at(-1))[0] ?? [];
+  plot('latency', news.service, {p50: 'p50Micros', p99: 'p99Micros'}, micros => span(micros / 1000));
+  plot('errors', news.service, {failed: 'failedCommands'}, number, points => points.reduce((sum, count) => sum + count, 0));
+  plot('clients', news.service, {connected: 'clients'}, number);
+  plot('commands', rates, {reads: 'reads', writes: 'writes'}, perSecond(number));
+  plot('network', rates, {received: 'received', sent: 'sent'}, perSecond(bytes));
+  plot('disk', node?.disk, {[fullest]: 'freeBytes'}, bytes);
 }
 
 function memory(news) {
@@ -50,12 +57,14 @@ function memory(news) {
   show(at('memory'), nodes.map(({name}) => {
     const node = news.use[name];
     if (!node) return make('li', {}, make('b', {}, name), make('span', {class: 'quiet'}, 'not responding'), bar(0));
-    const part = node.maxBytes ? node.usedBytes / node.maxBytes : node.residentBytes / node.machineBytes;
+    const limit = node.limitBytes ?? node.maxBytes;
+    const part = limit ? node.usedBytes / limit : 0;
     return make('li', {},
       make('b', {}, name),
-      make('span', {}, bytes(node.usedBytes), make('small', {}, node.maxBytes ? ' of ' + bytes(node.maxBytes) : ' of data')),
+      make('span', {}, bytes(node.usedBytes), make('small', {}, limit ? ' of ' + bytes(limit) : ' of data')),
       bar(part, part > 0.9 ? 'tight' : ''),
       make('small', {}, 'RSS ' + bytes(node.residentBytes) + ' of ' + bytes(node.machineBytes) + ' system memory',
+        node.disk ? ', ' + bytes(node.disk.freeBytes.at(-1)) + ' free on disk' : '',
         node.evictedKeys ? ', ' + number(node.evictedKeys) + ' keys evicted' : ''));
   }));
 }
@@ -215,7 +224,7 @@ async function look() {
       ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
       news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
     problems(news);
-    use(news);
+    charts(news);
     memory(news);
     size(news);
     shards(news);
