@@ -208,7 +208,12 @@ public final class SentinelCore {
     }
     monitor.onAnnounce(heartbeat, nowMs, out);
     recovery.onAnnounce(heartbeat, nowMs, out);
-    record(outages.onReport(heartbeat.notices().service().outages(), () -> diagnose(nowMs)));
+    record(
+        outages.onReport(
+            heartbeat.notices().service().outages(),
+            ledger.committed(),
+            () -> diagnose(nowMs),
+            nowMs));
     if (heartbeat.leaving()) {
       handOverMastersOf(heartbeat.name(), nowMs);
     } else if (heartbeat.role() == Role.NODE

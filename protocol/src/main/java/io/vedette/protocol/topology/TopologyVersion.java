@@ -5,7 +5,7 @@ package io.vedette.protocol.topology;
  * revision within that epoch. An epoch has at most one leader, so a version identifies exactly one
  * topology.
  *
- * @param epoch at least 0; 0 only in {@link #NONE}
+ * @param epoch at least 0; no topology has the epoch 0
  * @param revision at least 0
  */
 public record TopologyVersion(long epoch, long revision) implements Comparable<TopologyVersion> {

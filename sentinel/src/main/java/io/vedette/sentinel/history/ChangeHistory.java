@@ -23,7 +23,7 @@ public final class ChangeHistory {
   static final int MAX_OUTAGES = 500;
 
   /** Allows for the proxies' clocks, and for a client's retry delay. */
-  private static final int MAX_OUTAGE_GAP_MS = 3_000;
+  private static final int MAX_OUTAGE_GAP_MS = 10_000;
 
   /** Keeps a reply small, because it shares a connection with the votes. */
   private static final int MAX_BATCH_ENTRIES = 100;
@@ -114,10 +114,13 @@ public final class ChangeHistory {
   /** Returns a batch of the entries that another history lacks, for its {@link #merge}. */
   synchronized String missingFrom(String checksums) {
     Set<String> known = checksums.lines().collect(Collectors.toSet());
-    // A follower's entries come last, because the other history may have better ones.
+    // A follower's entries come last, because the other history may have better ones. So do
+    // outages, which release 0.8 drops and asks for again.
     return entries.reversed().stream()
         .filter(it -> !known.contains(it.checksum()))
-        .sorted(Comparator.comparing(it -> !it.entry.isFromLeader()))
+        .sorted(
+            Comparator.comparing((Stored it) -> it.entry.outage().isPresent())
+                .thenComparing(it -> !it.entry.isFromLeader()))
         .limit(MAX_BATCH_ENTRIES)
         .map(Stored::line)
         .collect(Collectors.joining("\n"));

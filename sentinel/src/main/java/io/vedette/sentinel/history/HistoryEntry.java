@@ -6,7 +6,7 @@ import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.Outage;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
-import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -43,7 +43,8 @@ public record HistoryEntry(
         outage.startMs(),
         isObserved,
         new ClusterChange(
-            Topology.none().version(),
+            // Release 0.8's tools tell events apart by their versions.
+            new TopologyVersion(0, outage.startMs()),
             outage.shards().size() == 1 ? outage.shards().getFirst() : "database",
             ClusterChange.Kind.OUTAGE,
             outage.symptom(),

@@ -122,18 +122,29 @@ final class EventsCommand implements Runnable {
    */
   static List<Map<String, Object>> merge(List<Reply> histories, long sinceMs) {
     Map<List<Object>, Map<String, Object>> byId = new LinkedHashMap<>();
-    histories.stream()
-        .flatMap(history -> history.items().stream())
-        .map(EventsCommand::fields)
-        .sorted(Comparator.comparingLong(EventsCommand::atMs))
-        .forEachOrdered(
-            it ->
-                byId.putIfAbsent(
-                    it.containsKey("durationMs")
-                        ? List.of(atMs(it))
-                        : List.of(it.get("version"), it.get("subject"), it.get("change")),
-                    it));
-    return byId.values().stream().filter(it -> atMs(it) >= sinceMs).toList();
+    long outageEndMs = Long.MIN_VALUE;
+    for (Map<String, Object> event :
+        histories.stream()
+            .flatMap(history -> history.items().stream())
+            .map(EventsCommand::fields)
+            .sorted(
+                Comparator.comparingLong(EventsCommand::atMs).thenComparing(it -> -durationMs(it)))
+            .toList()) {
+      if (event.containsKey("durationMs")) {
+        // A sentinel that lacks one proxy's report has only a part of the outage.
+        if (atMs(event) <= outageEndMs) {
+          continue;
+        }
+        outageEndMs = atMs(event) + durationMs(event);
+      }
+      byId.putIfAbsent(
+          List.of(event.get("version"), event.get("subject"), event.get("change")), event);
+    }
+    return byId.values().stream().filter(it -> atMs(it) + durationMs(it) >= sinceMs).toList();
+  }
+
+  private static long durationMs(Map<String, Object> event) {
+    return (Long) event.getOrDefault("durationMs", 0L);
   }
 
   private static Map<String, Object> fields(Reply event) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param startMs Unix time on the first proxy's clock
  * @param shards empty if only commands for several shards were affected
- * @param error the first error that a client got; empty if the commands only waited
+ * @param error a recent error that a client got; empty if the commands only waited
  */
 public record Outage(
     List<String> proxies,
@@ -38,7 +38,7 @@ public record Outage(
         Stream.concat(shards.stream(), later.shards.stream()).toList(),
         failedCommands + later.failedCommands,
         Math.max(longestWaitMs, later.longestWaitMs),
-        error.isEmpty() ? later.error : error,
+        later.error.isEmpty() ? error : later.error,
         later.hasEnded);
   }
 

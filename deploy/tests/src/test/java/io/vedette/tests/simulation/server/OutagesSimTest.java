@@ -51,6 +51,7 @@ class OutagesSimTest {
             "SET text 1",
             "LPUSH text 1",
             "XGROUP CREATE stream group $ MKSTREAM",
+            "EVAL return{err='UNKNOWN\\32job'} 0",
             "BLPOP jobs 0",
             "BLPOP a b c d 4",
             "XREAD BLOCK 4000 STREAMS stream other $ $",
@@ -60,7 +61,7 @@ class OutagesSimTest {
 
     assertThat(criticalProblemsWithin(9_000)).isEmpty();
     assertThat(outages()).isEmpty();
-    assertThat(errors).anyMatch(it -> it.startsWith("BUSYGROUP"));
+    assertThat(errors).anyMatch(it -> it.startsWith("BUSYGROUP")).contains("UNKNOWN job");
   }
 
   @Test
@@ -106,23 +107,37 @@ class OutagesSimTest {
       master.configure("min-replicas-to-write", "5");
       scheduler.runFor(2_000);
       master.configure("min-replicas-to-write", "0");
-      scheduler.runFor(5_000);
+      scheduler.runFor(11_000);
     }
     cluster.startAll();
     scheduler.runFor(3_000);
 
-    assertThat(outages())
-        .hasSize(2)
-        .allMatch(it -> it.summary().startsWith("the sentinels were stopped or unreachable"));
+    assertThat(outages()).hasSize(2).allMatch(it -> it.summary().startsWith("no sentinel heard"));
   }
 
   @Test
   void aClientThatRetriesSlowlyIsReportedWhileOthersAreServed() {
     repeat(cluster.proxies().getFirst(), "GET a", 50);
-    repeat(cluster.proxies().getFirst(), "SET a 1", 2_500);
+    repeat(cluster.proxies().getFirst(), "SET a 1", 4_000);
     cluster.node(cluster.shardOf("a").master()).configure("min-replicas-to-write", "5");
 
-    assertThat(criticalProblemsWithin(6_500)).contains(ProblemCode.COMMANDS_FAILING);
+    scheduler.runFor(9_000);
+    for (int i = 0; i < 10; i++) {
+      assertThat(criticalProblemsWithin(1)).contains(ProblemCode.COMMANDS_FAILING);
+      scheduler.runFor(900);
+    }
+  }
+
+  @Test
+  void aWaitThatEndsInSuccessIsAnOutage() {
+    repeat(cluster.proxies().getFirst(), "SET a 1", 50);
+    cluster.node(cluster.shardOf("a").master()).occupyEventLoop(2_150);
+    scheduler.runFor(7_000);
+
+    assertThat(errors).isEmpty();
+    assertThat(outages())
+        .singleElement()
+        .matches(it -> it.change().description().startsWith("commands waited up to 2."));
   }
 
   @Test

@@ -29,7 +29,10 @@ public final class TrafficObserver {
 
   void onEnded(PendingCommand command, long tookMicros) {
     if (tookMicros >= 0 && isDataCommand(command)) {
-      counterOf(command).onEnded(tookMicros);
+      long waitedMicros = tookMicros - command.timing().memoryMicros();
+      TrafficCounter counter = counterOf(command);
+      counter.onEnded(waitedMicros);
+      counter.onWaited(waitedMicros / 1000, core.nowMs());
     }
   }
 
@@ -40,14 +43,12 @@ public final class TrafficObserver {
   }
 
   void onError(PendingCommand command, byte[] bytes, int from, int to) {
-    // The time for which a command has blocked is not part of an outage.
-    long receivedMs = command.hasBlocked() ? core.nowMs() : command.timing().startedMs();
-    counterOf(command).onError(bytes, from, to, receivedMs, core.nowMs());
+    counterOf(command).onError(bytes, from, to, core.nowMs());
   }
 
   /** Counts an error that the proxy has returned without starting the command. */
   void onError(byte[] bytes, int length) {
-    withoutShard.onError(bytes, 0, length, core.nowMs(), core.nowMs());
+    withoutShard.onError(bytes, 0, length, core.nowMs());
   }
 
   /** Passes the counts to the monitor. Call it at least once a second. */
@@ -70,7 +71,7 @@ public final class TrafficObserver {
 
   private void observe(PendingCommand command) {
     if (command != null && isDataCommand(command)) {
-      counterOf(command).onWaiting(command.timing().waitedMs(core.nowNs()));
+      counterOf(command).onWaited(command.timing().waitedMs(core.nowNs()), core.nowMs());
     }
   }
 }

@@ -23,12 +23,12 @@ public final class ServiceMonitor {
   static final int MAX_WAIT_MS = 2_000;
 
   /** A client's next command continues an outage after a shorter wait. */
-  private static final int MAX_WAIT_IN_OUTAGE_MS = 500;
+  static final int MAX_WAIT_IN_OUTAGE_MS = 500;
 
   /** An outage ends after this time without a symptom, if commands succeed. */
   static final int RECOVERY_MS = 1_500;
 
-  /** An outage ends after this time without any command. It spans a client's retry delay. */
+  /** Applies without any command, and to a recurring outage. It spans a client's retry delay. */
   static final int IDLE_RECOVERY_MS = 10_000;
 
   /** A shorter outage becomes an event, but is a problem only if it recurs. */
@@ -53,6 +53,7 @@ public final class ServiceMonitor {
   /** Converts the open outage's times to Unix time. It is fixed, because the start is its ID. */
   private long wallOffsetMs;
 
+  private boolean isPublished;
   private boolean hasServedSinceSymptom;
 
   /** Takes over and clears an event loop's counts for a shard. */
@@ -75,28 +76,34 @@ public final class ServiceMonitor {
       hasServedSinceSymptom |= counter.commands > 0;
       return;
     }
-    long sinceMs =
-        Math.min(counter.failingSinceMs, isWaiting ? nowMs - counter.oldestWaitMs : nowMs);
-    long untilMs = isWaiting ? nowMs : counter.failingUntilMs;
     Outage symptom =
         new Outage(
             List.of(),
-            sinceMs,
-            untilMs - sinceMs,
+            counter.symptomsSinceMs,
+            counter.symptomsUntilMs - counter.symptomsSinceMs,
             shard.equals(NO_SHARD) ? List.of() : List.of(shard),
             counter.failedCommands,
             counter.oldestWaitMs,
             counter.error,
             false);
     wallOffsetMs = open == null ? wallMs - nowMs : wallOffsetMs;
-    open = open == null ? symptom : open.plus(symptom);
+    if (open == null) {
+      open = symptom;
+      isPublished = false;
+    } else {
+      open =
+          isPublished || open.startMs() <= symptom.startMs()
+              ? open.plus(symptom)
+              : symptom.plus(open);
+    }
     hasServedSinceSymptom = counter.commands > counter.failedCommands && !isWaiting;
   }
 
   /** Returns the next heartbeat's report. */
   public synchronized ServiceReport report(String proxy, int clients, long nowMs) {
     if (open != null
-        && nowMs - open.endMs() >= (hasServedSinceSymptom ? RECOVERY_MS : IDLE_RECOVERY_MS)) {
+        && nowMs - open.endMs()
+            >= (hasServedSinceSymptom && !isRecurring() ? RECOVERY_MS : IDLE_RECOVERY_MS)) {
       ended.addFirst(publish(proxy).ended());
       ended.subList(Math.min(ended.size(), MAX_ENDED_OUTAGES), ended.size()).clear();
       open = null;
@@ -123,17 +130,18 @@ public final class ServiceMonitor {
             clients,
             all,
             byShard,
-            current.filter(this::isProblem),
+            current.filter(it -> it.durationMs() >= MIN_PROBLEM_MS || isRecurring()),
             outages.stream().distinct().toList());
     return last;
   }
 
-  private boolean isProblem(Outage outage) {
-    return outage.durationMs() >= MIN_PROBLEM_MS
-        || !ended.isEmpty() && outage.startMs() - ended.getFirst().endMs() < IDLE_RECOVERY_MS;
+  private boolean isRecurring() {
+    return !ended.isEmpty()
+        && open.startMs() + wallOffsetMs - ended.getFirst().endMs() < IDLE_RECOVERY_MS;
   }
 
   private Outage publish(String proxy) {
+    isPublished = true;
     return new Outage(
         List.of(proxy),
         open.startMs() + wallOffsetMs,

@@ -9,17 +9,24 @@ import java.util.stream.Stream;
 
 /** Counts the outcomes of the commands for one shard. Not thread-safe. */
 public final class TrafficCounter {
-  /** The errors that say nothing about the command, and everything about the database. */
+  /**
+   * The errors that the database causes. Where a script might return the same code for its own
+   * reasons, the prefix is longer.
+   */
   private static final List<byte[]> FAULTS =
       Stream.of(
-              "UNKNOWN ",
               "MASTERDOWN ",
-              "TRYAGAIN ",
-              "BUSY ",
               "LOADING ",
               "MISCONF ",
               "NOREPLICAS ",
-              "OOM ")
+              "UNKNOWN The ",
+              "UNBLOCKED The connection to the master",
+              "TRYAGAIN The cross-shard",
+              "TRYAGAIN A cross-shard",
+              "BUSY Redis is busy",
+              "OOM command not allowed",
+              "READONLY This cluster refuses writes",
+              "READONLY This cluster was replaced")
           .flatMap(
               code -> Stream.of("-" + code, "-EXECABORT Transaction discarded because of: " + code))
           .map(prefix -> prefix.getBytes(StandardCharsets.US_ASCII))
@@ -40,10 +47,10 @@ public final class TrafficCounter {
   /** The first error, or empty. */
   String error = "";
 
-  /** When the first failed command was received, and when the last one failed. */
-  long failingSinceMs = Long.MAX_VALUE;
+  /** The period that spans the failures and the long waits. */
+  long symptomsSinceMs = Long.MAX_VALUE;
 
-  long failingUntilMs = Long.MIN_VALUE;
+  long symptomsUntilMs = Long.MIN_VALUE;
 
   private static int bucket(long tookNs) {
     return LatencyHistograms.bucket(tookNs) >> COARSENING_BITS;
@@ -56,7 +63,7 @@ public final class TrafficCounter {
   }
 
   /** Counts an error reply as a failure, unless the application has caused it. */
-  public void onError(byte[] bytes, int from, int to, long receivedMs, long nowMs) {
+  public void onError(byte[] bytes, int from, int to, long nowMs) {
     if (isFault(bytes, from, to)) {
       if (failedCommands++ == 0) {
         int length = Math.min(to - from - 1, MAX_ERROR_BYTES);
@@ -65,8 +72,7 @@ public final class TrafficCounter {
                 .replaceAll("\\p{Cc}", " ")
                 .strip();
       }
-      failingSinceMs = Math.min(failingSinceMs, receivedMs);
-      failingUntilMs = nowMs;
+      noteSymptom(nowMs, nowMs);
     }
   }
 
@@ -81,9 +87,17 @@ public final class TrafficCounter {
     return false;
   }
 
-  /** Notes a command that is still unanswered. */
-  public void onWaiting(long waitMs) {
+  /** Notes how long a command has waited until now. */
+  public void onWaited(long waitMs, long nowMs) {
     oldestWaitMs = Math.max(oldestWaitMs, waitMs);
+    if (waitMs >= ServiceMonitor.MAX_WAIT_IN_OUTAGE_MS) {
+      noteSymptom(nowMs - waitMs, nowMs);
+    }
+  }
+
+  private void noteSymptom(long sinceMs, long untilMs) {
+    symptomsSinceMs = Math.min(symptomsSinceMs, sinceMs);
+    symptomsUntilMs = untilMs;
   }
 
   boolean isEmpty() {
@@ -96,7 +110,7 @@ public final class TrafficCounter {
     }
     commands += other.commands;
     failedCommands += other.failedCommands;
-    onWaiting(other.oldestWaitMs);
+    oldestWaitMs = Math.max(oldestWaitMs, other.oldestWaitMs);
   }
 
   void clear() {
@@ -104,8 +118,8 @@ public final class TrafficCounter {
     commands = 0;
     failedCommands = 0;
     error = "";
-    failingSinceMs = Long.MAX_VALUE;
-    failingUntilMs = Long.MIN_VALUE;
+    symptomsSinceMs = Long.MAX_VALUE;
+    symptomsUntilMs = Long.MIN_VALUE;
   }
 
   /** Forgets the times, and keeps the counts. */

@@ -52,10 +52,6 @@ public final class CommandTiming {
     return (nowNs - startedNs) / 1000;
   }
 
-  public long startedMs() {
-    return startedNs / 1_000_000;
-  }
-
   /** Returns the time so far, without that for which the client's unread replies have held it. */
   public long waitedMs(long nowNs) {
     return isRunning && heldFor != WaitCause.MEMORY
