@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Implements {@code VEDETTE CONFIG directive value ...}, the CONFIG SET for database-wide settings.
- * The reply contains the canonical directive names. Sentinels do not know the directives, so they
- * send this command before they distribute a setting. {@link ProxyCommands#UNSET} undoes the
- * change.
+ * Implements {@code VEDETTE CONFIG <directive> <value> [<directive> <value>...]}, the CONFIG SET
+ * for database-wide settings. Sentinels do not know the directives, so they send this command to a
+ * master before they distribute a setting. It needs a user with all permissions, and works at every
+ * feature level. The reply is a status with the canonical directive names, separated by spaces.
+ * {@link ProxyCommands#UNSET} undoes the change.
  */
 public final class DatabaseConfigCommand implements Subsystem {
   private final ConfigSet config;

@@ -2,8 +2,12 @@ package io.vedette.protocol.topology;
 
 /**
  * Names the database that a member expects at a shard copy's address. Addresses are reused, and two
- * databases can share their name and secret. A copy of another database answers {@code VEDETTE
- * DATABASE <id>} with an error and closes the connection, so it executes no pipelined command.
+ * databases can share their name and secret.
+ *
+ * <p>From feature level 4, proxies, nodes, sentinels and tools send {@code VEDETTE DATABASE <id>}
+ * to a copy before they log in. The reply is {@code +OK}, unless both IDs are known and differ. A
+ * copy of another database replies with an error and closes the connection, so it executes no
+ * pipelined command.
  */
 public record DatabaseCheck(long databaseId) {
   /** Accepts any server, and sends nothing. */

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Resolves the user on whose behalf a proxy sends a command (see {@link ProxyCommands}). The proxy
- * includes the user's ACL rules with each command, so a change takes effect here as soon as it does
- * on the proxy. Confined to the shard's thread.
+ * Resolves the user on whose behalf a proxy sends a command (see {@link ProxyCommands#FOR}). The
+ * proxy includes the user's ACL rules with each command, so a change takes effect here as soon as
+ * it does on the proxy. Confined to the shard's thread.
  */
 public final class ProxiedUsers {
   /** The size of the LRU cache of parsed ACL rules. */

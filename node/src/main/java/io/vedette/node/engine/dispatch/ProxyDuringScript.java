@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Keeps a proxy's connections usable during a long script, so that the proxy's clients get {@code
- * -BUSY} like direct clients. See "Long scripts" in {@link ProxyCommands}.
+ * -BUSY} like direct clients. See {@link ProxyCommands#BUSY_PUSH}.
  */
 final class ProxyDuringScript {
   private static final String HANDSHAKE = "vedette|proxy";

@@ -21,8 +21,9 @@ import java.util.TreeMap;
 
 /**
  * Tracks the blocking commands of proxy clients. Each gets its own session, so the shared upstream
- * connection is not blocked, and its reply is sent as a push frame (see {@link ProxyCommands}).
- * Only the proxies' client limits bound their number. Confined to the shard's thread.
+ * connection is not blocked, and its reply is sent as a push frame (see {@link
+ * ProxyCommands#BLOCK}). Only the proxies' client limits bound their number. Confined to the
+ * shard's thread.
  */
 public final class ProxiedBlockedClients {
   private final BlockedClients blocked;

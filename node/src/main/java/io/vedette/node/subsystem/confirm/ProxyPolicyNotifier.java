@@ -13,7 +13,8 @@ import java.util.Objects;
 
 /**
  * Sends the per-user confirmation policies to proxies, which use separate upstream connections for
- * users that have a policy, and the {@code exactly-once} setting. See {@link ProxyCommands}.
+ * users that have a policy, and the {@code exactly-once} setting. See {@link
+ * ProxyCommands#CONFIRM}.
  */
 final class ProxyPolicyNotifier {
   private ProxyPolicyNotifier() {}

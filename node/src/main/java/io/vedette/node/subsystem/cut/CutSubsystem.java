@@ -29,7 +29,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Implements {@code VEDETTE CUT}, with which a backup finds one instant on all masters.
+ * Implements {@code VEDETTE CUT}, with which a backup finds one instant on all masters. Sentinels
+ * and tools send it, at every feature level.
  *
  * <pre>
  * STATE       reports the slots, the placement rules, the stream position and the open transactions
@@ -37,6 +38,10 @@ import java.util.function.BooleanSupplier;
  * PAUSE       also pauses all writes
  * END         resumes; succeeds only if this copy has been a paused master since PAUSE
  * </pre>
+ *
+ * <p>Every form replies like {@code STATE}, with an array of names and values; see {@link
+ * #report(ReplyBuffer)}. {@code ms} is from 1 to 1000. An error ends the connection's cut: it is
+ * {@code -TIMEOUT} after that time, and {@code -TRYAGAIN} after a change of the topology.
  *
  * <p>Confined to the shard's thread.
  */

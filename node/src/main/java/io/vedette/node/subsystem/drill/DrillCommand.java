@@ -7,9 +7,15 @@ import io.vedette.store.command.Execution;
 import java.util.function.BooleanSupplier;
 
 /**
- * Implements {@code VEDETTE DRILL}, which injects a fault into this process. It requires {@code
- * enable-drills} and either a cluster member or a user with a password and all permissions. The
- * forms are {@code END | PAUSE ms | SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}.
+ * Implements {@code VEDETTE DRILL}, with which {@code vedette drill} injects a fault into a
+ * master's process, at every feature level. It requires {@code enable-drills} and either a cluster
+ * member or a user with a password and all permissions. The forms are {@code END | PAUSE ms |
+ * SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}, with times from 1 to 600,000 ms. The
+ * reply {@code +OK} precedes the fault.
+ *
+ * <p>{@code END} ends the process, and {@code PAUSE} pauses it. {@code SUSPEND} also stops its
+ * monotonic clock, and {@code FREEZE} both clocks. {@code CUT} cuts it off from the network, and
+ * {@code SLOW-DISK} delays its disk operations by {@code delay-ms}.
  */
 public final class DrillCommand {
   private static final long MAX_MS = 600_000;

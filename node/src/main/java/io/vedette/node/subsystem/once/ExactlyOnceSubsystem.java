@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Implements {@code VEDETTE RESUME} and {@code VEDETTE NUMBER} (see {@link ProxyCommands}), and
- * expires the write sequences that no proxy uses.
+ * Implements {@link ProxyCommands#RESUME} and {@link ProxyCommands#NUMBER}, and expires the write
+ * sequences that no proxy uses.
  */
 public final class ExactlyOnceSubsystem implements Subsystem {
   private static final String METRICS =

@@ -20,8 +20,8 @@ import java.util.Map;
 
 /**
  * Implements the commands that a proxy needs to read from replicas. A master reports the settings
- * and its position; a replica serves reads once it has reached a position. See "Reads from
- * replicas" in {@link ProxyCommands}.
+ * and its position; a replica serves reads once it has reached a position. See {@link
+ * ProxyCommands#POSITION} and {@link ProxyCommands#AFTER}.
  */
 public final class ReplicaReadCommands {
   private static final Directive<ReadFrom> DATABASE =

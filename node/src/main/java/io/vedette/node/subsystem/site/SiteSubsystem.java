@@ -16,8 +16,9 @@ import io.vedette.store.command.Execution;
 import java.util.function.LongSupplier;
 
 /**
- * Implements {@code VEDETTE SITE}, which a sentinel sends. All forms but the first fail unless this
- * copy is the master in the given epoch.
+ * Implements {@code VEDETTE SITE}, which a sentinel sends at every feature level. It needs a user
+ * with all permissions. All forms but the first fail with {@code -TRYAGAIN} unless this copy is the
+ * master in the given epoch, and is not handing over.
  *
  * <pre>
  * ARCHIVED lag-ms                       renews max-archive-lag; returns 1 if a limit is set
@@ -27,6 +28,10 @@ import java.util.function.LongSupplier;
  * LOAD epoch history offset shared      opens a feed that begins with a snapshot; returns its number
  * APPEND epoch feed bytes               returns 1, or 0 if the bytes must be sent again later
  * </pre>
+ *
+ * <p>A <i>feed</i> carries the primary's archived stream to a standby's master. {@code history} and
+ * {@code offset} name the position at which that stream starts. {@code shared} is the offset up to
+ * which the archive has this copy's history.
  *
  * <p>Confined to the shard's thread.
  */

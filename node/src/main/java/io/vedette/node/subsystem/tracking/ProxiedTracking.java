@@ -9,7 +9,8 @@ import io.vedette.store.keyspace.layout.HashedBytes;
 
 /**
  * Implements the commands with which a proxy enables tracking for its clients: they name the client
- * of the next command or subscribe a client to prefixes. See {@link ProxyCommands}.
+ * of the next command or subscribe a client to prefixes. See {@link ProxyCommands#AS} and {@link
+ * ProxyCommands#TRACK}.
  */
 public final class ProxiedTracking {
   private final CacheInvalidation tracking;

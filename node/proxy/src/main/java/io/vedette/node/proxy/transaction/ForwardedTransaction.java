@@ -237,7 +237,7 @@ final class ForwardedTransaction {
     }
   }
 
-  /** Parses {@code *3 :<used undeclared keys> *<n> <written shards> <reply>}. */
+  /** Parses the result of {@link ProxyCommands#TRANSACT}. */
   private void onResult(byte[] result, int from, int to) {
     int at = ReplyBytes.afterLine(result, from);
     UndeclaredKeys undeclaredKeys = UndeclaredKeys.values()[(int) ReplyBytes.numberOf(result, at)];

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Records the long script that occupies a shared upstream connection. The master cannot reject the
  * commands behind it, because its replies are ordered. It sends a push frame instead, and executes
- * none of them; see {@link ProxyCommands}.
+ * none of them; see {@link ProxyCommands#BUSY_PUSH}.
  */
 final class LongScript {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");

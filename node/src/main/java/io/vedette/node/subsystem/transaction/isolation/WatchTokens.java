@@ -16,7 +16,7 @@ public final class WatchTokens {
   private final Map<String, Session> sessions = new HashMap<>();
   private final Map<Session, String> tokens = new IdentityHashMap<>();
 
-  /** Handles {@code VEDETTE WATCHED}. A connection has one token at a time. */
+  /** Handles {@code VEDETTE WATCHED}. */
   public void register(Execution x) {
     onClosed(x.session());
     sessions.put(x.text(TOKEN), x.session());

@@ -16,8 +16,8 @@ import java.util.Set;
 
 /**
  * Tells a proxy when the keys of a refused command are unlocked, and keeps transactions from
- * locking them until the proxy has resent the command; see {@link ProxyCommands}. Confined to the
- * shard's thread.
+ * locking them until the proxy has resent the command; see {@link ProxyCommands#RESERVE}. Confined
+ * to the shard's thread.
  */
 public final class KeyReservations {
   private static final int ID = 2;

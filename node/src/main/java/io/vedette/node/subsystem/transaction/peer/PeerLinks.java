@@ -24,10 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends messages to the masters of other shards, over one connection to each.
  *
- * <p>All messages that are queued between two flushes leave in one write, as {@code VEDETTE PEER
- * <from> <MORE|LAST> <chunk>} commands that have no reply unless they fail. A connection opens with
- * {@code VEDETTE PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent.
- * When a connection fails, its messages are dropped and the failure is reported.
+ * <p>All messages that are queued between two flushes leave in one write, as {@link
+ * ProxyCommands#PEER} commands. A connection sends heartbeats while it is in use. When it fails,
+ * its messages are dropped and the failure is reported.
  *
  * <p>An unanswered heartbeat means only that the peer is busy, as long as the sentinels consider it
  * alive. The heartbeats continue, so that the transport notices a network path that has failed.

@@ -15,7 +15,7 @@ import io.vedette.store.reply.NumberedCommands;
  * a failover, because it might then see that write.
  *
  * <p>A command has a number from when it is sent until its reply arrives or {@link InDoubtResolver}
- * learns its outcome. See "Exactly-once writes" in {@link ProxyCommands}.
+ * learns its outcome. See {@link ProxyCommands#NUMBER}.
  */
 public final class WriteNumbering {
   /** A replica buffers a recorded write on its heap, so a larger value is sent without a number. */
