@@ -24,6 +24,9 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
   /** The multiple of its fair share above which a shard triggers automatic rebalancing. */
   private static final double BOUND = 1.3;
 
+  /** A plan is approximate, and one that ends just below the bound is followed by a second. */
+  private static final double FOLLOW_UP_BOUND = 1.2;
+
   /**
    * The shard with the highest value.
    *
@@ -40,8 +43,8 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
       return part == 0 ? 1 : has / part;
     }
 
-    private boolean exceedsBound(long minimum) {
-      return times() > BOUND && has - part >= minimum;
+    private boolean exceeds(double bound, long minimum) {
+      return times() > bound && has - part >= minimum;
     }
   }
 
@@ -63,9 +66,10 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
   }
 
   /** Whether the imbalance justifies automatic rebalancing. */
-  boolean isTooLarge() {
+  boolean isTooLarge(boolean isFollowUp) {
+    double bound = isFollowUp ? FOLLOW_UP_BOUND : BOUND;
     return isKnown
-        && (data.exceedsBound(MIN_BYTES) || commands.exceedsBound(MIN_COMMANDS_PER_SECOND));
+        && (data.exceeds(bound, MIN_BYTES) || commands.exceeds(bound, MIN_COMMANDS_PER_SECOND));
   }
 
   /** Returns a human-readable description. */

@@ -24,6 +24,7 @@ public final class SlotRebalancer {
   private Topology known = Topology.none();
   private long lastCheckMs;
   private long dueMs;
+  private boolean isFollowUp;
 
   public SlotRebalancer(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
@@ -51,10 +52,12 @@ public final class SlotRebalancer {
     }
     lastCheckMs = nowMs;
     boolean isHealthy = stable.check(topology, nowMs) && !isBusy && topology.moves().isEmpty();
-    boolean lasts =
-        isHealthy && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
+    ShardImbalance imbalance = ShardImbalance.of(topology, monitor);
+    boolean isMeasured = isHealthy && topology == known && imbalance.isKnown();
+    boolean lasts = isMeasured && imbalance.isTooLarge(isFollowUp);
     known = topology;
     boolean isDue = lasts && nowMs >= dueMs;
+    isFollowUp = isDue ? !isFollowUp : isFollowUp && (lasts || !isMeasured);
     if (!lasts || isDue) {
       dueMs = nowMs + balanceAfterMs();
     }
