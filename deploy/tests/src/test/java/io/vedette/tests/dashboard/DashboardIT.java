@@ -97,7 +97,7 @@ class DashboardIT {
           .contains("Hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
           .contains("reads 1&nbsp;k/s, peak 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
           .contains("p99 4&nbsp;ms, peak 2.00&nbsp;s", "connected 12, peak 14", "60&nbsp;min ago")
-          .contains("failed 37, peak 30", "node-1 5&nbsp;GB", "of 42&nbsp;MB", "bar tight")
+          .contains("failed in total 37, peak 30", "node-1 5&nbsp;GB", "of 42&nbsp;MB", "bar tight")
           .contains("class=\"outage\"", "shard-0 outage: &lt;img")
           .contains("<code>SET &lt;img src=x")
           .doesNotContain("<img", "owned</title>", "Update failed", "Cannot load");

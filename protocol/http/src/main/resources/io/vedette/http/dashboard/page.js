@@ -11,14 +11,15 @@ const MEASURES = ['reads', 'writes', 'received', 'sent'];
 const at = id => document.getElementById(id);
 
 /** Per-second rates of all nodes, kept in the browser because a node's history is lost when it stops. */
-const past = {interval: 0, everyMs: 0};
+const past = {interval: 0, everyMs: 0, nodes: 0};
 
 function remember(news) {
   // During an upgrade, the nodes of release 0.8 have a shorter interval and are left out.
   const everyMs = Math.max(past.everyMs, ...Object.values(news.use).map(node => node.everyMs));
   const nodes = Object.values(news.use).filter(node => node.everyMs === everyMs);
   if (!nodes.length) return;
-  if (everyMs !== past.everyMs) past.interval = 0;
+  // A node that answers late brings its past with it.
+  if (everyMs !== past.everyMs || nodes.length > past.nodes) Object.assign(past, {interval: 0, nodes: nodes.length});
   past.everyMs = everyMs;
   const interval = Math.floor(news.nowMs / past.everyMs);
   const added = past.interval ? interval - past.interval : Infinity;
@@ -45,7 +46,7 @@ function charts(news) {
   const [fullest, node] = Object.entries(news.use).filter(([, node]) => node.disk)
     .sort(([, one], [, other]) => one.disk.freeBytes.at(-1) - other.disk.freeBytes.at(-1))[0] ?? [];
   plot('latency', news.service, {p50: 'p50Micros', p99: 'p99Micros'}, micros => span(micros / 1000));
-  plot('errors', news.service, {failed: 'failedCommands'}, number, points => points.reduce((sum, count) => sum + count, 0));
+  plot('errors', news.service, {'failed in total': 'failedCommands'}, number, points => points.reduce((sum, count) => sum + count, 0));
   plot('clients', news.service, {connected: 'clients'}, number);
   plot('commands', rates, {reads: 'reads', writes: 'writes'}, perSecond(number));
   plot('network', rates, {received: 'received', sent: 'sent'}, perSecond(bytes));
@@ -63,7 +64,7 @@ function memory(news) {
       make('b', {}, name),
       make('span', {}, bytes(node.usedBytes), make('small', {}, limit ? ' of ' + bytes(limit) : ' of data')),
       bar(part, part > 0.9 ? 'tight' : ''),
-      make('small', {}, 'RSS ' + bytes(node.residentBytes) + ' of ' + bytes(node.machineBytes) + ' system memory',
+      make('small', {}, 'RSS ' + bytes(node.residentBytes) + ' of ' + bytes(node.machineBytes) + ' RAM',
         node.disk ? ', ' + bytes(node.disk.freeBytes.at(-1)) + ' free on disk' : '',
         node.evictedKeys ? ', ' + number(node.evictedKeys) + ' keys evicted' : ''));
   }));
