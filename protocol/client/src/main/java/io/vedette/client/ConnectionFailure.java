@@ -1,5 +1,6 @@
 package io.vedette.client;
 
+import io.vedette.protocol.health.CertificateFailure;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -9,6 +10,9 @@ import javax.net.ssl.SSLException;
 
 /** Explains a failed connection attempt to the operator. */
 public final class ConnectionFailure {
+  private static final String OMIT_TLS = "omit --tls (for an import source, use redis://)";
+  private static final String IF_PLAIN_PORT = "; if this is not a TLS port, " + OMIT_TLS;
+
   private ConnectionFailure() {}
 
   /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
@@ -33,13 +37,28 @@ public final class ConnectionFailure {
     String failureMessage = String.valueOf(failure.getMessage());
     return switch (failure) {
       case UnknownHostException _ -> new IOException("unknown host " + failureMessage, failure);
-      case SSLException _ -> new IOException(ofTls(failureMessage), failure);
-      case SocketTimeoutException timeout -> timeout;
-      case EOFException _, SocketException _ when inTls ->
+      case SSLException _ when inTls && isUnresponsive(failure) -> closedInHandshake(failure);
+      case SSLException _ ->
           new IOException(
-              "connection closed during the TLS handshake; check that this is a TLS port", failure);
+              CertificateFailure.explain(
+                      failure, "server", "--cacert, or --from-cacert for an import source")
+                  .orElseGet(() -> ofTls(failureMessage)),
+              failure);
+      case SocketTimeoutException _ when inTls ->
+          new SocketTimeoutException("the TLS handshake timed out" + IF_PLAIN_PORT);
+      case EOFException _, SocketException _ when inTls -> closedInHandshake(failure);
       default -> failure;
     };
+  }
+
+  private static IOException closedInHandshake(IOException failure) {
+    return new IOException("connection closed during the TLS handshake" + IF_PLAIN_PORT, failure);
+  }
+
+  /** Explains a connection without TLS that the server has ended before its first reply. */
+  static EOFException closedWithoutTls() {
+    return new EOFException(
+        "connection closed by server; if this is a TLS port, add --tls (for an import source, use rediss://)");
   }
 
   /** Explains a failure between the TLS handshake and the first reply. */
@@ -49,14 +68,10 @@ public final class ConnectionFailure {
             "connection closed after the TLS handshake; the server may require a client"
                 + " certificate",
             failure)
-        : explained(failure, true);
+        : explained(failure, false);
   }
 
   private static String ofTls(String failureMessage) {
-    if (failureMessage.contains("certification path") || failureMessage.contains("PKIX")) {
-      return "the server's certificate is not signed by a trusted CA (check --cacert, or"
-          + " --from-cacert for an import source)";
-    }
     if (failureMessage.contains("certificate_required")
         || failureMessage.contains("bad_certificate")) {
       return "the server requires a client certificate signed by a CA that it trusts ("
@@ -64,7 +79,7 @@ public final class ConnectionFailure {
           + ")";
     }
     if (failureMessage.contains("Unsupported or unrecognized SSL message")) {
-      return "the server does not use TLS on this port";
+      return "the server does not use TLS on this port; " + OMIT_TLS;
     }
     return "TLS failed: " + failureMessage;
   }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ public final class RespClient implements Closeable {
 
   /** Part of the AUTH error from a server that has no password. */
   private static final String NO_PASSWORD = "without any password configured";
+
+  /** The first byte of a TLS alert record. */
+  private static final int TLS_ALERT = 0x15;
 
   private final Socket socket;
   private final InputStream in;
@@ -249,20 +253,31 @@ public final class RespClient implements Closeable {
   }
 
   private int readByte() throws IOException {
+    int next;
     try {
-      int next = in.read();
-      hasAnswered |= next >= 0;
-      return next;
+      next = in.read();
     } catch (IOException e) {
       throw explained(e);
     }
+    if (isAwaitingFirstPlainReply() && (next < 0 || next == TLS_ALERT)) {
+      throw ConnectionFailure.closedWithoutTls();
+    }
+    hasAnswered |= next >= 0;
+    return next;
+  }
+
+  private boolean isAwaitingFirstPlainReply() {
+    return !hasAnswered && !(socket instanceof SSLSocket);
   }
 
   /**
    * Adds an explanation to a failure before the first reply, which is when a missing client
-   * certificate shows.
+   * certificate or a missing {@code --tls} shows.
    */
   private IOException explained(IOException failure) {
+    if (isAwaitingFirstPlainReply() && failure instanceof SocketException && !socket.isClosed()) {
+      return ConnectionFailure.closedWithoutTls();
+    }
     return socket instanceof SSLSocket && (!hasAnswered || failure instanceof SSLException)
         ? ConnectionFailure.beforeFirstAnswer(failure)
         : failure;

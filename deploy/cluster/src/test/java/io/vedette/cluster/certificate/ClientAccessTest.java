@@ -115,7 +115,11 @@ class ClientAccessTest {
   void aPlainPortIsNamedAsTheReason() throws IOException {
     Address at = answering(new ServerSocket(0), "-ERR unknown command\r\n");
     assertThatThrownBy(() -> ping(at, encrypted("ours", true)))
-        .hasMessageContaining("does not use TLS");
+        .hasMessageContainingAll("does not use TLS", "omit --tls");
+    server.close();
+    Address closing = answering(new ServerSocket(0), "");
+    assertThatThrownBy(() -> ping(closing, encrypted("ours", true)))
+        .hasMessageContaining("omit --tls");
   }
 
   @Test
@@ -137,5 +141,30 @@ class ClientAccessTest {
                 answering(new ServerSocket(0), answer, "+PONG\r\n"),
                 ClientAccess.password("needless")))
         .isEqualTo(new Reply.Text("PONG"));
+  }
+
+  @Test
+  void aForgottenTlsOptionIsNamed() throws IOException {
+    Address alerting = encrypting("+PONG\r\n");
+    assertThatThrownBy(() -> ping(alerting, ClientAccess.OPEN)).hasMessageContaining("add --tls");
+    server.close();
+    Address closing = answering(new ServerSocket(0), "");
+    assertThatThrownBy(() -> ping(closing, ClientAccess.OPEN)).hasMessageContaining("add --tls");
+  }
+
+  @Test
+  void anExpiredCertificateIsNotCalledUntrusted() throws Exception {
+    new CertificateDirectories(directory.resolve("ours"), Path.of("/etc"), Duration.ofSeconds(-1))
+        .make(List.of("old"));
+    Path host = directory.resolve("ours/old");
+    ClientIdentity expired =
+        new ClientIdentity(
+            Optional.empty(),
+            Optional.of(host.resolve("host.crt")),
+            Optional.of(host.resolve("host.key")),
+            "");
+    Address at = answering(expired.context().getServerSocketFactory().createServerSocket(0), "");
+    assertThatThrownBy(() -> ping(at, encrypted("ours", true)))
+        .hasMessageContaining("the server's certificate has expired");
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.transport.tls;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vedette.protocol.health.CertificateFailure;
 import io.vedette.runtime.process.LogRateLimiter;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -26,7 +27,9 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
       return;
     }
     // Omit the plaintext bytes from the message, because they may contain a password.
-    String text = String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", "");
+    String text =
+        CertificateFailure.explain(reason, "peer", "tls-ca-cert-file")
+            .orElse(String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", ""));
     logLimiter
         .filter(
             reason.getClass().getName(),

@@ -1,5 +1,6 @@
 package io.vedette.backup.storage;
 
+import io.vedette.protocol.health.CertificateFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -144,6 +145,10 @@ final class S3Bucket {
           failure.getCause() instanceof UnknownHostException host
               ? "unknown host " + host.getMessage()
               : failure.getMessage();
+      String fault = CertificateFailure.explain(failure, "server", "AWS_CA_BUNDLE").orElse("");
+      if (!fault.isEmpty()) {
+        return new IOException(location + ": the request failed: " + fault, failure);
+      }
       String advice =
           isCausedBy(failure, CertificateException.class)
               ? " (check AWS_CA_BUNDLE and the server's certificate)"
