@@ -37,6 +37,10 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       Map<String, String> directives = new HashMap<>();
       for (ConfigLine line : ConfigReader.readFile(file)) {
         if (!line.words().isEmpty()) {
+          if (line.problem() != null) {
+            // An included file may hold the secret and the certificates.
+            throw new ClusterException(line.source() + ": " + line.problem());
+          }
           // The parser returns one char per byte.
           directives.put(line.name(), ByteStrings.decode(String.join(" ", line.arguments())));
         }

@@ -67,4 +67,12 @@ class MemberConfigurationTest {
         .isEqualTo(reading(line, "database mymaster").access())
         .isNotEqualTo(image.access());
   }
+
+  @Test
+  void anUnreadableIncludeOrCertificateIsNamed() {
+    assertThatThrownBy(() -> reading("include " + directory.resolve("closed.conf")))
+        .hasMessageContaining("closed.conf': No such file or directory");
+    assertThatThrownBy(() -> reading("port 0", "tls-ca-cert-file " + directory).access())
+        .hasMessageContaining("cannot read " + directory + ": ");
+  }
 }

@@ -3,6 +3,7 @@ package io.vedette.control.wire;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.MemberSecrets.Secret;
 import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.FileErrors;
 import io.vedette.transport.BindAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ public final class PeerAuthentication {
         return new PeerAuthentication(Optional.of(file), openness == Openness.YES);
       } catch (IOException e) {
         throw new ConfigException(
-            "cannot use control-secret-file " + secretFile + ": " + e.getMessage());
+            "cannot use control-secret-file " + secretFile + ": " + FileErrors.reason(e));
       }
     }
     if (openness == Openness.NO) {

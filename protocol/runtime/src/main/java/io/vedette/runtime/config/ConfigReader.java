@@ -2,7 +2,6 @@ package io.vedette.runtime.config;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,10 +96,8 @@ public final class ConfigReader {
     String text;
     try {
       text = ConfigText.read(file);
-    } catch (NoSuchFileException e) {
-      throw new ConfigException("can't open config file '" + file + "': No such file or directory");
     } catch (IOException e) {
-      throw new ConfigException("can't open config file '" + file + "': " + e.getMessage());
+      throw new ConfigException("can't open config file '" + file + "': " + FileErrors.reason(e));
     }
     read(file.toString(), text, depth);
   }

@@ -1,10 +1,12 @@
 package io.vedette.transport.tls;
 
+import io.vedette.runtime.config.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -43,9 +45,19 @@ final class PemFile {
 
   private PemFile() {}
 
+  private static String read(Path file) throws IOException {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (NoSuchFileException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + ": " + FileErrors.reason(e), e);
+    }
+  }
+
   private static List<Part> parts(Path file) throws IOException {
     List<Part> parts = new ArrayList<>();
-    Matcher found = PART.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    Matcher found = PART.matcher(read(file));
     while (found.find()) {
       if (found.group(2).contains(":")) {
         throw new IOException(
