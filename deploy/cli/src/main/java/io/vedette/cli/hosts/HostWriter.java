@@ -40,6 +40,7 @@ public record HostWriter(Path directory, LoadBalancerNames loadBalancers) {
         }
       }
       PrivateFile.write(directory.resolve("password"), List.of(plan.password()));
+      Files.write(directory.resolve("prometheus.yml"), ScrapeJob.lines(plan));
       String overview = HostOverview.of(plan);
       Files.writeString(directory.resolve("OVERVIEW"), overview);
       return overview;

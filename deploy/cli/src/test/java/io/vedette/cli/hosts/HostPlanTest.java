@@ -153,4 +153,21 @@ class HostPlanTest {
     assertThat(plan.proxy("a")).contains("database mymaster", "proxy-replica-port 6390");
     assertThat(HostOverview.of(plan)).contains("6390", "--database mymaster");
   }
+
+  @Test
+  void theScrapeJobUsesHttpsOnlyWithTls() throws IOException {
+    new HostWriter(directory.resolve("tls"), new LoadBalancerNames(List.of()))
+        .write(plan(true, "a", "b"));
+    new HostWriter(directory.resolve("plain"), new LoadBalancerNames(List.of()))
+        .write(plan(false, "fd00::1"));
+
+    assertThat(directory.resolve("tls/prometheus.yml"))
+        .content()
+        .contains("scheme: https", "ca_file: ca.crt", "'a:9123'", "'b:9122'")
+        .doesNotContain("b:9123");
+    assertThat(directory.resolve("plain/prometheus.yml"))
+        .content()
+        .contains("'[fd00::1]:9121'")
+        .doesNotContain("https");
+  }
 }
