@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,6 +103,8 @@ public final class ProxyPort implements AutoCloseable {
   /** The process-wide state, which is set before the port is visible to other threads. */
   private ProxyProcessInfo processInfo;
 
+  private UpstreamHandshake handshake;
+
   private ProxyPort(ProxyConfig config) {
     this.config = config;
     this.number = config.port();
@@ -143,8 +146,7 @@ public final class ProxyPort implements AutoCloseable {
             new LongAdder(),
             new CommandCounter(),
             this::port);
-    UpstreamHandshake handshake =
-        new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
+    handshake = new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
       loops.put(
@@ -317,7 +319,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** Returns the listeners' problems, as phrases that follow the proxy's name. Thread-safe. */
   public List<String> warnings() {
-    return warnings;
+    return Stream.concat(warnings.stream(), handshake.warning().stream()).toList();
   }
 
   /** Returns the number of commands that clients have sent. Thread-safe. */

@@ -248,6 +248,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
           target.shard(),
           target.endpoint(),
           error);
+      loop.handshake().onRejected(target.shard(), error);
       channel.close();
       return;
     }
@@ -255,6 +256,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
       return;
     }
     ready = true;
+    loop.handshake().onAccepted(target.shard());
     if (refused) {
       upstream.onStillRefused(this);
     } else {

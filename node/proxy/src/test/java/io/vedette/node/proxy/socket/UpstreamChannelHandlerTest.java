@@ -53,6 +53,18 @@ class UpstreamChannelHandlerTest {
     assertThat(channel.outboundMessages()).isEmpty();
   }
 
+  @Test
+  void aRejectedPasswordBecomesAWarning() {
+    EmbeddedChannel channel = new EmbeddedChannel(new SlowClose());
+    ProxyLoop loop = loopOf(channel);
+    UpstreamChannelHandler handler = new UpstreamChannelHandler(loop, failingOwner());
+    channel.pipeline().addLast(handler).fireChannelActive();
+
+    channel.writeInbound(Unpooled.copiedBuffer("-WRONGPASS no\r\n", StandardCharsets.US_ASCII));
+
+    assertThat(loop.handshake().warning().orElse("")).contains("shard-0", "'masterauth'");
+  }
+
   private SocketOwner failingOwner() {
     ProxyHarness proxy = new ProxyHarness();
     proxy.topology(ProxyHarness.topology(1, 1, 1));
@@ -64,8 +76,17 @@ class UpstreamChannelHandlerTest {
               if (method.getName().equals("target")) {
                 return proxy.core.shard(0).target();
               }
-              if (method.getName().equals("wantsRawInput")) {
+              if (method.getName().startsWith("wants")) {
                 return false;
+              }
+              if (method.getName().equals("protocol")) {
+                return 2;
+              }
+              if (method.getName().equals("writeSetup")) {
+                return 0;
+              }
+              if (method.getName().equals("clientName")) {
+                return "proxy";
               }
               deliveries++;
               throw new IllegalStateException("planted");

@@ -7,6 +7,8 @@ import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +20,7 @@ public final class UpstreamHandshake {
   private final String proxyName;
   private final Supplier<String> masterAuth;
   private final boolean toVedette;
+  private final Set<String> shardsRefusingLogin = new ConcurrentSkipListSet<>();
 
   /**
    * @param proxyName name of this proxy
@@ -36,6 +39,28 @@ public final class UpstreamHandshake {
     return (database.isRequired() ? line(out, database.command()) : 0)
         + login(out, owner)
         + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
+  }
+
+  /** Records the error with which a shard has rejected the handshake. Thread-safe. */
+  public void onRejected(String shard, String error) {
+    if (error.startsWith("WRONGPASS") || error.startsWith("NOAUTH")) {
+      shardsRefusingLogin.add(shard);
+    }
+  }
+
+  public void onAccepted(String shard) {
+    shardsRefusingLogin.remove(shard);
+  }
+
+  /** Returns a phrase for the operator if shards reject the password. Thread-safe. */
+  public Optional<String> warning() {
+    String shards = String.join(", ", shardsRefusingLogin);
+    return shards.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "cannot log in to "
+                + shards
+                + "; set its 'masterauth' to the nodes' password, and restart it");
   }
 
   /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
