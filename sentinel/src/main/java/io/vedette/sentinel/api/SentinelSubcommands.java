@@ -271,10 +271,12 @@ final class SentinelSubcommands {
     String name = args[2];
     Consumer<Optional<Refusal>> reply = deferReply(session);
     control.query(
-        views -> isSentinel(name, views),
-        isSentinel -> {
-          if (isSentinel) {
+        views -> roleOf(name, views),
+        role -> {
+          if (role == Role.SENTINEL) {
             control.submit(new OperatorRequest.RemoveSentinel(name), reply);
+          } else if (role == Role.PROXY) {
+            control.submit(new OperatorRequest.ForgetProxy(name), reply);
           } else {
             removeNode(name, reply);
           }
@@ -282,10 +284,10 @@ final class SentinelSubcommands {
   }
 
   /**
-   * Whether a name refers to a sentinel. If a node and a sentinel share the name, it refers to the
-   * node; a control address is unambiguous.
+   * Returns the role to which a name refers. If a node shares the name, it refers to the node; a
+   * control address is unambiguous.
    */
-  private static boolean isSentinel(String name, SentinelViews views) {
+  private static Role roleOf(String name, SentinelViews views) {
     List<Role> roles =
         views.processes().stream()
             .filter(it -> it.name().equals(name))
@@ -294,9 +296,13 @@ final class SentinelSubcommands {
     boolean isVoter =
         views.group().voters().stream()
             .anyMatch(it -> it.name().equals(name) || it.control().toString().equals(name));
-    return (isVoter || roles.contains(Role.SENTINEL))
-        && !roles.contains(Role.NODE)
-        && views.topology().shardsOn(name).isEmpty();
+    if (roles.contains(Role.NODE) || !views.topology().shardsOn(name).isEmpty()) {
+      return Role.NODE;
+    }
+    if (isVoter || roles.contains(Role.SENTINEL)) {
+      return Role.SENTINEL;
+    }
+    return roles.contains(Role.PROXY) ? Role.PROXY : Role.NODE;
   }
 
   private void removeNode(String node, Consumer<Optional<Refusal>> reply) {

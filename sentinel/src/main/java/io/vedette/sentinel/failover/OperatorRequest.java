@@ -29,6 +29,9 @@ public sealed interface OperatorRequest {
   /** Removes the voting sentinel with this name or control address. */
   record RemoveSentinel(String sentinel) implements OperatorRequest {}
 
+  /** Makes this sentinel forget a proxy that is down. */
+  record ForgetProxy(String proxy) implements OperatorRequest {}
+
   /** Makes the running sentinels the only voters, because the majority is lost for good. */
   record ForceSentinels() implements OperatorRequest {}
 

@@ -56,6 +56,10 @@ public final class OperatorRequests {
       case OperatorRequest.Forget(Set<String> nodes) -> forget(nodes, nowMs);
       case OperatorRequest.AdoptTopology _ -> adoptTopology();
       case OperatorRequest.RemoveSentinel(String name) -> groupChanges.requestRemoval(name, nowMs);
+      case OperatorRequest.ForgetProxy(String name) ->
+          monitor.members().tryForgetProxy(name, nowMs)
+              ? Optional.empty()
+              : Optional.of(Refusal.error(name + " is running: stop it, and it leaves by itself"));
       case OperatorRequest.ForceSentinels _ -> groupChanges.force(nowMs);
       case OperatorRequest.Upgrade(UpgradeStep step) -> upgradeChanges.request(step, nowMs);
       case OperatorRequest.DrillReshard(int shards) ->

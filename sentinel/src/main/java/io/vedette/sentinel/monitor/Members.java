@@ -163,6 +163,12 @@ public final class Members {
     nodes.values().removeIf(node -> !node.isFresh(nowMs) && isDone.test(node.announce().name()));
   }
 
+  /** Forgets a proxy until its next heartbeat. Returns false if it is running. */
+  public boolean tryForgetProxy(String name, long nowMs) {
+    proxies.computeIfPresent(name, (_, proxy) -> proxy.isFresh(nowMs) ? proxy : null);
+    return !proxies.containsKey(name);
+  }
+
   /** Returns whether a node has a later topology of the same database. */
   public boolean hasNewerTopologyThan(TopologyStamp stamp) {
     return storedTopologies().anyMatch(stored -> stored.supersedes(stamp));

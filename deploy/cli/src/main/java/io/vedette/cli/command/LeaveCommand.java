@@ -5,6 +5,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.NodeLeave;
+import io.vedette.cluster.view.ProxyLeave;
 import io.vedette.cluster.view.SentinelGroupClient;
 import io.vedette.protocol.topology.SentinelGroup;
 import java.util.Locale;
@@ -14,12 +15,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code leave} command: permanently removes a running or lost node or sentinel. */
+/**
+ * The {@code leave} command: permanently removes a running or lost node or sentinel, or a lost
+ * proxy.
+ */
 @Command(
     name = "leave",
     description = {
       "Remove a node or a sentinel without downtime, then stop it.",
-      "A node's shard copies move to other nodes. If it is down, they are replaced immediately."
+      "A node's shard copies move to other nodes. If it is down, they are replaced immediately.",
+      "For a proxy that is down, removes it from the list of processes."
     })
 final class LeaveCommand implements Callable<Integer> {
   @Parameters(
@@ -53,6 +58,12 @@ final class LeaveCommand implements Callable<Integer> {
         new SentinelGroupClient(inventory, timeout, System.out::println);
     if (sentinels.isSentinel(node)) {
       return removeSentinel(sentinels);
+    }
+    ProxyLeave proxy = new ProxyLeave(inventory, node);
+    if (proxy.isProxy() && !cancels) {
+      proxy.remove();
+      System.out.println(node + " is no longer listed; it joins again if it starts");
+      return 0;
     }
     NodeLeave leave = new NodeLeave(inventory, timeout, System.out::println);
     if (cancels) {
