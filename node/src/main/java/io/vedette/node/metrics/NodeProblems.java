@@ -5,13 +5,31 @@ import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.topology.SiteRole;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports the problems of a node's copies that its heartbeats do not show. */
 public final class NodeProblems {
   private NodeProblems() {}
 
   public static List<Problem> of(String node, List<CopyStatsSnapshot> copies) {
-    return copies.stream().flatMap(copy -> check(node, copy).stream()).toList();
+    return copies.stream()
+        .flatMap(copy -> Stream.concat(checkDisk(node, copy).stream(), check(node, copy).stream()))
+        .toList();
+  }
+
+  private static Optional<Problem> checkDisk(String node, CopyStatsSnapshot copy) {
+    String error = copy.text("disk_error");
+    String title = copy.shard() + ": the disk of " + node;
+    if (error.contains("No space left") || error.contains("quota exceeded")) {
+      return Optional.of(
+          ProblemCode.DISK_FAILED.of(
+              node,
+              title + " is full",
+              "free space on the disk of the node's 'dir', or enlarge it"));
+    }
+    return error.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ProblemCode.DISK_FAILED.of(node, title + " fails (" + error + ")"));
   }
 
   private static Optional<Problem> check(String node, CopyStatsSnapshot copy) {

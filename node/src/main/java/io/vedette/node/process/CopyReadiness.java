@@ -50,7 +50,7 @@ final class CopyReadiness {
     List<String> problems = new ArrayList<>(problemReasons(copies));
     copies.stream()
         .filter(copy -> copy.number("disk_failed") != 0)
-        .forEach(copy -> problems.add(copy.shard() + " has a disk that hangs or fails"));
+        .forEach(copy -> problems.add(copy.shard() + " has a disk that is full, fails or hangs"));
     for (Shard shard : topology.shardsOn(node)) {
       if (copies.stream().noneMatch(copy -> copy.shard().equals(shard.name()))) {
         problems.add(shard.name() + " has not started");

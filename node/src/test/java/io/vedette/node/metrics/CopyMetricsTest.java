@@ -7,6 +7,7 @@ import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.stats.LatencyHistograms;
 import java.nio.charset.StandardCharsets;
@@ -109,5 +110,17 @@ class CopyMetricsTest {
     assertThat(replica.problem()).contains(CopyProblem.NO_LINK);
     assertThat(replica.text("master_link_status", "up").problem()).isEmpty();
     assertThat(replica.count("loading", 1).problem()).contains(CopyProblem.LOADING);
+  }
+
+  @Test
+  void aDiskErrorIsReportedWithItsReason() {
+    CopyStatsSnapshot full = copy("shard-0", "slave").text("disk_error", "No space left on device");
+    CopyStatsSnapshot broken = copy("shard-1", "slave").text("disk_error", "Input/output error");
+
+    assertThat(NodeProblems.of("node-1", List.of(full, broken)))
+        .extracting(Problem::cause)
+        .containsExactly(
+            "shard-0: the disk of node-1 is full",
+            "shard-1: the disk of node-1 fails (Input/output error)");
   }
 }

@@ -52,7 +52,7 @@ class CopyReadinessTest {
   void aFailedDiskBlocksReadinessOnlyAtStartup() {
     List<CopyStatsSnapshot> failed = List.of(replica("shard-0", "up").count("disk_failed", 1));
     assertThat(readiness.ofNode(TOPOLOGY, failed))
-        .containsExactly("shard-0 has a disk that hangs or fails");
+        .containsExactly("shard-0 has a disk that is full, fails or hangs");
     assertThat(readiness.ofNode(TOPOLOGY, List.of(replica("shard-0", "up")))).isEmpty();
     assertThat(readiness.ofNode(TOPOLOGY, failed)).isEmpty();
     assertThat(CopyReadiness.ofServer(failed)).isEmpty();

@@ -38,6 +38,13 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return code == other.code && subject.equals(other.subject);
   }
 
+  /** Returns whether the other problem calls a process down that is in fact refused. */
+  public boolean explains(Problem other) {
+    return code == ProblemCode.PROCESS_REFUSED
+        && other.code == ProblemCode.PROCESS_DOWN
+        && subject.equals(other.subject);
+  }
+
   /** Returns the fields of the JSON and RESP forms. */
   public Map<String, String> fields() {
     Map<String, String> json = new LinkedHashMap<>();

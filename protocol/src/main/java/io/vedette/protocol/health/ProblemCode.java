@@ -17,9 +17,10 @@ public enum ProblemCode {
       Severity.WARNING,
       "wait for the resync; if no master is elected, run 'vedette recover', or stop the node"
           + " and repair the files"),
+  CERTIFICATE_EXPIRED(Severity.CRITICAL, CertificateRenewal.REMEDY),
   PROCESS_DOWN(
       Severity.WARNING,
-      "start or resume the process, repair its network, or remove it with 'vedette leave'"),
+      "start or resume the process, or repair its network; if it is gone for good, run 'vedette leave NAME'"),
   PROCESS_STUCK(Severity.WARNING, "read the log of the process, and restart it"),
   PROCESS_REFUSED(Severity.WARNING, "correct the release, name or directory of the process"),
   NO_QUORUM(Severity.CRITICAL, "start the stopped sentinels, or repair their network"),
@@ -39,25 +40,27 @@ public enum ProblemCode {
   WRITES_PAUSED(Severity.WARNING, "wait, or send CLIENT UNPAUSE to the master"),
   WRITES_REFUSED(Severity.CRITICAL, "look up the error in the runbook"),
   NO_PROXY(Severity.CRITICAL, "start a proxy"),
-  DISK_SLOW(Severity.WARNING, "reduce the other load on the disk, or use a faster one"),
+  DISK_SLOW(
+      Severity.WARNING,
+      "reduce the other load on the disk, or use a faster one; after a repair, wait 30 s"),
   REPLICA_EXCLUDED(Severity.WARNING, "start the replica's node, or repair its disk or network"),
   REPLICA_SYNCING(Severity.WARNING, "wait until the replica has caught up"),
   REPLICA_MISSING(Severity.WARNING, "start or add nodes; if they run, read the replica's log"),
   SENTINEL_JOINING(Severity.WARNING, "open the control ports"),
   SENTINEL_TILT(Severity.WARNING, "check the load and the clock of the host"),
-  MIGRATION_STALLED(Severity.WARNING, "remove the cause, or cancel the reshard"),
+  MIGRATION_STALLED(Severity.WARNING, "remove the cause, or run 'vedette reshard --cancel'"),
   DATA_LOSS(Severity.WARNING, "to clear this, run 'vedette recover --acknowledge'"),
   BACKUP_FAILING(Severity.WARNING, "check backup-destination and the sentinel's log"),
   NO_PRIMARY(Severity.CRITICAL, "run 'vedette status' on both sites"),
   STANDBY_FAILING(Severity.WARNING, "run 'vedette status' on both sites"),
   ZONE_AT_RISK(Severity.WARNING, "run nodes and sentinels in three zones"),
-  CERTIFICATE_EXPIRING(Severity.WARNING, "replace the certificate files"),
+  CERTIFICATE_EXPIRING(Severity.WARNING, CertificateRenewal.REMEDY),
   CONFIGURATION(Severity.WARNING, "correct the setting"),
   NO_HEARTBEATS(
       Severity.WARNING, "open the control ports, and compare control-secret-file and database"),
   PROBE_FAILED(
       Severity.WARNING,
-      "solve the other problems first; then check the network, the password and --cacert"),
+      "solve the other problems first; then check the network, --cacert, and the process's 'requirepass'"),
   UNCLASSIFIED(
       Severity.WARNING, "use the same release for this tool and all processes to get a code");
 

@@ -89,7 +89,7 @@ public final class ClusterStatsJson {
 
   private static String problemReason(boolean isMaster, HealthReport report) {
     if (!report.condition().disk().isWorking()) {
-      return "disk hangs or fails";
+      return "disk is full, fails or hangs";
     }
     if (isMaster) {
       return report.leaseHeld() || report.condition().hasOnlyReplicaLease()

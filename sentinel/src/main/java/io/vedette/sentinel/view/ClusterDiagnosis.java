@@ -14,7 +14,9 @@ import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Derives the list of problems that {@code status}, the dashboard and the metrics show. */
 public final class ClusterDiagnosis {
@@ -34,7 +36,7 @@ public final class ClusterDiagnosis {
   public static List<Problem> of(
       SentinelViews views, BackupStatus backups, SiteStatus site, List<Problem> selfReported) {
     ClusterDiagnosis diagnosis = new ClusterDiagnosis(views);
-    diagnosis.problems.addAll(selfReported);
+    selfReported.stream().map(diagnosis::withProcessName).forEach(diagnosis.problems::add);
     diagnosis.checkRecovery();
     diagnosis.checkSentinels();
     views.processes().forEach(diagnosis::checkProcess);
@@ -43,7 +45,9 @@ public final class ClusterDiagnosis {
     views.moves().forEach(diagnosis::checkMove);
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
-    return Problem.ordered(diagnosis.problems);
+    List<Problem> all = diagnosis.problems;
+    return Problem.ordered(
+        all.stream().filter(it -> all.stream().noneMatch(other -> other.explains(it))).toList());
   }
 
   /** Returns the problems of this sentinel that the other sentinels cannot observe. */
@@ -71,8 +75,26 @@ public final class ClusterDiagnosis {
     }
   }
 
+  /** The control plane knows a refused process only by its address. */
+  private Problem withProcessName(Problem problem) {
+    return Stream.concat(
+            views.processes().stream().map(it -> Map.entry(it.control(), it.name())),
+            views.group().voters().stream().map(it -> Map.entry(it.control(), it.name())))
+        .filter(it -> it.getKey().toString().equals(problem.subject()))
+        .map(Map.Entry::getValue)
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .map(name -> problem.code().of(name, name + ": " + problem.cause(), problem.remedy()))
+        .orElse(problem);
+  }
+
   private void checkRecovery() {
-    problems.addAll(views.recovery().findings());
+    // A node's own report of its disk has the error, which its heartbeats lack.
+    List<Problem> disks =
+        problems.stream().filter(it -> it.code() == ProblemCode.DISK_FAILED).toList();
+    views.recovery().findings().stream()
+        .filter(it -> disks.stream().noneMatch(it::isSameAs))
+        .forEach(problems::add);
     for (Shard shard : views.topology().shards()) {
       if (!shard.dataLoss().isEmpty()) {
         add(

@@ -72,7 +72,7 @@ final class GroupDiagnosis {
                 : ProblemCode.SENTINEL_JOINING.of(
                     sentinel.name(),
                     sentinel + " does not vote yet",
-                    "it must reach every running master first"));
+                    "it must reach every running master first, so open the control ports"));
       }
     }
     for (PeerObservation voter : monitor.peers()) {

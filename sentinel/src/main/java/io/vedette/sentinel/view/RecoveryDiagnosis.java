@@ -262,7 +262,7 @@ final class RecoveryDiagnosis {
                         + master.inSync().minCopies()
                         + " and the number of voters is "
                         + voters,
-                    "add replicas, or lower the setting"));
+                    "start or add replicas, or run CONFIG SET min-in-sync-copies " + voters));
   }
 
   private void checkDisks(Shard shard) {
@@ -273,7 +273,7 @@ final class RecoveryDiagnosis {
         .map(
             node ->
                 ProblemCode.DISK_FAILED.of(
-                    node, shard.name() + ": the disk of " + node + " hangs or fails"))
+                    node, shard.name() + ": the disk of " + node + " is full, fails or hangs"))
         .forEach(problems::add);
   }
 

@@ -6,8 +6,10 @@ import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Notices;
+import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
@@ -17,6 +19,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.json.Json;
 import io.vedette.sentinel.api.ProblemsReply;
 import io.vedette.sentinel.dashboard.ClusterStatsJson;
+import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.ClusterDiagnosis;
@@ -24,6 +27,7 @@ import io.vedette.sentinel.view.SentinelViews;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,8 +126,13 @@ class ProblemsSimTest {
             2,
             1,
             cluster.topology().version()));
+    assertThat(asked.core.submit(new OperatorRequest.ForgetProxy("proxy-1"), asked.clockMs()))
+        .hasValueSatisfying(it -> assertThat(it.reason()).contains("is running"));
     assertThat(problemsAfter(SETTLE_MS))
         .containsExactly("process-down proxy-1", "no-proxy cluster");
+    assertThat(asked.core.submit(new OperatorRequest.ForgetProxy("proxy-1"), asked.clockMs()))
+        .isEmpty();
+    assertThat(problemsAfter(SETTLE_MS)).isEmpty();
   }
 
   @ParameterizedTest
@@ -176,6 +185,40 @@ class ProblemsSimTest {
     asked.core.requestFailover(SHARD, asked.clockMs());
     assertThat(problemsAfter(3 * SETTLE_MS))
         .containsExactly("sentinel-disk-failed " + other.config.name());
+  }
+
+  @Test
+  void aProcessWithAnotherSecretIsNotCalledDown() {
+    master.crash();
+    cluster.world.runFor(SETTLE_MS);
+    Problem refusal = ProblemCode.PROCESS_REFUSED.of(master.control.toString(), "another secret");
+
+    assertThat(diagnose(refusal))
+        .contains(ProblemCode.PROCESS_REFUSED.of(master.name, master.name + ": another secret"))
+        .noneMatch(it -> it.code() == ProblemCode.PROCESS_DOWN);
+  }
+
+  @Test
+  void aNodesOwnReportOfItsDiskReplacesTheGeneralOne() {
+    master.diskHealth = DiskHealth.FAILED;
+    cluster.world.runFor(SETTLE_MS);
+    Problem full = ProblemCode.DISK_FAILED.of(master.name, "the disk is full");
+
+    assertThat(diagnose(full)).filteredOn(full::isSameAs).containsExactly(full);
+  }
+
+  @Test
+  void anExpiredCertificateIsCritical() {
+    Notices expired =
+        new Notices(List.of(), OptionalLong.of(-1), List.of(), ProcessRelease.OWN, false);
+
+    assertThat(ClusterDiagnosis.ofSelf(views(asked), "sentinel-1", expired))
+        .extracting(it -> it.code().text() + " " + it.severity().text())
+        .containsExactly("certificate-expired critical");
+  }
+
+  private List<Problem> diagnose(Problem reported) {
+    return ClusterDiagnosis.of(views(asked), BackupStatus.OFF, SiteStatus.NONE, List.of(reported));
   }
 
   private static SentinelViews views(SimSentinel sentinel) {

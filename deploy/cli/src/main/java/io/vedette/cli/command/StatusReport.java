@@ -19,6 +19,7 @@ import io.vedette.cluster.view.ShardView;
 import io.vedette.cluster.view.SiteClient;
 import io.vedette.cluster.view.UpgradeView;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.Severity;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.SiteStatus;
@@ -220,7 +221,10 @@ final class StatusReport {
         problems.stream()
             .collect(
                 Collectors.partitioningBy(
-                    it -> it.severity() == Severity.CRITICAL || missing.contains(it.sentence())));
+                    it ->
+                        it.severity() == Severity.CRITICAL
+                            || it.code() == ProblemCode.PROCESS_REFUSED
+                            || missing.contains(it.sentence())));
     return list(byUrgency.get(false), "") + "\nnot ready:" + list(byUrgency.get(true), "  ");
   }
 

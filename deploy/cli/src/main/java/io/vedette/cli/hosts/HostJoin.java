@@ -14,9 +14,11 @@ import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.FileErrors;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -84,6 +86,15 @@ public final class HostJoin {
       List<ProcessDescriptor> processes =
           ProcessDescriptor.parse(first(inquiry, sentinels, ProcessDescriptor.SUBJECT));
       return write(inquiry, host, zone, processes, sentinels);
+    } catch (JoinQuery.RefusedException e) {
+      throw new ClusterException(
+          e.getMessage()
+              + "\nuse the control.secret of the other hosts, and pass their 'database' setting with --database (now "
+              + database
+              + ")",
+          e);
+    } catch (FileSystemException e) {
+      throw new ClusterException(e.getFile() + ": " + FileErrors.reason(e), e);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
     }
@@ -98,7 +109,7 @@ public final class HostJoin {
     try {
       return new CertifiedNames(CertificateDirectories.names(directory));
     } catch (IOException | GeneralSecurityException e) {
-      throw new ClusterException("cannot read host.crt in " + directory + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot read host.crt in " + directory + ": " + e, e);
     }
   }
 
@@ -199,7 +210,7 @@ public final class HostJoin {
 
   private PeerAuthentication admission() throws ConfigException {
     Path secret = directory.resolve(HostPlan.SECRET);
-    if (!Files.exists(secret)) {
+    if (Files.notExists(secret)) {
       throw new ClusterException(
           secret
               + " is missing; copy it from a host of the cluster or from the output of 'vedette"

@@ -107,7 +107,7 @@ class RecoveryPlanTest {
 
   @Test
   void aHungDiskIsAProblemThatNoStepSolves() {
-    String problem = "shard-0: the disk of node-1 hangs or fails";
+    String problem = "shard-0: the disk of node-1 is full, fails or hangs";
     RecoveryView recovery =
         new RecoveryView(
             List.of(ProblemCode.UNCLASSIFIED.of("shard-0", problem)),

@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.cluster.PrivateFile;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import java.io.ByteArrayOutputStream;
@@ -11,11 +12,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StatusTest {
   /** An unreachable sentinel may still be starting, but a refusal is permanent. */
@@ -90,6 +94,52 @@ class StatusTest {
           .containsPattern("node-1 .* 2\\.0 ")
           .containsPattern("sentinel-1 .* 1\\.0 ")
           .containsPattern("sentinel-2 .* 2\\.0 ");
+    }
+  }
+
+  @Test
+  void aProxyWithAnotherPasswordIsNamedToAToolThatUsesTheSecret(@TempDir Path directory)
+      throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess();
+        ScriptedProcess proxy = new ScriptedProcess()) {
+      List<Object> copy = node.entry("node", "node-1", true);
+      List<?> processes =
+          List.of(
+              copy,
+              proxy.entry("proxy", "proxy-1", true),
+              sentinel.entry("sentinel", "sentinel-1", true));
+      List<?> shards = List.of(ScriptedProcess.shard(copy, copy));
+      sentinel.answerAsSentinel(_ -> List.of("epoch", 1, "shards", shards, "processes", processes));
+      node.answer(_ -> List.of("master", 0, List.of()));
+      proxy.answer(
+          it -> it.equals("AUTH right") ? new ScriptedProcess.ErrorReply("WRONGPASS") : "PONG");
+      Path secret = directory.resolve("secret");
+      PrivateFile.writeSecret(secret);
+      Path file =
+          Files.write(
+              directory.resolve("conf"),
+              List.of("control-secret-file " + secret, "requirepass right"));
+
+      assertThat(status("--config", file.toString(), "--sentinel", sentinel.address().toString()))
+          .contains("proxy-1 rejects the password that the nodes accept [configuration]");
+    }
+  }
+
+  @Test
+  void aRefusedNodeIsNotCalledDown() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess()) {
+      List<Object> copy = node.entry("node", "node-1", false);
+      List<?> processes = List.of(copy, sentinel.entry("sentinel", "sentinel-1", true));
+      List<?> shards = List.of(ScriptedProcess.shard(copy, copy));
+      sentinel.answerAsSentinel(_ -> List.of("epoch", 1, "shards", shards, "processes", processes));
+      sentinel.report(ProblemCode.PROCESS_REFUSED.of("node-1", "another secret"));
+      node.answer(_ -> List.of());
+
+      assertThat(status("--sentinel", sentinel.address().toString()))
+          .contains("not ready:\n  warning: another secret [process-refused]")
+          .doesNotContain("[process-down]");
     }
   }
 

@@ -156,7 +156,8 @@ public record CertificateDirectories(
   private void renew(List<Path> all) throws IOException, GeneralSecurityException {
     CertificateAuthority authority = authority();
     for (Path own : all) {
-      List<String> names = names(own);
+      List<String> certified = names(own);
+      List<String> names = certified.isEmpty() ? List.of(own.getFileName().toString()) : certified;
       if (Files.exists(own.resolve(CONFIGURATION))) {
         makeHost(authority, own, names);
       } else {

@@ -186,7 +186,7 @@ public record ClusterView(
         .of(nameAt(role, address), cause);
   }
 
-  private String nameAt(ProcessRole role, Address address) {
+  String nameAt(ProcessRole role, Address address) {
     return processAt(role, address).map(Entry::name).orElse(address.toString());
   }
 

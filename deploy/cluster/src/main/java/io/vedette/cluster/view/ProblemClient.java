@@ -5,6 +5,7 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
@@ -35,17 +36,68 @@ public final class ProblemClient {
     List<Problem> observed =
         obstacles(view, site).stream().map(it -> classify(it, diagnosed)).toList();
     List<Problem> all = new ArrayList<>(observed);
-    diagnosed.stream().filter(it -> observed.stream().noneMatch(it::isSameAs)).forEach(all::add);
+    diagnosed.stream()
+        .filter(
+            it -> it.code() == ProblemCode.DISK_FAILED || observed.stream().noneMatch(it::isSameAs))
+        .forEach(all::add);
     warnings(view, site).stream()
         .filter(it -> diagnosed.stream().noneMatch(other -> other.cause().equals(it.cause())))
         .forEach(all::add);
+    all.addAll(proxiesWithAnotherPassword(view));
     return Problem.ordered(all);
   }
 
-  /** During an upgrade, the view can come from a sentinel that reports no codes. */
+  /**
+   * A tool that logs in with the control secret would not notice that a proxy rejects the clients.
+   * If the masters reject the password too, it is merely outdated.
+   */
+  private static List<Problem> proxiesWithAnotherPassword(ClusterView view) {
+    ClientAccess access = view.inventory().access();
+    if (access.logins().size() < 2) {
+      return List.of();
+    }
+    ClientAccess asClient =
+        new ClientAccess(List.of(access.logins().getLast()), access.encryption());
+    Optional<Address> master =
+        view.shards().stream()
+            .map(ShardView::master)
+            .filter(CopyInfo::isMaster)
+            .map(CopyInfo::address)
+            .findFirst();
+    if (master.isEmpty() || !loginError(master.get(), asClient).isEmpty()) {
+      return List.of();
+    }
+    return view.proxies().stream()
+        .filter(it -> it.serves() && loginError(it.address(), asClient).startsWith("WRONGPASS"))
+        .map(it -> view.nameAt(ProcessRole.PROXY, it.address()))
+        .map(
+            name ->
+                ProblemCode.CONFIGURATION.of(
+                    name,
+                    name + " rejects the password that the nodes accept",
+                    "correct 'requirepass' in its configuration file, and restart it"))
+        .toList();
+  }
+
+  private static String loginError(Address server, ClientAccess access) {
+    try (RespClient _ = RespClient.connect(server, TIMEOUT_MS, access)) {
+      return "";
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /**
+   * Prefers the sentinel's diagnosis where it knows more. During an upgrade, the view can also come
+   * from a sentinel that reports no codes.
+   */
   private static Problem classify(Problem observed, List<Problem> diagnosed) {
     return diagnosed.stream()
-        .filter(it -> it.sentence().equals(observed.sentence()))
+        .filter(
+            it ->
+                it.sentence().equals(observed.sentence())
+                    || it.explains(observed)
+                    || it.code() == ProblemCode.DISK_FAILED && it.isSameAs(observed))
         .findAny()
         .orElse(observed);
   }

@@ -152,4 +152,17 @@ class CertificateDirectoriesTest {
         .make(List.of("db1,10.0.0.1"));
     assertThat(directory.resolve("db1/closed.conf")).content().contains("/srv/db1/host.key");
   }
+
+  @Test
+  void aHostWithoutCertifiedNamesIsRenewedForItsDirectoryName(@TempDir Path output)
+      throws Exception {
+    CertificateDirectories certificates =
+        new CertificateDirectories(output, Path.of("/etc"), Duration.ofDays(1));
+    certificates.make(List.of("db"));
+    Files.delete(output.resolve("db/host.crt"));
+
+    certificates.renewHosts();
+
+    assertThat(CertificateDirectories.names(output.resolve("db"))).contains("db");
+  }
 }

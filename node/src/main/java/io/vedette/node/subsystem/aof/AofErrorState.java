@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import java.util.Objects;
 
 /**
  * Records the last disk error of the append-only file and when to retry. Does no I/O; times are
@@ -82,6 +83,11 @@ final class AofErrorState {
   /** Returns why clients' writes are refused; null if they are allowed. */
   Refusal writeRefusal() {
     return refusal(error == null ? spaceShortage : error);
+  }
+
+  /** Returns the reason in {@link #writeRefusal}; empty if writes are allowed. */
+  String reason() {
+    return error != null ? error : Objects.toString(spaceShortage, "");
   }
 
   private static Refusal refusal(String reason) {

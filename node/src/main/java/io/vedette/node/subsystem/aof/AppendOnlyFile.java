@@ -203,6 +203,11 @@ public final class AppendOnlyFile implements Durability {
     return Math.max(timeoutMs, MAX_FSYNCS_PER_WAIT * monitor.slowestOperationMs());
   }
 
+  /** Returns the error for which writes are refused; empty if there is none or the disk hangs. */
+  public String diskError() {
+    return settings.enabled ? errorState().reason() : "";
+  }
+
   public DiskHealth diskHealth() {
     return settings.enabled ? monitor.health() : DiskHealth.OK;
   }

@@ -226,6 +226,10 @@ public final class ConditionReporter implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
       out.flag("disk_failed", !diskHealth().isWorking());
+      String error = saver.writeRefusal() != null ? saver.lastFailure() : aof.diskError();
+      if (!error.isEmpty()) {
+        out.text("disk_error", error);
+      }
     } else if (section == InfoSection.CLIENTS) {
       out.flag("confirm_master_alone", inSync != null && shard.voters().isMasterAlone());
     } else if (section == InfoSection.REPLICATION) {

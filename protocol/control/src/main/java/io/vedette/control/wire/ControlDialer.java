@@ -43,8 +43,12 @@ final class ControlDialer {
   static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    RefusedException(String reason) {
+    /** Whether the peer has sent the reason. A peer that only closes may be shutting down. */
+    final boolean isStated;
+
+    RefusedException(String reason, boolean isStated) {
       super(reason);
+      this.isStated = isStated;
     }
   }
 
@@ -143,7 +147,8 @@ final class ControlDialer {
           context.channel(),
           isOpen || peerAuth.controlTls().isPresent()
               ? new EOFException("the peer closed the connection")
-              : new RefusedException("the peer requires a secret (set control-secret-file)"));
+              : new RefusedException(
+                  "the peer requires a secret (set control-secret-file)", false));
     }
 
     @Override
@@ -164,7 +169,7 @@ final class ControlDialer {
         close();
         connect(Optional.empty());
       } else {
-        onEnd(refused, new RefusedException(refusal.reason()));
+        onEnd(refused, new RefusedException(refusal.reason(), true));
       }
     }
 

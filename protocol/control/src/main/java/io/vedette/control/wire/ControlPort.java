@@ -244,7 +244,7 @@ final class ControlPort {
         if (peerAuth.isOpen()) {
           context.close(); // The peer may connect again without TLS.
         } else {
-          unauthenticated.refuse(context.channel(), refusal.reason());
+          refuseSecret(context.channel(), refusal.reason());
         }
       } else if (!peerAuth.isOpen() && tls.orElseThrow().isRemoting(clientHello)) {
         relay(context, in);
@@ -274,6 +274,15 @@ final class ControlPort {
         context.close();
       }
     }
+  }
+
+  private void refuseSecret(Channel channel, String reason) {
+    if (channel.remoteAddress() instanceof InetSocketAddress from) {
+      identity
+          .database()
+          .onCallerRefused(from.getAddress().getHostAddress(), reason, PeerConnection.nowMs());
+    }
+    unauthenticated.refuse(channel, reason);
   }
 
   /** An incoming control connection. It has no effect until the peer is admitted. */
@@ -373,7 +382,7 @@ final class ControlPort {
         return;
       }
       if (!isEncrypted(channel) && !peerAuth.isOpen()) {
-        unauthenticated.refuse(
+        refuseSecret(
             channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }

@@ -219,7 +219,7 @@ public final class ControlTransport implements AutoCloseable {
     }
   }
 
-  /** Returns a problem for each member of another database that was refused recently. */
+  /** Returns a problem for each peer that recently had another secret or database. */
   public List<Problem> foreignPeerProblems() {
     return self.database().problems(PeerConnection.nowMs());
   }

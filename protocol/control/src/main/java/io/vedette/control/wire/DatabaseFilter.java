@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Refuses the control connections of another database that has the same name and secret. A process
- * that belongs to no database yet accepts every peer, and every peer accepts it. Thread-safe.
+ * that belongs to no database yet accepts every peer, and every peer accepts it. Also remembers the
+ * handshakes that failed because of the secret or the database's name. Thread-safe.
  */
 final class DatabaseFilter {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
@@ -22,6 +24,11 @@ final class DatabaseFilter {
   /** A refused peer reconnects several times within this period. */
   private static final int RECENT_MS = 5_000;
 
+  /** Limits the records of unauthenticated callers. */
+  private static final int MAX_CALLERS = 16;
+
+  private final Map<Problem, Long> dialedAtMs = new ConcurrentHashMap<>();
+  private final Map<Problem, Long> calledAtMs = new ConcurrentHashMap<>();
   private final Map<Endpoint, Long> refusedAtMs = new ConcurrentHashMap<>();
   private volatile long id = Topology.NO_ID;
 
@@ -38,7 +45,7 @@ final class DatabaseFilter {
     if (!DatabaseCheck.areDifferent(id, peerDatabaseId)) {
       return true;
     }
-    if (!refused(nowMs).contains(peer)) {
+    if (!recent(refusedAtMs, nowMs).contains(peer)) {
       Problem problem = problem(peer);
       LOG.warn("Refusing a control connection, because {}: {}", problem.cause(), problem.remedy());
     }
@@ -46,13 +53,36 @@ final class DatabaseFilter {
     return false;
   }
 
-  List<Problem> problems(long nowMs) {
-    return refused(nowMs).stream().map(DatabaseFilter::problem).toList();
+  void onRefusedBy(Endpoint peer, String reason, long nowMs) {
+    recent(dialedAtMs, nowMs);
+    dialedAtMs.put(mismatch(peer.toString(), "to", reason), nowMs);
   }
 
-  private Set<Endpoint> refused(long nowMs) {
-    refusedAtMs.values().removeIf(atMs -> nowMs - atMs > RECENT_MS);
-    return refusedAtMs.keySet();
+  void onCallerRefused(String host, String reason, long nowMs) {
+    if (recent(calledAtMs, nowMs).size() < MAX_CALLERS) {
+      calledAtMs.put(mismatch(host, "from", reason), nowMs);
+    }
+  }
+
+  /** A caller is known only by its host, and is usually the peer that refuses this process too. */
+  List<Problem> problems(long nowMs) {
+    Set<Problem> dialed = recent(dialedAtMs, nowMs);
+    return Stream.concat(
+            recent(refusedAtMs, nowMs).stream().map(DatabaseFilter::problem),
+            (dialed.isEmpty() ? recent(calledAtMs, nowMs) : dialed).stream())
+        .toList();
+  }
+
+  private static <T> Set<T> recent(Map<T, Long> seenAtMs, long nowMs) {
+    seenAtMs.values().removeIf(atMs -> nowMs - atMs > RECENT_MS);
+    return seenAtMs.keySet();
+  }
+
+  private static Problem mismatch(String peer, String direction, String reason) {
+    return ProblemCode.PROCESS_REFUSED.of(
+        peer,
+        "control connections " + direction + " " + peer + " are refused: " + reason,
+        "give the process the same control-secret-file and 'database' as the others, and restart it");
   }
 
   private static Problem problem(Endpoint peer) {

@@ -300,6 +300,9 @@ final class PeerConnection {
 
     @Override
     public void onClosed(IOException cause) {
+      if (cause instanceof ControlDialer.RefusedException refused && refused.isStated) {
+        self.database().onRefusedBy(peer, cause.getMessage(), nowMs());
+      }
       if (state.phase() == PeerState.Phase.HANDSHAKING && !isFailureLogged) {
         isFailureLogged = true;
         LOG.warn("Control handshake with {} failed: {}", peer, cause.getMessage());

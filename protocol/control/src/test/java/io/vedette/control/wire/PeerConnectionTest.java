@@ -2,6 +2,7 @@ package io.vedette.control.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoop;
 import io.vedette.control.wire.ControlDirectives.Openness;
@@ -165,6 +166,26 @@ class PeerConnectionTest {
         second.request(ControlFrames.ping());
         assertThatThrownBy(() -> relayed.getInputStream().read()).hasMessageContaining("reset");
       }
+    }
+  }
+
+  @Test
+  void bothSidesReportADifferentSecret() throws Exception {
+    Endpoint peer = freeAddress();
+    try (ControlTransport called =
+        ControlTransport.open(peer, BIND, 2, auth(OTHER_SECRET, Openness.NO))) {
+      keepConnecting(peer, auth(SECRET, Openness.NO));
+
+      await()
+          .untilAsserted(
+              () -> {
+                assertThat(SELF.database().problems(PeerConnection.nowMs()))
+                    .anyMatch(it -> it.subject().equals(peer.toString()));
+                assertThat(called.foreignPeerProblems())
+                    .singleElement()
+                    .asString()
+                    .contains("127.0.0.1", "different secret");
+              });
     }
   }
 }
