@@ -8,6 +8,7 @@ public enum ErrorCode {
   ERR("ERR", Retry.NONE),
   DENIED("DENIED", Retry.NONE),
   NOAUTH("NOAUTH", Retry.NONE),
+  WRONGPASS("WRONGPASS", Retry.NONE),
   NOPERM("NOPERM", Retry.NONE),
   OOM("OOM", Retry.NONE),
   MISCONF("MISCONF", Retry.NONE),

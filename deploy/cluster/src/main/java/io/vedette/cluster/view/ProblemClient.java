@@ -9,6 +9,8 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -68,7 +70,10 @@ public final class ProblemClient {
       return List.of();
     }
     return view.proxies().stream()
-        .filter(it -> it.serves() && loginError(it.address(), asClient).startsWith("WRONGPASS"))
+        .filter(
+            it ->
+                it.serves()
+                    && Refusal.parse(loginError(it.address(), asClient)).is(ErrorCode.WRONGPASS))
         .map(it -> view.nameAt(ProcessRole.PROXY, it.address()))
         .map(
             name ->

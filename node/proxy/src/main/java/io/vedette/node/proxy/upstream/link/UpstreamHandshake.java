@@ -1,7 +1,9 @@
 package io.vedette.node.proxy.upstream.link;
 
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Topology;
@@ -43,7 +45,8 @@ public final class UpstreamHandshake {
 
   /** Records the error with which a shard has rejected the handshake. Thread-safe. */
   public void onRejected(String shard, String error) {
-    if (error.startsWith("WRONGPASS") || error.startsWith("NOAUTH")) {
+    Refusal refusal = Refusal.parse(error);
+    if (refusal.is(ErrorCode.WRONGPASS) || refusal.is(ErrorCode.NOAUTH)) {
       shardsRefusingLogin.add(shard);
     }
   }
