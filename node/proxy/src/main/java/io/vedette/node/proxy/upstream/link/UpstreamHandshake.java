@@ -1,12 +1,16 @@
 package io.vedette.node.proxy.upstream.link;
 
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +22,7 @@ public final class UpstreamHandshake {
   private final String proxyName;
   private final Supplier<String> masterAuth;
   private final boolean toVedette;
+  private final Set<String> shardsRefusingLogin = new ConcurrentSkipListSet<>();
 
   /**
    * @param proxyName name of this proxy
@@ -36,6 +41,29 @@ public final class UpstreamHandshake {
     return (database.isRequired() ? line(out, database.command()) : 0)
         + login(out, owner)
         + (owner.wantsMaster() ? sendIdentification(out, target) : 0);
+  }
+
+  /** Records the error with which a shard has rejected the handshake. Thread-safe. */
+  public void onRejected(String shard, String error) {
+    Refusal refusal = Refusal.parse(error);
+    if (refusal.is(ErrorCode.WRONGPASS) || refusal.is(ErrorCode.NOAUTH)) {
+      shardsRefusingLogin.add(shard);
+    }
+  }
+
+  public void onAccepted(String shard) {
+    shardsRefusingLogin.remove(shard);
+  }
+
+  /** Returns a phrase for the operator if shards reject the password. Thread-safe. */
+  public Optional<String> warning() {
+    String shards = String.join(", ", shardsRefusingLogin);
+    return shards.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "cannot log in to "
+                + shards
+                + "; set its 'masterauth' to the nodes' password, and restart it");
   }
 
   /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
