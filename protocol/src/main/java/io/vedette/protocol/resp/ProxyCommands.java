@@ -198,13 +198,21 @@ public final class ProxyCommands {
    */
   public static final String FUNCTIONS_PUSH = "functions";
 
-  /** Subcommand that asks a master which commands to report with {@link #SLOW}. */
+  /**
+   * {@code VEDETTE SLOWLOG}: a proxy asks a master which commands to report with {@link #SLOW}, and
+   * subscribes to {@link #SLOW_LOG_PUSH}. The reply is {@code "<threshold in microseconds> <max
+   * arguments> <max argument bytes>"}. Since release 0.8.
+   */
   public static final String SLOW_LOG = "SLOWLOG";
 
   /** First element of the push frame that reports a change of the reply to {@link #SLOW_LOG}. */
   public static final String SLOW_LOG_PUSH = "slowlog";
 
-  /** Subcommand that reports a command that was slow for a proxy's client. */
+  /**
+   * {@code VEDETTE SLOW <age ms> <took us> <lock us> <memory us> <default cause> <client address>
+   * <client name> (<count> <argument>...)...}: a proxy reports a command or transaction that was
+   * slow for its client. The reply is {@code +OK}. Since release 0.8.
+   */
   public static final String SLOW = "SLOW";
 
   /**

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.dashboard;
 
 import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ServiceReport.Traffic;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.view.CopyView;
@@ -11,13 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
   private final SentinelViews views;
+  private final Map<String, List<Traffic>> trafficByShard;
 
   private ClusterStatsJson(SentinelViews views) {
     this.views = views;
+    trafficByShard =
+        views.processes().stream()
+            .filter(ProcessView::alive)
+            .flatMap(process -> process.notices().service().shards().stream())
+            .collect(Collectors.groupingBy(Traffic::shard));
   }
 
   /** Returns the description as maps and lists. */
@@ -70,6 +78,10 @@ public final class ClusterStatsJson {
     json.put(
         "doing",
         views.master(shard.name()).map(master -> master.get("failover-state")).orElse(null));
+    List<Traffic> traffic = trafficByShard.getOrDefault(shard.name(), List.of());
+    json.put("p99Micros", traffic.stream().mapToLong(Traffic::p99Micros).max().orElse(0));
+    json.put("oldestWaitMs", traffic.stream().mapToLong(Traffic::oldestWaitMs).max().orElse(0));
+    json.put("failedCommands", traffic.stream().mapToLong(Traffic::failedCommands).sum());
     json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
     return json;
   }

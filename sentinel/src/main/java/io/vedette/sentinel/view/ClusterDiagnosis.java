@@ -136,6 +136,13 @@ public final class ClusterDiagnosis {
     }
     checkNotices(name, process.notices());
     process.notices().service().ongoing().ifPresent(this::reportOutage);
+    if (process.notices().service().isPaused()) {
+      problems.add(
+          ProblemCode.WRITES_PAUSED.of(
+              Problem.CLUSTER,
+              "CLIENT PAUSE holds commands in the proxies",
+              "wait, or send CLIENT UNPAUSE to a proxy"));
+    }
   }
 
   private void reportOutage(Outage outage) {

@@ -8,6 +8,7 @@ import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.Role;
+import io.vedette.control.message.ServiceReport;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
@@ -210,7 +211,7 @@ class ProblemsSimTest {
   @Test
   void anExpiredCertificateIsCritical() {
     Notices expired =
-        new Notices(List.of(), OptionalLong.of(-1), List.of(), ProcessRelease.OWN, false);
+        new Notices(List.of(), OptionalLong.of(-1), List.of(), ProcessRelease.OWN, false, ServiceReport.NONE);
 
     assertThat(ClusterDiagnosis.ofSelf(views(asked), "sentinel-1", expired))
         .extracting(it -> it.code().text() + " " + it.severity().text())

@@ -6,6 +6,7 @@ import java.util.Optional;
 /**
  * What a proxy's clients get.
  *
+ * @param isPaused whether CLIENT PAUSE holds commands in the proxy
  * @param total covers all commands, also those for several shards
  * @param shards the shards that had commands in the last interval
  * @param ongoing the outage that clients suffer now
@@ -13,12 +14,13 @@ import java.util.Optional;
  */
 public record ServiceReport(
     int clients,
+    boolean isPaused,
     Traffic total,
     List<Traffic> shards,
     Optional<Outage> ongoing,
     List<Outage> outages) {
   public static final ServiceReport NONE =
-      new ServiceReport(0, new Traffic("", 0, 0, 0, 0, 0), List.of(), Optional.empty(), List.of());
+      new ServiceReport(0, false, new Traffic("", 0, 0, 0, 0, 0), List.of(), Optional.empty(), List.of());
 
   /**
    * The commands for one shard, or for all of them. The counts start with the process, and the
@@ -61,6 +63,7 @@ public record ServiceReport(
 
   void write(WireWriter out) {
     out.writeLong(clients);
+    out.writeBoolean(isPaused);
     Traffic.write(out, total);
     out.writeList(shards, Traffic::write);
     out.writeList(ongoing.stream().toList(), Outage::write);
@@ -70,6 +73,7 @@ public record ServiceReport(
   static ServiceReport read(WireReader in) {
     return new ServiceReport(
         in.readInt(),
+        in.readBoolean(),
         Traffic.read(in),
         in.readList(Traffic::read),
         in.readList(Outage::read).stream().findAny(),

@@ -96,10 +96,14 @@ function shards(news) {
       ? [number(master.keys) + ' keys', bytes(master.usedBytes), number(master.perSecond) + '/s',
         ...Object.entries(master.backlogMs ?? {}).map(([job, ms]) => job.replace('_', ' ') + ' backlog ' + span(ms))].join(' · ')
       : 'slots ' + shard.slots;
+    const symptoms = [
+      shard.p99Micros && 'p99 ' + span(shard.p99Micros / 1000),
+      shard.oldestWaitMs >= 1000 && 'a command waits for ' + span(shard.oldestWaitMs),
+      shard.failedCommands && number(shard.failedCommands) + ' failed so far'].filter(Boolean);
     const copies = [...shard.copies].sort((one, other) => order.indexOf(one.node) - order.indexOf(other.node));
     return make('li', {},
       make('h3', {}, shard.name),
-      make('p', {class: 'quiet'}, facts),
+      make('p', {class: 'quiet'}, [facts, ...symptoms].join(' · ')),
       news.mayHandOver ? make('button', {type: 'button', 'data-shard': shard.name, disabled: Boolean(shard.doing) && 'disabled',
         'aria-label': 'Hand over ' + shard.name + ' to a replica'}, 'Hand over') : undefined,
       make('ul', {'aria-label': 'copies of ' + shard.name}, copies.map(each =>

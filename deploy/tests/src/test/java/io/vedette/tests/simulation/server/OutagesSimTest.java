@@ -141,6 +141,24 @@ class OutagesSimTest {
   }
 
   @Test
+  void aPauseInAProxyIsAProblemWhileItLasts() {
+    new SimRespConnection(host, cluster.proxies().getFirst().address())
+        .call(List.of(command("CLIENT PAUSE 2000 WRITE")), TIMEOUT_MS);
+    scheduler.runFor(1_000);
+    assertThat(sentinel.problems()).anyMatch(it -> it.code() == ProblemCode.WRITES_PAUSED);
+    scheduler.runFor(2_000);
+    assertThat(sentinel.problems()).noneMatch(it -> it.code() == ProblemCode.WRITES_PAUSED);
+  }
+
+  @Test
+  void aWorkerThatCannotReachItsQueuesIsNotServed() {
+    repeat(cluster.proxies().getFirst(), "BLPOP a b c d 0.1", 10);
+    cluster.nodes().forEach(SimProcess::kill);
+
+    assertThat(criticalProblemsWithin(2_900)).contains(ProblemCode.COMMANDS_FAILING);
+  }
+
+  @Test
   void anOutageIsRecordedIfItsProxyDies() {
     repeat(cluster.proxies().getFirst(), "SET a 1", 50);
     cluster.node(cluster.shardOf("a").master()).configure("min-replicas-to-write", "5");

@@ -222,8 +222,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
                     .withUnreachableShards(core.shards().unreachable())
                     .withService(
                         info.clients()
-                            .service()
-                            .report(host(), info.clients().count(), monotonicMs())));
+                            .reportService(host(), monotonicMs())));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 

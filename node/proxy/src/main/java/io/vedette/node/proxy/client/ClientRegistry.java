@@ -2,6 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.control.message.ServiceReport;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.node.proxy.sample.KeySampler;
 import io.vedette.node.proxy.service.ServiceMonitor;
@@ -93,6 +94,11 @@ public final class ClientRegistry {
 
   public ServiceMonitor service() {
     return service;
+  }
+
+  /** Returns what the clients get, for the proxy's next heartbeat. */
+  public ServiceReport reportService(String proxy, long nowMs) {
+    return service.report(proxy, count(), pause.isActive(nowMs), nowMs);
   }
 
   ProxyPause pause() {

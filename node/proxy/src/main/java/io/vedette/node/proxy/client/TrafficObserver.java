@@ -2,6 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.service.ServiceMonitor;
 import io.vedette.node.proxy.service.TrafficCounter;
+import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.queue.Carrier;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 
@@ -66,7 +67,12 @@ public final class TrafficObserver {
     }
     long wallMs = core.wallMicros() / 1000;
     monitor.drain(ServiceMonitor.NO_SHARD, withoutShard, core.nowMs(), wallMs);
-    core.shards().all().forEach(it -> monitor.drain(it.name(), it.traffic, core.nowMs(), wallMs));
+    for (int i = 0; i < core.shards().size(); i++) {
+      ShardState shard = core.shard(i);
+      // This also covers blocking commands, and the requests that the proxy makes for them.
+      shard.traffic.onWaited(shard.parkedMs(), core.nowMs());
+      monitor.drain(shard.name(), shard.traffic, core.nowMs(), wallMs);
+    }
   }
 
   private void observe(PendingCommand command) {

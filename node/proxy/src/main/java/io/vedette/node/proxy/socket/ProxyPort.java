@@ -342,8 +342,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** Returns what the clients get, for the next heartbeat. Thread-safe. */
   public ServiceReport reportService() {
-    ClientRegistry clients = processInfo.clients();
-    return clients.service().report(config.name(), clients.count(), System.nanoTime() / 1_000_000);
+    return processInfo.clients().reportService(config.name(), System.nanoTime() / 1_000_000);
   }
 
   /** Returns the event loops that serve clients. */

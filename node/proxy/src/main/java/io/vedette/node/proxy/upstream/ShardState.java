@@ -333,6 +333,17 @@ public final class ShardState extends KnownMaster {
         && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
   }
 
+  /** Returns how long the oldest command has been waiting for a master; 0 if there is none. */
+  public long parkedMs() {
+    long longest = 0;
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.isParking()) {
+        longest = Math.max(longest, upstream.pipeline().firstWaitMs(core.nowMs()));
+      }
+    }
+    return longest;
+  }
+
   /** Sends an internal request on every connected upstream connection. */
   public void sendOnAllConnections(byte[] request) {
     for (UpstreamConnection upstream : shared) {
