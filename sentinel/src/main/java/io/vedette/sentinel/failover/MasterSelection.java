@@ -98,7 +98,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
         .or(() -> voter.filter(_ -> quorum.hasOwnDataOfHalf(asAnswers())));
   }
 
-  private static Selected recover(FenceAck best, Set<String> forgotten, String dataLoss) {
+  private Selected recover(FenceAck best, Set<String> forgotten, String loss) {
+    // A new shard imports its keys again, because their source still has them.
+    boolean isNew = quorum.shard().slots().isEmpty() && quorum.shard().slotsEpoch() == 0;
+    String dataLoss = isNew ? "" : loss;
     return new Selected(
         best.node(), best.incarnation(), false, Optional.of(new Recovery(forgotten, dataLoss)));
   }

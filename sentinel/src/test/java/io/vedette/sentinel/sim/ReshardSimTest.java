@@ -136,6 +136,23 @@ class ReshardSimTest {
   }
 
   @Test
+  void aShardThatHasNeverHadSlotsLosesNoData() {
+    Cluster cluster = ready(1, 1);
+    reshard(cluster, 2);
+    while (cluster.topology().shards().size() < 2) {
+      cluster.world.runFor(1);
+    }
+    Shard added = cluster.topology().shards().getLast();
+    added.copies().forEach(copy -> cluster.node(copy.node()).crash());
+    cluster.world.runFor(100);
+    cluster.startAll();
+    awaitRest(cluster);
+
+    assertThat(cluster.topology().shards().getLast().epoch()).isGreaterThan(added.epoch());
+    assertThat(cluster.topology().shards().getLast().dataLoss()).isEmpty();
+  }
+
+  @Test
   void filesFromBeforeAReshardAreReportedAsADataLoss() {
     for (boolean isCopiedBack : new boolean[] {false, true}) {
       Cluster cluster = new Cluster(1, 3, 3, 2, 2, true, 60_000);

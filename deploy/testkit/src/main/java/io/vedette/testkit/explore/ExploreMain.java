@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the randomized tests on the class path with new seeds, in one JVM per core. The arguments
- * are the duration in minutes and, optionally, the test classes. Exits with 1 if a seed fails.
+ * are the duration in minutes and, optionally, the test classes or {@code Class#method}s. Exits
+ * with 1 if a seed fails.
  */
 final class ExploreMain {
   /** The limit of one seed. It counts CPU time, so that a busy machine causes no failure. */
@@ -45,10 +46,10 @@ final class ExploreMain {
     List<String> classes = List.of(arguments).subList(1, arguments.length);
     List<ExploredTest> tests =
         ExploredTest.findAll().stream()
-            .filter(test -> classes.isEmpty() || classes.contains(test.simpleClassName()))
+            .filter(test -> classes.isEmpty() || classes.stream().anyMatch(it -> isNamed(test, it)))
             .toList();
     for (String name : classes) {
-      if (tests.stream().noneMatch(test -> test.simpleClassName().equals(name))) {
+      if (tests.stream().noneMatch(test -> isNamed(test, name))) {
         System.err.println(name + " is not the name of a simulation or a randomized unit test");
         System.exit(2);
       }
@@ -73,6 +74,10 @@ final class ExploreMain {
     System.out.println("The workers used " + cpuTime.toSeconds() + " s of CPU time");
     exploration.summary().forEach(System.out::println);
     System.exit(exploration.hasFailures() ? 1 : 0);
+  }
+
+  private static boolean isNamed(ExploredTest test, String name) {
+    return test.simpleClassName().equals(name) || test.name().equals(name);
   }
 
   /** Returns the CPU time that the worker has used. */

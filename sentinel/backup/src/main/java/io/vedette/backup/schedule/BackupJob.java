@@ -11,6 +11,7 @@ import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -177,6 +178,9 @@ public final class BackupJob {
 
   /** The message of a file system error is often only the path. */
   private static String describe(Throwable failure) {
+    if (failure instanceof NoSuchFileException file && file.getReason() == null) {
+      return file.getMessage() + ": No such file or directory";
+    }
     boolean isClear =
         failure instanceof FileSystemException file
             ? file.getReason() != null
