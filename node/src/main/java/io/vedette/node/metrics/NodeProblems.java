@@ -40,6 +40,11 @@ public final class NodeProblems {
           ProblemCode.SCRIPT_TIMEOUT.of(
               copy.shard(), copy.shard() + " on " + node + ": " + script));
     }
+    String running = copy.text("long_script");
+    if (copy.isMaster() && !running.isEmpty()) {
+      return Optional.of(
+          ProblemCode.SCRIPT_BUSY.of(copy.shard(), copy.shard() + " on " + node + ": " + running));
+    }
     // A copy without a lease may not be the master anymore. The sentinels know whether it is.
     if (copy.isMaster() && copy.problem().isEmpty()) {
       return checkMaster(copy);

@@ -104,6 +104,15 @@ class CopyMetricsTest {
   }
 
   @Test
+  void aLongScriptExplainsWhyItsMasterIsSilent() {
+    CopyStatsSnapshot master = copy("shard-0", "master").text("long_script", "function f");
+
+    assertThat(NodeProblems.of("node-1", List.of(master)))
+        .singleElement()
+        .matches(it -> it.explains(ProblemCode.MASTER_CUT_OFF.of("shard-0", "silent")));
+  }
+
+  @Test
   void aHandoverIsNoRefusalOfWrites() {
     CopyStatsSnapshot master = copy("shard-0", "master");
     master.text("write_refusal", "READONLY This master is handing over to another copy.");

@@ -38,11 +38,14 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return code == other.code && subject.equals(other.subject);
   }
 
-  /** Returns whether the other problem calls a process down that is in fact refused. */
+  /** Returns whether this problem is the true reason for the silence that the other one reports. */
   public boolean explains(Problem other) {
-    return code == ProblemCode.PROCESS_REFUSED
-        && other.code == ProblemCode.PROCESS_DOWN
-        && subject.equals(other.subject);
+    return subject.equals(other.subject)
+        && switch (code) {
+          case PROCESS_REFUSED -> other.code == ProblemCode.PROCESS_DOWN;
+          case SCRIPT_BUSY, SCRIPT_TIMEOUT -> other.code == ProblemCode.MASTER_CUT_OFF;
+          default -> false;
+        };
   }
 
   /** Returns the fields of the JSON and RESP forms. */

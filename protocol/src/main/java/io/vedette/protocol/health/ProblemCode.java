@@ -13,6 +13,9 @@ public enum ProblemCode {
   SCRIPT_TIMEOUT(
       Severity.CRITICAL,
       "if no replica takes over, send SHUTDOWN NOSAVE to the master and start its node again"),
+  SCRIPT_BUSY(
+      Severity.CRITICAL,
+      "wait for the script, or send SCRIPT KILL or FUNCTION KILL to a proxy if it has not written"),
   FILES_DAMAGED(
       Severity.WARNING,
       "wait for the resync; if no master is elected, run 'vedette recover', or stop the node"

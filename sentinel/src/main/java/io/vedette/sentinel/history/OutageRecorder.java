@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Turns the outages that proxies report into history entries, with the causes seen meanwhile. */
 public final class OutageRecorder {
   private static final int MAX_REMEMBERED = 1_024;
-  private static final int MAX_CAUSES = 4;
+  private static final int MAX_CAUSES = 5;
   private static final int DIAGNOSIS_INTERVAL_MS = 500;
 
   private record Id(List<String> proxies, long startMs) {}
@@ -114,7 +114,10 @@ public final class OutageRecorder {
         .filter(it -> it.code().compareTo(ProblemCode.COMMANDS_FAILING) < 0)
         .filter(it -> it.code() != ProblemCode.NO_FAILOVER && subjects.contains(it.subject()))
         .forEach(it -> byCode.computeIfAbsent(it.code(), _ -> new ArrayList<>()).add(it.cause()));
-    return byCode.values().stream().flatMap(it -> it.stream().limit(2)).limit(MAX_CAUSES).toList();
+    return byCode.values().stream()
+        .flatMap(it -> it.stream().limit(MAX_CAUSES - 2))
+        .limit(MAX_CAUSES)
+        .toList();
   }
 
   private static HistoryEntry entry(Outage outage, List<String> causes) {

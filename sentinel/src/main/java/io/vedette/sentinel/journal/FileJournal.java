@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -140,7 +141,10 @@ public final class FileJournal extends AsyncWriteJournal {
       failing = true;
       failingSinceNanos = System.nanoTime();
       LOG.error("Cannot write the journal in {}; retrying", directory.path(), cause);
-      context().system().eventStream().publish(new JournalDiskEvent(cause.toString()));
+      context()
+          .system()
+          .eventStream()
+          .publish(new JournalDiskEvent(Objects.toString(cause.getMessage(), cause.toString())));
     }
   }
 

@@ -47,7 +47,8 @@ final class RecoveryDiagnosis {
     for (Shard shard : topology.shards()) {
       if (monitor.downQuorum().isDown(shard)) {
         checkElection(shard);
-      } else if (monitor.replicas().isCutOffFromAProxy(shard)) {
+      } else if (monitor.replicas().isCutOffFromAProxy(shard)
+          && !monitor.replicas().proxiesWithoutMaster(shard, nowMs).isEmpty()) {
         reportCutOffMaster(shard);
       } else {
         checkVoters(shard);

@@ -16,6 +16,7 @@ import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;
@@ -232,12 +233,19 @@ public final class ClusterSurvey {
       Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
       return reply instanceof Reply.Failure(String message)
               && !message.equals(SiteRole.STANDBY.writeRefusal().reply())
-          ? Optional.of(ProblemCode.WRITES_REFUSED.of(shard.name(), shard.name() + ": " + message))
+          ? Optional.of(refusal(shard.name(), message))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.of(
           ProblemCode.PROBE_FAILED.of(shard.name(), shard.name() + ": " + e.getMessage()));
     }
+  }
+
+  /** The proxies hold the writes during a handover of a master or of slots, so none fails. */
+  static Problem refusal(String shard, String error) {
+    return error.startsWith(ErrorCode.MOVED.prefix()) || error.contains("is handing over")
+        ? ProblemCode.PROBE_FAILED.of(shard, shard + ": " + error, "wait for the handover to end")
+        : ProblemCode.WRITES_REFUSED.of(shard, shard + ": " + error);
   }
 
   /** Returns a key in these slots, because a shard may reject keys of other slots. */

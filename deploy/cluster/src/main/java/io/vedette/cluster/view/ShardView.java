@@ -37,7 +37,7 @@ public record ShardView(
   public List<Problem> obstacles(int wanted) {
     if (master.isBusy()) {
       return List.of(
-          ProblemCode.NO_MASTER.of(
+          ProblemCode.SCRIPT_BUSY.of(
               name,
               name + ": " + master.address() + " is " + master.role(),
               "send SCRIPT KILL or FUNCTION KILL, or wait for script-timeout-ms"));

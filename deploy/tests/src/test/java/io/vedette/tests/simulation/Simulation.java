@@ -1,6 +1,10 @@
 package io.vedette.tests.simulation;
 
 import io.vedette.client.Reply;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
 import io.vedette.tests.simulation.invariant.ClusterInvariants;
@@ -18,6 +22,7 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.workload.SimWorkload;
 import io.vedette.tests.simulation.workload.TransferWorkload;
+import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import java.util.ArrayList;
@@ -76,6 +81,7 @@ final class Simulation {
   private final SimBackups backups;
   private final boolean takesBackups;
   private final Bystanders bystanders;
+  private boolean hasCacheGivenUp;
 
   private Simulation(long seed, Function<Scheduler, Scenario> draw) {
     scheduler = new Scheduler(seed);
@@ -122,11 +128,35 @@ final class Simulation {
         seed,
         simulation.scenario,
         simulation.faults.log().lines(),
-        history.violations(),
+        history.violations().stream().filter(simulation::breaksGuarantee).toList(),
         history.operations().size(),
         history.crossShardCommits(),
         simulation.scheduler.nowMs(),
         simulation.scheduler.fingerprint());
+  }
+
+  private boolean breaksGuarantee(SimViolation violation) {
+    return violation.kind() != SimViolation.Kind.TORN_TRANSACTION || !hasCacheGivenUp;
+  }
+
+  /**
+   * Notes that a cache has elected a master without half of its trusted voters. Only such an
+   * election resets the other voters' processes, and it may lose any write.
+   */
+  private void watchCaches(ProtocolEvent event) {
+    if (event.message() instanceof TopologyUpdate update) {
+      for (Shard shard : update.topology().shards()) {
+        hasCacheGivenUp |=
+            shard.retention() == Retention.CACHE
+                && !shard.slots().isEmpty()
+                && !scenario.isAppendOnly()
+                && shard.replicas().stream()
+                    .allMatch(
+                        it ->
+                            shard.voters().current().getOrDefault(it.node(), 0L)
+                                == Voters.NO_PROCESS);
+      }
+    }
   }
 
   private boolean isLinearizable() {
@@ -139,6 +169,7 @@ final class Simulation {
 
   private void start() {
     new ClusterInvariants(cluster, acknowledged).start();
+    cluster.network().observe(this::watchCaches);
     if (scheduler.random().nextInt(4) == 0) {
       faults.log().add("real handlers over bounded sockets");
       cluster.useRealHandlers();

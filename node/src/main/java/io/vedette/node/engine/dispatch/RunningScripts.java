@@ -20,6 +20,9 @@ public interface RunningScripts {
   /** Describes the script if it has exceeded {@code script-timeout-ms} and cannot be killed. */
   Optional<String> overdueScript();
 
+  /** Describes the script if it has been running for seconds. */
+  Optional<String> longScript();
+
   /** Returns the running script's SHA or function name. */
   String scriptName();
 

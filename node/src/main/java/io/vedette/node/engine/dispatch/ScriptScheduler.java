@@ -122,6 +122,11 @@ public final class ScriptScheduler {
     return isPaused() && busy ? scripts.overdueScript() : Optional.empty();
   }
 
+  /** Describes the paused script if it has been running for seconds. */
+  public Optional<String> longScript() {
+    return isPaused() ? scripts.longScript() : Optional.empty();
+  }
+
   public void setRefused(Set<String> names) {
     scripts.setRefused(names);
   }

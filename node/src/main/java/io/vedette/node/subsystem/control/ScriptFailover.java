@@ -137,6 +137,7 @@ public final class ScriptFailover implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.REPLICATION) {
       scripts.overdueScript().ifPresent(script -> out.text("overdue_script", script));
+      scripts.longScript().ifPresent(script -> out.text("long_script", script));
     }
   }
 }

@@ -126,6 +126,11 @@ public final class ScriptEngine implements RunningScripts {
   }
 
   @Override
+  public Optional<String> longScript() {
+    return watch.describeLongRun();
+  }
+
+  @Override
   public String scriptName() {
     return watch.scriptName();
   }

@@ -7,6 +7,7 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ final class ScriptWatchdog implements LuaHost {
   /** A longer time between two intervals is either a slow command or a pause of the process. */
   private static final long MAX_INTERVAL_MS = 1_000;
 
+  private static final long LONG_RUN_MS = 2_000;
   private static final long LOADING_MS = 500;
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -188,14 +190,19 @@ final class ScriptWatchdog implements LuaHost {
         + client.proxy().proxyName();
   }
 
+  private String describe() {
+    return (run.isEval() ? "script " : "function ") + scriptName() + " of " + describeClient();
+  }
+
+  /** Describes a script that delays the other clients noticeably. */
+  Optional<String> describeLongRun() {
+    return run.isRunning() && startedMs != NEVER && elapsedMs() >= LONG_RUN_MS
+        ? Optional.of(describe() + " has been running for " + elapsedMs() / 1_000 + " s")
+        : Optional.empty();
+  }
+
   String describeTimeout() {
-    return (run.isEval() ? "script " : "function ")
-        + scriptName()
-        + " of "
-        + describeClient()
-        + " has exceeded script-timeout-ms ("
-        + timeoutMs
-        + ")";
+    return describe() + " has exceeded script-timeout-ms (" + timeoutMs + ")";
   }
 
   /** Milliseconds since the script began to run long. */

@@ -159,6 +159,16 @@ class OutagesSimTest {
   }
 
   @Test
+  void aMasterThatAnswersBusyIsNotCutOff() {
+    cluster.nodes().forEach(SimNode::slowDownScripts);
+    cluster.proxies().forEach(it -> repeat(it, "SET a 1", 50));
+    repeat(cluster.proxies().getFirst(), "EVAL while(true)do(type)(1)end 1 a", 0);
+    scheduler.runFor(8_000);
+
+    assertThat(criticalProblemsWithin(1)).containsExactly(ProblemCode.COMMANDS_FAILING);
+  }
+
+  @Test
   void anOutageIsRecordedIfItsProxyDies() {
     repeat(cluster.proxies().getFirst(), "SET a 1", 50);
     cluster.node(cluster.shardOf("a").master()).configure("min-replicas-to-write", "5");

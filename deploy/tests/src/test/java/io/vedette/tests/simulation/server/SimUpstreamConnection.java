@@ -89,6 +89,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
             : execContext.onSetupReply(reply, 0, reply.length);
     if (!isAccepted
         && !(isRepeatedHandshake && ShardError.of(reply, 0, reply.length).isUnavailable())) {
+      execContext.onRejected(reply, 0, reply.length);
       close();
       return;
     }

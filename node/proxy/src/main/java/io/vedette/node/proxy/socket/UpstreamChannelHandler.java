@@ -249,6 +249,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
           target.endpoint(),
           error);
       loop.handshake().onRejected(target.shard(), error);
+      upstream.onRejected(in, from, end);
       channel.close();
       return;
     }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.node.proxy.upstream.link.SocketOwner;
 import io.vedette.node.proxy.upstream.link.UpstreamSocket;
@@ -79,6 +80,14 @@ final class DirectRequest implements SocketOwner {
   public boolean onReply(byte[] bytes, int from, int to) {
     answer(Arrays.copyOfRange(bytes, from, to));
     return true;
+  }
+
+  /** A copy that is busy with a script has been reached, and would give the request this reply. */
+  @Override
+  public void onRejected(byte[] bytes, int from, int to) {
+    if (ShardError.of(bytes, from, to) == ShardError.BUSY) {
+      answer(Arrays.copyOfRange(bytes, from, to));
+    }
   }
 
   @Override

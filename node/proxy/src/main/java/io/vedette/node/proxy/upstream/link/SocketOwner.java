@@ -62,6 +62,9 @@ public interface SocketOwner {
     onConnectFailed(which);
   }
 
+  /** Called before the socket closes, because the copy has rejected the handshake. */
+  default void onRejected(byte[] bytes, int from, int to) {}
+
   void onSocketLost(UpstreamSocket which);
 
   /** Called when bytes arrive, before the replies in them are delivered. */
