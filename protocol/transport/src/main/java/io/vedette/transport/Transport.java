@@ -78,6 +78,12 @@ public enum Transport {
    */
   public static final String PROPERTY = "vedette.transport";
 
+  /** The default of {@code tcp-keepalive}. The kernel's two hours outlast a load balancer. */
+  public static final int KEEP_ALIVE_SECONDS = 300;
+
+  /** Linux rejects a longer time. */
+  private static final int MAX_KEEP_ALIVE_SECONDS = 32_767;
+
   private static final int KEEP_ALIVE_PROBES = 3;
 
   /** Controls Netty's JFR events, whose initialization would delay the first buffer allocation. */
@@ -206,7 +212,8 @@ public enum Transport {
    * Enables TCP keepalive. Probes start after this idle time, and the connection closes if they go
    * unanswered for the same time again. 0 disables keepalive.
    */
-  public void keepAlive(Channel channel, int seconds) {
+  public void keepAlive(Channel channel, int wantedSeconds) {
+    int seconds = Math.min(wantedSeconds, MAX_KEEP_ALIVE_SECONDS);
     ChannelConfig config = channel.config();
     config.setOption(ChannelOption.SO_KEEPALIVE, seconds > 0);
     if (seconds <= 0) {

@@ -13,9 +13,8 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.transport.SocketNames;
 import io.vedette.transport.tls.Tls;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -208,17 +207,11 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public String remoteAddress() {
-    return text(channel.remoteAddress());
+    return SocketNames.of(channel.remoteAddress());
   }
 
   @Override
   public String localAddress() {
-    return text(channel.localAddress());
-  }
-
-  private static String text(SocketAddress address) {
-    return address instanceof InetSocketAddress inet
-        ? inet.getAddress().getHostAddress() + ":" + inet.getPort()
-        : "";
+    return SocketNames.of(channel.localAddress());
   }
 }

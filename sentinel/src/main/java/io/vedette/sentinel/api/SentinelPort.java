@@ -157,11 +157,11 @@ public final class SentinelPort implements AutoCloseable {
             new ConnectionLimiter(
                 Peers.CLIENTS_AND_CLUSTER, () -> context.traffic().rejectedConnections++))
         .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
-        .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(
             new ChannelInitializer<SocketChannel>() {
               @Override
               protected void initChannel(SocketChannel channel) {
+                transport.keepAlive(channel, Transport.KEEP_ALIVE_SECONDS);
                 accept(channel);
               }
             });

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.ConnectionOwner;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
@@ -226,7 +227,6 @@ public final class ReplicationCommands {
   }
 
   private static String host(Session session) {
-    String address = session.remoteAddress();
-    return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+    return ClientAddress.host(session.remoteAddress());
   }
 }

@@ -58,10 +58,24 @@ public final class SharedFile {
     boolean canOverwrite = Files.isRegularFile(target) && Files.isWritable(target);
     if (canOverwrite && !Files.isWritable(target.getParent())
         || !tryReplace(target, text, mode, canOverwrite)) {
-      if (!Files.getPosixFilePermissions(target).equals(mode)) {
-        Files.setPosixFilePermissions(target, mode);
+      if (trySetMode(target, mode)) {
+        overwrite(target, text);
+      } else {
+        // The file belongs to an earlier user ID, as after a change of a pod's runAsUser.
+        tryReplace(target, text, mode, false);
       }
-      overwrite(target, text);
+    }
+  }
+
+  private static boolean trySetMode(Path file, Set<PosixFilePermission> mode) throws IOException {
+    if (Files.getPosixFilePermissions(file).equals(mode)) {
+      return true;
+    }
+    try {
+      Files.setPosixFilePermissions(file, mode);
+      return true;
+    } catch (FileSystemException notOwner) {
+      return false;
     }
   }
 

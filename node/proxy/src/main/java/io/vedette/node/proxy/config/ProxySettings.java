@@ -9,6 +9,7 @@ import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.glob.Glob;
 import io.vedette.transport.FileDescriptorBudget;
+import io.vedette.transport.Transport;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,8 @@ import java.util.function.Predicate;
  */
 public final class ProxySettings {
 
+  private static final String TCP_KEEPALIVE = "tcp-keepalive";
+
   private final Map<String, String> atStart;
   private final ConfigSet changeable =
       new ConfigSet(Directives.of(LoginDirectives.MAXCLIENTS, ProxyDirectives.TIMEOUT));
@@ -33,6 +36,7 @@ public final class ProxySettings {
   /** The database-wide settings, including this proxy's changes that are still being published. */
   private final Map<String, String> stored = new HashMap<>();
 
+  private volatile int keepAliveSeconds = Transport.KEEP_ALIVE_SECONDS;
   private Map<String, Long> knownRemovalCounts = Map.of();
   private BiConsumer<String, String> publisher = (_, _) -> {};
   private BiConsumer<String, String> remover = (_, _) -> {};
@@ -96,6 +100,11 @@ public final class ProxySettings {
     }
     stored.clear();
     stored.putAll(settings);
+    // The nodes have validated the value.
+    keepAliveSeconds =
+        settings.containsKey(TCP_KEEPALIVE)
+            ? Integer.parseInt(settings.get(TCP_KEEPALIVE))
+            : Transport.KEEP_ALIVE_SECONDS;
     knownRemovalCounts = Map.copyOf(removalCounts);
   }
 
@@ -144,6 +153,11 @@ public final class ProxySettings {
   /** Asks any sentinel, see {@link io.vedette.control.wire.SentinelClient#ask}. */
   public CompletableFuture<String> querySentinel(String subject, String text) {
     return sentinel.apply(subject, text);
+  }
+
+  /** Returns the database-wide {@code tcp-keepalive}. */
+  public int keepAliveSeconds() {
+    return keepAliveSeconds;
   }
 
   public int timeoutSeconds() {

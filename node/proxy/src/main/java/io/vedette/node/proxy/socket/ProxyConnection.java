@@ -17,6 +17,7 @@ import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.transport.ClientChannelHandler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.SocketNames;
 import io.vedette.transport.UnflushedOutput;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -533,8 +534,6 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
   }
 
   private static String text(SocketAddress address) {
-    return address instanceof InetSocketAddress inet
-        ? inet.getAddress().getHostAddress() + ":" + inet.getPort()
-        : String.valueOf(address);
+    return address instanceof InetSocketAddress ? SocketNames.of(address) : String.valueOf(address);
   }
 }

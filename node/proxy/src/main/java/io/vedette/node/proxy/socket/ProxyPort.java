@@ -232,7 +232,6 @@ public final class ProxyPort implements AutoCloseable {
         .listener(group)
         .handler(new ConnectionLimiter(Peers.CLIENTS, processInfo.rejected()::increment))
         .option(ChannelOption.SO_BACKLOG, config.backlog())
-        .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(initializer(false));
   }
 
@@ -256,6 +255,7 @@ public final class ProxyPort implements AutoCloseable {
 
   private ProxyConnection connection(
       Channel client, SessionSnapshot handedOffSession, boolean isReadOnly) {
+    transport.keepAlive(client, processInfo.settings().keepAliveSeconds());
     // Read all input, even after the client disconnects or half-closes.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);

@@ -18,8 +18,11 @@ import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the proxy on a real port, with real connections to scripted shards. */
 @Timeout(120)
@@ -51,6 +56,30 @@ class ProxyPortTest {
   void end() {
     proxy.close();
     shards.forEach(ScriptedShard::close);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void anIdleClientIsProbedWithinMinutes() throws IOException {
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      client.ask("PING");
+      await().untilAsserted(() -> assertThat(keepAliveTimersSeconds()).isNotEmpty());
+      assertThat(keepAliveTimersSeconds()).allMatch(seconds -> seconds <= 300);
+    }
+  }
+
+  /** The kernel lists each socket's local address, and its timer as {@code kind:centiseconds}. */
+  private List<Long> keepAliveTimersSeconds() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      lines.addAll(Files.exists(table) ? Files.readAllLines(table) : List.of());
+    }
+    String port = String.format(Locale.ROOT, ":%04X", proxy.port());
+    return lines.stream()
+        .map(line -> line.strip().split(" +"))
+        .filter(fields -> fields[1].endsWith(port) && fields[5].startsWith("02:"))
+        .map(fields -> Long.parseLong(fields[5].substring(3), 16) / 100)
+        .toList();
   }
 
   @Test
