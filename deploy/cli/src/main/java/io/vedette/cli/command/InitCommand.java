@@ -2,10 +2,16 @@ package io.vedette.cli.command;
 
 import io.vedette.cli.hosts.HostPlan;
 import io.vedette.cli.hosts.HostWriter;
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.runtime.config.FileErrors;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -28,6 +34,7 @@ import picocli.CommandLine.Spec;
     })
 final class InitCommand implements Callable<Integer> {
   private static final int PASSWORD_BYTES = 24;
+  private static final int MAX_PASSWORD_FILE_BYTES = 4_096;
 
   @Spec private CommandSpec spec;
 
@@ -58,6 +65,12 @@ final class InitCommand implements Callable<Integer> {
 
   @Option(names = "--database", paramLabel = "NAME", description = DatabaseName.HELP)
   private String database = DatabaseName.DEFAULT.text();
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "File with the clients' password on one line (default: generate a password).")
+  private Path passwordFile;
 
   @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
   private boolean tls;
@@ -105,14 +118,12 @@ final class InitCommand implements Callable<Integer> {
           spec.commandLine(),
           "--load-balancer requires --tls, because it affects only certificates");
     }
-    byte[] password = new byte[PASSWORD_BYTES];
-    new SecureRandom().nextBytes(password);
     HostPlan plan =
         new HostPlan(
             hosts,
             shards,
             tls,
-            HexFormat.of().formatHex(password),
+            passwordFile == null ? newPassword() : readPassword(),
             installed,
             data,
             zones,
@@ -123,5 +134,26 @@ final class InitCommand implements Callable<Integer> {
     System.out.print(new HostWriter(dir, new LoadBalancerNames(loadBalancers)).write(plan));
     System.out.println("written to " + dir);
     return 0;
+  }
+
+  private static String newPassword() {
+    byte[] password = new byte[PASSWORD_BYTES];
+    new SecureRandom().nextBytes(password);
+    return HexFormat.of().formatHex(password);
+  }
+
+  private String readPassword() {
+    String title = "--password-file " + passwordFile;
+    try (InputStream in = Files.newInputStream(passwordFile)) {
+      byte[] bytes = in.readNBytes(MAX_PASSWORD_FILE_BYTES + 1);
+      // Editors add a byte order mark and line breaks.
+      String text = new String(bytes, StandardCharsets.UTF_8).replaceAll("^\\uFEFF|[\\r\\n]+$", "");
+      if (bytes.length > MAX_PASSWORD_FILE_BYTES || !text.matches("[^\\p{Cc}\\uFFFD]+")) {
+        throw new ClusterException(title + " must hold the password as one line of UTF-8 text");
+      }
+      return text;
+    } catch (IOException e) {
+      throw new ClusterException(title + ": " + FileErrors.reason(e), e);
+    }
   }
 }

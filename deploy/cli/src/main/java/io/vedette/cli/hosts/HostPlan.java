@@ -9,6 +9,7 @@ import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigTokenizer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -214,7 +215,9 @@ public record HostPlan(
       lines.add("control-secret-file " + quoted(installedOn(host).resolve(SECRET)));
     }
     lines.add("sentinels " + sentinelAddresses());
-    lines.add("requirepass " + ConfigTokenizer.quoteIfNeeded(password));
+    String bytes =
+        new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    lines.add("requirepass " + ConfigTokenizer.quoteIfNeeded(bytes));
     return lines;
   }
 
