@@ -16,7 +16,9 @@ class ServiceHistoryTest {
   private void report(long proxy, int clients, long commands, long failed, long p50, long p99) {
     ServiceReport.Traffic total = new ServiceReport.Traffic("", commands, failed, 0, p50, p99);
     history.onReport(
-        proxy, new ServiceReport(clients, false, total, List.of(), Optional.empty(), List.of()), nowMs);
+        proxy,
+        new ServiceReport(clients, false, total, List.of(), Optional.empty(), List.of()),
+        nowMs);
   }
 
   private String last(int count, String series) {

@@ -211,7 +211,13 @@ class ProblemsSimTest {
   @Test
   void anExpiredCertificateIsCritical() {
     Notices expired =
-        new Notices(List.of(), OptionalLong.of(-1), List.of(), ProcessRelease.OWN, false, ServiceReport.NONE);
+        new Notices(
+            List.of(),
+            OptionalLong.of(-1),
+            List.of(),
+            ProcessRelease.OWN,
+            false,
+            ServiceReport.NONE);
 
     assertThat(ClusterDiagnosis.ofSelf(views(asked), "sentinel-1", expired))
         .extracting(it -> it.code().text() + " " + it.severity().text())

@@ -20,7 +20,8 @@ public record ServiceReport(
     Optional<Outage> ongoing,
     List<Outage> outages) {
   public static final ServiceReport NONE =
-      new ServiceReport(0, false, new Traffic("", 0, 0, 0, 0, 0), List.of(), Optional.empty(), List.of());
+      new ServiceReport(
+          0, false, new Traffic("", 0, 0, 0, 0, 0), List.of(), Optional.empty(), List.of());
 
   /**
    * The commands for one shard, or for all of them. The counts start with the process, and the

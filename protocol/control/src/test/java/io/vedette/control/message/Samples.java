@@ -270,7 +270,8 @@ final class Samples {
     Outage outage =
         new Outage(
             List.of(text()), number(), number(), List.of(text()), number(), number(), text(), true);
-    return new ServiceReport(7, true, traffic, List.of(traffic), Optional.of(outage), List.of(outage));
+    return new ServiceReport(
+        7, true, traffic, List.of(traffic), Optional.of(outage), List.of(outage));
   }
 
   private ProcessRelease release() {

@@ -220,9 +220,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             .withNotices(
                 Notices.NONE
                     .withUnreachableShards(core.shards().unreachable())
-                    .withService(
-                        info.clients()
-                            .reportService(host(), monotonicMs())));
+                    .withService(info.clients().reportService(host(), monotonicMs())));
     layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
   }
 

@@ -100,7 +100,8 @@ public final class ServiceMonitor {
   }
 
   /** Returns the next heartbeat's report. */
-  public synchronized ServiceReport report(String proxy, int clients, boolean isPaused, long nowMs) {
+  public synchronized ServiceReport report(
+      String proxy, int clients, boolean isPaused, long nowMs) {
     if (open != null
         && nowMs - open.endMs()
             >= (hasServedSinceSymptom && !isRecurring() ? RECOVERY_MS : IDLE_RECOVERY_MS)) {
@@ -128,7 +129,7 @@ public final class ServiceMonitor {
     last =
         new ServiceReport(
             clients,
- isPaused,
+            isPaused,
             all,
             byShard,
             current.filter(it -> it.durationMs() >= MIN_PROBLEM_MS || isRecurring()),

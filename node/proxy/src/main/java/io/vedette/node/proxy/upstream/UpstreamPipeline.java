@@ -102,7 +102,9 @@ final class UpstreamPipeline {
     return queue.size() == 0;
   }
 
-  /** Returns how long the first command that serves a client has been waiting; 0 if there is none. */
+  /**
+   * Returns how long the first command that serves a client has been waiting; 0 if there is none.
+   */
   long firstWaitMs(long nowMs) {
     for (int i = 0; i < queue.size(); i++) {
       if (!queue.get(i).isOwn()) {
