@@ -274,7 +274,7 @@ final class RecoveryDiagnosis {
         .map(
             node ->
                 ProblemCode.DISK_FAILED.of(
-                    node, shard.name() + ": the disk of " + node + " is full, fails or hangs"))
+                    node, shard.name() + ": the disk of " + node + " hangs, fails or is full"))
         .forEach(problems::add);
   }
 
