@@ -12,6 +12,7 @@ enum PatternScript {
   INCREMENT("return redis.call('incr',KEYS[1])"),
   NOTIFY("redis.call('incr',KEYS[1]) return redis.call('publish',ARGV[1],'changed')"),
   UNLOCK("if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) end"),
+  POLL("return redis.call('zpopmin',KEYS[1])"),
   TRANSFER("redis.call('incr',KEYS[1]) return redis.call('incr',KEYS[2])"),
 
   /** As in BullMQ, the keys have no hash tag, and the script derives the job's key. */

@@ -69,6 +69,8 @@ final class UsagePatterns {
             stream(),
             session(),
             lock(),
+            takenLock(),
+            emptyQueue(),
             market(),
             chat(),
             connect()));
@@ -163,6 +165,28 @@ final class UsagePatterns {
           assertThat(clients.application().call(PatternScript.UNLOCK.eval("1 lock mine")).text())
               .isEqualTo("1");
         });
+  }
+
+  private static UsagePattern takenLock() {
+    return new UsagePattern(
+        "SET NX that fails",
+        clients -> clients.worker().call("SET taken theirs"),
+        clients -> clients.application().call("SET taken mine NX PX 30000"));
+  }
+
+  private static UsagePattern emptyQueue() {
+    return new UsagePattern(
+        "poll an empty queue in four ways",
+        clients ->
+            clients
+                .application()
+                .call(
+                    PatternScript.POLL.evalSha("1 {b}due"),
+                    "RPOP {b}jobs",
+                    "MULTI",
+                    "ZPOPMIN {b}due",
+                    "EXEC",
+                    "ZREMRANGEBYSCORE {b}due 0 1"));
   }
 
   private static UsagePattern market() {
