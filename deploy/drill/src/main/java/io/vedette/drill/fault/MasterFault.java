@@ -54,6 +54,14 @@ public enum MasterFault {
     return this == SLOW_DISK || this == RESHARD || this == JOIN;
   }
 
+  /**
+   * Returns whether the master keeps serving when the fault begins. The target then applies to the
+   * longest pause of writes.
+   */
+  public boolean isJudgedByPause() {
+    return this == HANDOVER || this == LEAVE || needsNoFailover();
+  }
+
   /** Returns whether keys move to other shards, out of reach of a master's direct clients. */
   public boolean movesKeys() {
     return this == RESHARD;

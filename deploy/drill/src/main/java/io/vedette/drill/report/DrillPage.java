@@ -79,12 +79,12 @@ public final class DrillPage {
     int target = options.firstWriteTargetMs();
     StringBuilder out = new StringBuilder("<dl id=\"headlines\">");
     for (WriteLog ledger : ledgers) {
-      double first = report.firstWriteMs(ledger);
+      double outageMs = report.outageMs(ledger);
       out.append(
           headline(
-              "first write " + ledger.route(),
-              WritePlot.time(Math.rint(first)),
-              first <= target
+              (options.fault().isJudgedByPause() ? "pause " : "first write ") + ledger.route(),
+              WritePlot.time(Math.rint(outageMs)),
+              outageMs <= target
                   ? "target of " + target + " ms met"
                   : "target of " + target + " ms missed"));
     }

@@ -86,6 +86,14 @@ public record DrillReport(
     return ledger.longestGap(options.shard(), faultNanos).map(Gap::ms).orElse(Double.NaN);
   }
 
+  /** Returns how long the clients could not write, which the drill compares with its target. */
+  public double outageMs(WriteLog ledger) {
+    double firstMs = firstWriteMs(ledger);
+    return options.fault().isJudgedByPause() && !Double.isNaN(firstMs)
+        ? longestStallMs(ledger)
+        : firstMs;
+  }
+
   /** Returns the acknowledged writes per second of all clients before the fault. */
   public long rateBeforeFault() {
     return rateUntil(faultNanos);
@@ -195,6 +203,7 @@ public record DrillReport(
     json.put("clients", ledger.pages().size());
     json.put("firstWriteMs", firstWriteMs(ledger));
     json.put("longestStallMs", longestStallMs(ledger));
+    json.put("outageMs", outageMs(ledger));
     json.put("attempted", ledger.writes().count());
     json.put("acknowledged", ledger.acknowledged());
     json.put("waitAcknowledged", ledger.replicated());

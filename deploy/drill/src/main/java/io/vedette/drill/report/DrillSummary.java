@@ -39,19 +39,18 @@ record DrillSummary(DrillReport report) {
   }
 
   private String time() {
-    double resumedMs =
-        Math.max(
-            slowest(report::firstWriteMs), report.coversAllShards() ? report.lastShardMs() : 0);
-    if (Double.isNaN(resumedMs)) {
+    double outageMs =
+        Math.max(slowest(report::outageMs), report.coversAllShards() ? report.lastShardMs() : 0);
+    if (Double.isNaN(outageMs)) {
       return "writes did not resume for all clients";
-    }
-    if (report.options().fault().needsNoFailover()) {
-      return fill("writes paused for at most %.0f ms", slowest(report::longestStallMs));
     }
     int targetMs = report.options().firstWriteTargetMs();
     return fill(
-        "writes resumed after %.0f ms, %s the target of %d ms",
-        resumedMs, resumedMs <= targetMs ? "within" : "slower than", targetMs);
+        "writes %s %.0f ms, %s the target of %d ms",
+        report.options().fault().isJudgedByPause() ? "paused for" : "resumed after",
+        outageMs,
+        outageMs <= targetMs ? "within" : "slower than",
+        targetMs);
   }
 
   private double slowest(ToDoubleFunction<WriteLog> durationMs) {

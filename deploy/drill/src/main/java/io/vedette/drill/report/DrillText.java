@@ -56,16 +56,16 @@ public final class DrillText {
     }
     line("promotion", ms(report.promotionMs()) + " (+switch-master)");
     for (WriteLog ledger : report.routes()) {
-      double first = report.firstWriteMs(ledger);
-      line(
-          "first write",
+      double outageMs = report.outageMs(ledger);
+      String result =
           fill(
-              "%s %s, target %d ms: %s; longest stall %s",
-              ms(first),
-              ledger.route(),
-              target,
-              first <= target ? "met" : "MISSED",
-              ms(report.longestStallMs(ledger))));
+              "%s %s, target %d ms: %s",
+              ms(outageMs), ledger.route(), target, outageMs <= target ? "met" : "MISSED");
+      if (options.fault().isJudgedByPause()) {
+        line("longest stall", result + "; first write " + ms(report.firstWriteMs(ledger)));
+      } else {
+        line("first write", result + "; longest stall " + ms(report.longestStallMs(ledger)));
+      }
     }
     if (report.coversAllShards()) {
       double last = report.lastShardMs();

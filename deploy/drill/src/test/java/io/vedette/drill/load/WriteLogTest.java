@@ -13,12 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WriteLogTest {
   private static final long MS = 1_000_000;
   private final WriteLog proxy = WriteLog.ofClients("via the proxy", 1);
   private final WriteLog sentinels = WriteLog.ofClients("via sentinels", 1);
   private final WriteLog staying = WriteLog.ofClients("at the old master", 1);
+  private MasterFault fault = MasterFault.KILL_MASTER;
+  private long injectedMs = 500;
 
   @Test
   void countsLostAndRepeatedWrites() {
@@ -75,6 +79,23 @@ class WriteLogTest {
     lost.replicated = true;
     sentinels.pages().getFirst().writes.clear();
     assertThat(lastLine()).contains("red: 1 confirmed writes were lost", "did not resume");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HANDOVER", "LEAVE"})
+  void aPlannedOperationIsJudgedByThePauseThatClientsSee(MasterFault planned) {
+    fault = planned;
+    for (int ms : new int[] {490, 800, 1100, 1400}) {
+      for (WriteLog route : List.of(proxy, sentinels)) {
+        Write write = acknowledged(route, 0, ms);
+        write.readBack(write.token);
+      }
+    }
+    injectedMs = 1200;
+    assertThat(lastLine()).endsWith("writes paused for 310 ms, within the target of 500 ms");
+    assertThat(DrillText.of(report("a:1", "b:1", 900))).doesNotContain("MISSED");
+    sentinels.pages().getFirst().writes.remove(1);
+    assertThat(lastLine()).endsWith("writes paused for 610 ms, slower than the target of 500 ms");
   }
 
   private String lastLine() {
@@ -160,18 +181,18 @@ class WriteLogTest {
   }
 
   private DrillReport report(String oldMaster, String newMaster, double rejoinMs) {
-    long fault = 500 * MS;
-    double detected = DrillReport.since(fault, OptionalLong.of(600 * MS));
+    long faultNanos = 500 * MS;
+    double detected = DrillReport.since(faultNanos, OptionalLong.of(600 * MS));
     return new DrillReport(
-        new DrillOptions(MasterFault.KILL_MASTER, 0, 100, 9),
+        new DrillOptions(fault, 0, 100, 9),
         oldMaster,
         newMaster,
-        fault,
-        fault,
+        faultNanos,
+        injectedMs * MS,
         detected,
         detected,
         detected,
-        DrillReport.since(fault, OptionalLong.empty()),
+        DrillReport.since(faultNanos, OptionalLong.empty()),
         rejoinMs,
         proxy,
         sentinels,
