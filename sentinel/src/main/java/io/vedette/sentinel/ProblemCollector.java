@@ -4,6 +4,7 @@ import io.vedette.control.ComparedSettings;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Endpoint;
@@ -56,6 +57,7 @@ final class ProblemCollector {
             settings.fetch(nodesAndProxies(views)),
             (byPeer, settingsByName) -> {
               List<Problem> reported = new ArrayList<>(ownProblems(views));
+              reported.addAll(FailedSaves.ofProcess().problems(config.name()));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
               reported.addAll(ComparedSettings.compare(settingsByName));
@@ -79,7 +81,7 @@ final class ProblemCollector {
 
   private Map<String, Endpoint> peers(SentinelViews views) {
     return views.processes().stream()
-        .filter(process -> process.alive() && process.role() != Role.PROXY)
+        .filter(ProcessView::alive)
         .map(ProcessView::control)
         .filter(peer -> !peer.equals(config.control()))
         .distinct()

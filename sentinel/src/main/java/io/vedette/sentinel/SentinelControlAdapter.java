@@ -10,6 +10,7 @@ import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.BackupQueries;
 import io.vedette.control.message.Notices;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.CommandText;
@@ -90,7 +91,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     CompletableFuture<List<Problem>> found = new CompletableFuture<>();
     this.<List<Problem>>ask(
         replyTo -> new SentinelActor.GetOwnProblems(name, notices, replyTo), found::complete);
-    return found.thenApplyAsync(ProblemQuery::encode);
+    return found.thenApplyAsync(own -> FailedSaves.ofProcess().encodeWith(name, own));
   }
 
   @Override

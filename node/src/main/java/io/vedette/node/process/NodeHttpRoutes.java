@@ -1,6 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.FailedSaves;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebDirectives;
@@ -139,7 +140,7 @@ public final class NodeHttpRoutes {
         _ ->
             stats()
                 .thenApply(all -> NodeProblems.of(node.name(), all))
-                .thenApply(ProblemQuery::encode));
+                .thenApply(found -> FailedSaves.ofProcess().encodeWith(node.name(), found)));
     DiskSpaceHistory disk = new DiskSpaceHistory();
     sampleDiskSpace(directory, disk);
     peerQueries.answer(

@@ -20,6 +20,9 @@ public enum ProblemCode {
       Severity.WARNING,
       "wait for the resync; if no master is elected, run 'vedette recover', or stop the node"
           + " and repair the files"),
+  SAVE_FAILED(
+      Severity.WARNING,
+      "free space, or let the process's user write to the file and its directory; the process retries"),
   CERTIFICATE_EXPIRED(Severity.CRITICAL, CertificateRenewal.REMEDY),
   PROCESS_DOWN(
       Severity.WARNING,

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange;
+import io.vedette.control.wire.FailedSaves;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,9 +41,6 @@ public final class HistoryAdapter implements AutoCloseable {
   private final AtomicBoolean hasRecentChange = new AtomicBoolean();
   private final Path path;
   private final HistoryFile file;
-
-  /** Confined to the disk thread. */
-  private boolean isFailing;
 
   public HistoryAdapter(Path directory) {
     path = directory.toAbsolutePath().resolve("history");
@@ -139,15 +137,14 @@ public final class HistoryAdapter implements AutoCloseable {
       if (mayCompact) {
         file.compact();
       }
-      isFailing = false;
+      FailedSaves.ofProcess().remove(path);
     } catch (IOException e) {
-      if (!isFailing) {
+      if (FailedSaves.ofProcess().add(path, e)) {
         LOG.warn(
             "Cannot store the history in {}: {}; keeping it in memory and retrying",
             path,
             e.getMessage());
       }
-      isFailing = true;
     }
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Explanation;
 import io.vedette.control.message.Outage;
+import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -151,6 +152,24 @@ class ChangeHistoryTest {
           .atMost(Duration.ofMinutes(1))
           .until(() -> returned.history().entries().equals(source.history().entries()));
     }
+  }
+
+  @Test
+  void anUnusableFileIsAProblemUntilARetrySucceeds() throws IOException {
+    Path missing = dir.resolve("missing");
+    try (HistoryAdapter adapter = new HistoryAdapter(missing)) {
+      adapter.start(List::of);
+      adapter.record(List.of(entry(1, true).change()), true);
+      await().atMost(Duration.ofMinutes(1)).until(() -> isReported(missing.resolve("history")));
+      Files.createDirectory(missing);
+      await().atMost(Duration.ofMinutes(1)).until(() -> !isReported(missing.resolve("history")));
+      assertThat(missing.resolve("history")).isNotEmptyFile();
+    }
+  }
+
+  private static boolean isReported(Path file) {
+    return FailedSaves.ofProcess().problems("sentinel-1").stream()
+        .anyMatch(problem -> problem.cause().contains(file.toString()));
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.vedette.control.SharedConfiguration;
 import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.FailedSaves;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.http.WebUsers;
@@ -24,6 +25,7 @@ import io.vedette.node.proxy.config.DatabaseDirectives;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.node.proxy.socket.ProxyPort;
+import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
@@ -86,6 +88,12 @@ public final class ProxyGuardian {
     ControlTransport wire = join(config, port, peerAuthentication, web.users());
     web.join(wire);
     ComparedSettings.registerQuery(wire.queries(), values, ComparedSettings.OF_PROXY);
+    wire.queries()
+        .answer(
+            ProblemQuery.SUBJECT,
+            _ ->
+                CompletableFuture.completedFuture(
+                    FailedSaves.ofProcess().encodeWith(config.name(), List.of())));
     SharedConfiguration.registerQuery(
         wire.queries(), config.host(), ProxyDirectives.line(arguments).file());
     boolean takesOver = values.get(ProxyDirectives.TAKE_OVER);

@@ -53,9 +53,6 @@ public interface LwwStore {
     /** The newest lines that have yet to be written; null if there are none. */
     private final AtomicReference<List<String>> unsaved = new AtomicReference<>();
 
-    /** Confined to the disk thread. */
-    private boolean isFailing;
-
     private InFile(Path file) {
       this.file = file;
     }
@@ -82,15 +79,13 @@ public interface LwwStore {
       try {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         SharedFile.writeSecret(file, text);
-        if (isFailing) {
+        if (FailedSaves.ofProcess().remove(file)) {
           LOG.info("Writes to {} resumed", file);
         }
-        isFailing = false;
       } catch (IOException e) {
-        if (!isFailing) {
+        if (FailedSaves.ofProcess().add(file, e)) {
           LOG.error("Cannot write {}: {}; retrying", file, e.getMessage());
         }
-        isFailing = true;
         if (unsaved.compareAndSet(null, lines)) {
           CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, disk)
               .execute(this::write);

@@ -20,9 +20,16 @@ class LwwStoreTest {
     store.save(List.of("old"));
     store.save(List.of("new"));
     await().atMost(TIMEOUT).during(Duration.ofMillis(300)).until(() -> store.load().isEmpty());
+    await().atMost(TIMEOUT).until(() -> isReported(directory.resolve("users")));
 
     Files.createDirectory(directory);
 
     await().atMost(TIMEOUT).until(() -> store.load().equals(List.of("new")));
+    await().atMost(TIMEOUT).until(() -> !isReported(directory.resolve("users")));
+  }
+
+  private static boolean isReported(Path file) {
+    return FailedSaves.ofProcess().problems("node-1").stream()
+        .anyMatch(problem -> problem.cause().contains(file.toString()));
   }
 }
