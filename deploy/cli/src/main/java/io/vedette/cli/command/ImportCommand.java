@@ -81,6 +81,14 @@ final class ImportCommand implements Callable<Integer> {
   private boolean replaces;
 
   @Option(
+      names = "--copy-settings",
+      description =
+          "Copy the source's ACL users, maxmemory-policy, notify-keyspace-events, lua-time-limit"
+              + " and timeout (default: only report differences). Does not change the user"
+              + " 'default' or the user that the import logs in with.")
+  private boolean copiesSettings;
+
+  @Option(
       names = "--scan",
       description = "Copy key by key with SCAN, even if the source allows replication.")
   private boolean scans;
@@ -136,6 +144,7 @@ final class ImportCommand implements Callable<Integer> {
             scans,
             skipsModules,
             replaces,
+            copiesSettings,
             spool,
             Optional.ofNullable(sentinelAuth).map(SourceUrl::parseLogin));
     Address target;

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param scans whether to copy key by key even if the source allows replication
  * @param skipsModules whether to skip module data instead of failing
  * @param replaces whether the target may have keys of its own
+ * @param copiesSettings whether to copy the users and settings that differ on the target
  * @param spool the directory for data that arrives faster than the target accepts it
  * @param sentinelLogin the credentials for the source's sentinels, if they differ from the master's
  */
@@ -18,6 +19,7 @@ public record ImportOptions(
     boolean scans,
     boolean skipsModules,
     boolean replaces,
+    boolean copiesSettings,
     Path spool,
     Optional<Login> sentinelLogin) {
   /** When the import finishes. */

@@ -32,6 +32,7 @@ public final class Importer {
   private final ImportContext context;
   private final End end;
   private final ImportVerification verification;
+  private final SettingsImport settings;
   private final Cutover cutover;
 
   private Importer(
@@ -41,6 +42,7 @@ public final class Importer {
     this.context = context;
     this.end = context.options().end();
     this.verification = new ImportVerification(context);
+    this.settings = new SettingsImport(context);
     this.cutover =
         new Cutover(
             servers(cutoverClients), servers(replicaClients), Timeout::nowMs, context.log());
@@ -101,6 +103,7 @@ public final class Importer {
     if (end == End.SWITCHED) {
       cutover.checkPermissions();
     }
+    settings.runBeforeData();
     ImportProgress progress = context.progress();
     context.report(
         "importing %,d keys from %s to %s",
@@ -147,6 +150,7 @@ public final class Importer {
         context.progress().copied(), context.progress().elapsedSeconds());
     boolean matches = verification.verify(replication::awaitSync);
     replication.forbidResync();
+    settings.runAfterData();
     if (end == End.NEVER) {
       reportSkippedKeys();
       replication.allowExpiryWhileInSync();
@@ -195,6 +199,7 @@ public final class Importer {
           "%,d keys copied after %.1f s",
           context.progress().copied(), context.progress().elapsedSeconds());
       boolean matches = scan.converge();
+      settings.runAfterData();
       return end == End.SWITCHED
           ? cutOver(() -> scan.copyChanges(cutover::checkPause), () -> {})
           : matches;

@@ -49,11 +49,21 @@ class ImportIT {
       writeEveryType(there);
       SteadyWriter writer = SteadyWriter.start(redis.address(), "steady", 200_000);
       writer.awaitMore(100);
-      String text = importFrom("redis://" + redis.address(), server.address(), "--switch");
+      there.require("ACL", "SETUSER", "shop", "on", ">word", "~shop:*", "+@all", "(~log:* +get)");
+      there.require("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      String text =
+          importFrom("redis://" + redis.address(), server.address(), "--switch", "--copy-settings");
       writer.awaitRefusal();
       writer.stop();
       assertThat(writer.errors()).allMatch(error -> error.startsWith("NOREPLICAS"));
-      assertThat(text).contains("sampled keys match");
+      assertThat(text).contains("sampled keys match", "copied the user 'shop'", "CONFIG REWRITE");
+      assertThat(here.call("CONFIG", "GET", "maxmemory-policy"))
+          .isEqualTo(there.call("CONFIG", "GET", "maxmemory-policy"));
+      try (RespClient shop = server.connect()) {
+        shop.require("AUTH", "shop", "word");
+        shop.require("GET", "log:1");
+        assertThat(shop.call("SET", "log:1", "x").text()).startsWith("NOPERM");
+      }
       assertThat(Content.of(here)).containsAllEntriesOf(Content.of(there));
       assertThat(here.call("DBSIZE")).isEqualTo(there.call("DBSIZE"));
       assertThat(here.call("XPENDING", "stream", "group"))
@@ -113,6 +123,8 @@ class ImportIT {
       String text =
           importFrom("redis://reader:p%40ss@" + redis.address(), server.address(), "--once");
       assertThat(text).contains("replication is not available, copying key by key");
+      assertThat(text).containsOnlyOnce("warning: the user 'reader' is missing on the target");
+      assertThat(here.call("ACL", "USERS").items()).hasSize(1);
       assertThat(here.call("FCALL", "f", "0").text()).isEqualTo("7");
       assertThat(here.call("DBSIZE")).isEqualTo(there.call("DBSIZE"));
       assertThat(here.call("PEXPIRETIME", "csoon").text()).isNotEqualTo("-1");

@@ -1,0 +1,107 @@
+package io.vedette.cli.importer;
+
+import io.vedette.cli.importer.SettingsComparison.Advisory;
+import io.vedette.cli.importer.SettingsComparison.Copyable;
+import io.vedette.cli.importer.SettingsComparison.Finding;
+import io.vedette.cli.importer.SettingsComparison.Server;
+import io.vedette.cli.importer.SettingsComparison.Uncopyable;
+import io.vedette.cli.importer.connection.ReconnectingClient;
+import io.vedette.client.Reply;
+import io.vedette.cluster.ClusterException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reports the users and settings that differ on the target, and copies them on request. */
+final class SettingsImport {
+  private final ImportContext context;
+  private final Set<Finding> reported = new HashSet<>();
+
+  SettingsImport(ImportContext context) {
+    this.context = context;
+  }
+
+  /** Copies only the users, so that a rejected rule stops the import before it loads any data. */
+  void runBeforeData() {
+    run(false);
+  }
+
+  /**
+   * Compares again, and also copies the settings. During the load, an eviction policy would let a
+   * full target drop keys instead of reporting an error.
+   */
+  void runAfterData() {
+    run(true);
+    // Only a cluster has this command, and a cluster saves the changes itself.
+    if (context.options().copiesSettings()
+        && context.target().call("CONFIG", "OVERRIDES") instanceof Reply.Failure) {
+      context.report(
+          "warning: a standalone target loses copied users and settings when it restarts; run"
+              + " CONFIG REWRITE there, and ACL SAVE if it has an aclfile");
+    }
+  }
+
+  private void run(boolean hasData) {
+    List<Server> masters = context.source().masters().stream().map(m -> read(m.client())).toList();
+    Server target = read(context.target());
+    List<String> failures = new ArrayList<>();
+    for (Finding finding : SettingsComparison.compareUsers(masters, target, reservedUsers())) {
+      handle(finding, true, failures);
+    }
+    for (Finding finding : SettingsComparison.compareSettings(masters, target)) {
+      handle(finding, hasData, failures);
+    }
+    if (!failures.isEmpty()) {
+      throw new ClusterException(
+          "cannot copy the users and settings: "
+              + String.join("; ", failures)
+              + "; the source still accepts writes; correct the cause, or configure the target"
+              + " yourself and omit --copy-settings");
+    }
+  }
+
+  private void handle(Finding finding, boolean isDue, List<String> failures) {
+    boolean copies = context.options().copiesSettings();
+    switch (finding) {
+      case Copyable difference when copies && isDue -> copy(difference, failures);
+      case Copyable _ when copies -> reportOnce(finding, "%s; it is copied after the data");
+      case Copyable _ -> reportOnce(finding, "warning: %s; --copy-settings copies it");
+      case Uncopyable _ when copies -> failures.add(finding.message());
+      case Uncopyable _, Advisory _ -> reportOnce(finding, "warning: %s");
+    }
+  }
+
+  private void reportOnce(Finding finding, String format) {
+    if (reported.add(finding)) {
+      context.report(format, finding.message());
+    }
+  }
+
+  private void copy(Copyable difference, List<String> failures) {
+    Reply reply = context.target().ask(0, List.of(difference.command())).getFirst();
+    if (reply instanceof Reply.Failure(String error)) {
+      failures.add(SettingsComparison.describeRejection(difference, error));
+    } else {
+      context.report("copied %s", difference.subject());
+    }
+  }
+
+  private Set<String> reservedUsers() {
+    ReconnectingClient target = context.target();
+    Set<String> users = new HashSet<>(List.of("default", target.call("ACL", "WHOAMI").text()));
+    target.endpoint().access().logins().forEach(login -> users.add(login.user()));
+    target.call("CONFIG", "GET", "masteruser").fields().values().forEach(u -> users.add(u.text()));
+    return users;
+  }
+
+  private static Server read(ReconnectingClient server) {
+    Map<String, Reply> settings = new HashMap<>();
+    for (String name : SettingsComparison.DIRECTIVES) {
+      settings.put(name, server.call("CONFIG", "GET", name));
+    }
+    return new Server(server.call("ACL", "LIST"), settings);
+  }
+}
