@@ -58,7 +58,10 @@ final class SettingsComparison {
     List<Finding> findings = new ArrayList<>();
     for (Server master : masters) {
       if (master.users().items().isEmpty()) {
-        findings.add(new Advisory(unreadable("the users", "source", master.users())));
+        String message = unreadable("the users", "source", master.users());
+        // Redis 5 has no users.
+        boolean hasAcl = !message.contains("unknown command");
+        findings.add(hasAcl ? new Uncopyable(message) : new Advisory(message));
       }
       parseUsers(master.users())
           .forEach(
@@ -83,8 +86,7 @@ final class SettingsComparison {
       return List.of();
     }
     String subject = "the user " + Latin1.quoted(name);
-    String message =
-        subject + (present == null ? " is missing" : " has other passwords or rules");
+    String message = subject + (present == null ? " is missing" : " has other passwords or rules");
     if (isReserved) {
       return List.of(
           new Advisory(
@@ -142,7 +144,7 @@ final class SettingsComparison {
     for (Server master : masters) {
       Reply reply = master.settings().get(name);
       if (reply.items().size() < 2) {
-        return List.of(new Advisory(unreadable(name, "source", reply)));
+        return List.of(new Uncopyable(unreadable(name, "source", reply)));
       }
       values.add(reply.items().get(1).text());
     }

@@ -27,6 +27,13 @@ final class SettingsImport {
   /** Copies only the users, so that a rejected rule stops the import before it loads any data. */
   void runBeforeData() {
     run(false);
+    List<Reply> policy = context.target().call("CONFIG", "GET", "maxmemory-policy").items();
+    if (policy.size() == 2 && !policy.getLast().text().equals("noeviction")) {
+      context.report(
+          "warning: the target has maxmemory-policy %s, so it evicts keys if it is too small; with"
+              + " noeviction, the import reports that instead",
+          policy.getLast().text());
+    }
   }
 
   /**

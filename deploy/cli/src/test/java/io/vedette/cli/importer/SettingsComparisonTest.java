@@ -90,13 +90,19 @@ class SettingsComparisonTest {
   }
 
   @Test
-  void anUnreadableSourceIsOnlyReported() {
+  void anUnreadableSourcePreventsTheCopy() {
     Server denied = new Server(DENIED, Map.of());
     assertThat(users(withUsers(DEFAULT), denied, denied))
-        .containsExactly(new Advisory("cannot read the users of the source (NOPERM denied)"));
+        .containsExactly(new Uncopyable("cannot read the users of the source (NOPERM denied)"));
     assertThat(settings(withEvents(""), withEvents(array())))
         .singleElement()
-        .isInstanceOf(Advisory.class);
+        .isInstanceOf(Uncopyable.class);
+  }
+
+  @Test
+  void aSourceWithoutAclsIsOnlyReported() {
+    Server redis5 = new Server(new Reply.Failure("ERR unknown command `ACL`"), Map.of());
+    assertThat(users(withUsers(DEFAULT), redis5)).singleElement().isInstanceOf(Advisory.class);
   }
 
   @Test
