@@ -8,9 +8,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
-import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.SharedFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +131,7 @@ public final class SentinelDiscovery {
     while (true) {
       try {
         List<Endpoint> found = ask(all);
-        remember(found);
+        file.ifPresent(path -> remember(path, found));
         return found;
       } catch (IOException e) {
         if (!remembered.isEmpty()) {
@@ -189,21 +188,20 @@ public final class SentinelDiscovery {
       return List.of();
     }
     try {
-      return Files.readAllLines(file.get()).stream().map(Endpoint::parse).toList();
+      return Files.readString(file.get()).strip().lines().map(Endpoint::parse).toList();
     } catch (IllegalArgumentException e) {
       throw new IOException(
           file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
     }
   }
 
-  private void remember(List<Endpoint> sentinels) throws IOException {
-    if (file.isPresent()) {
-      StringBuilder lines = new StringBuilder();
-      sentinels.forEach(one -> lines.append(one).append('\n'));
-      DurableFile.replace(
-          file.get(),
-          file.get().resolveSibling(FILE + ".tmp"),
-          ByteBuffer.wrap(lines.toString().getBytes(StandardCharsets.UTF_8)));
+  private static void remember(Path file, List<Endpoint> sentinels) {
+    List<String> lines = sentinels.stream().map(Endpoint::toString).toList();
+    try {
+      SharedFile.write(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException _) {
+      // The process can run without the file. The store retries, and reports the problem.
+      LwwStore.in(file).save(lines);
     }
   }
 }

@@ -136,8 +136,9 @@ public final class HistoryAdapter implements AutoCloseable {
       file.update();
       if (mayCompact) {
         file.compact();
+        // Only now, because a file that accepts appends may still fail to be compacted.
+        FailedSaves.ofProcess().remove(path);
       }
-      FailedSaves.ofProcess().remove(path);
     } catch (IOException e) {
       if (FailedSaves.ofProcess().add(path, e)) {
         LOG.warn(

@@ -158,10 +158,10 @@ class ChangeHistoryTest {
   void anUnusableFileIsAProblemUntilARetrySucceeds() throws IOException {
     Path missing = dir.resolve("missing");
     try (HistoryAdapter adapter = new HistoryAdapter(missing)) {
-      adapter.start(List::of);
       adapter.record(List.of(entry(1, true).change()), true);
       await().atMost(Duration.ofMinutes(1)).until(() -> isReported(missing.resolve("history")));
       Files.createDirectory(missing);
+      adapter.start(List::of);
       await().atMost(Duration.ofMinutes(1)).until(() -> !isReported(missing.resolve("history")));
       assertThat(missing.resolve("history")).isNotEmptyFile();
     }

@@ -2,6 +2,7 @@ package io.vedette.runtime.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -49,6 +50,41 @@ class SharedFileTest {
     assertThat(Files.readAttributes(file, "unix:uid,gid"))
         .containsEntry("uid", 1234)
         .containsEntry("gid", 5678);
+  }
+
+  /** After a change of a pod's runAsUser, the old files are writable, but cannot be chmodded. */
+  @Test
+  void aSecretOfAnotherUserIsReplaced() throws Exception {
+    Path file = Files.writeString(directory.resolve("users"), "old");
+    assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "only root can change the owner");
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "setpriv is not installed");
+    Files.setAttribute(file, "unix:uid", 1234);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
+    Process writer =
+        new ProcessBuilder(
+                "/usr/bin/setpriv",
+                "--bounding-set=-chown,-fowner",
+                "--inh-caps=-chown,-fowner",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                SecretWriter.class.getName(),
+                file.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(writer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assumeFalse(output.startsWith("setpriv:"), output);
+    assertThat(file).as(output).hasContent("new");
+    assertThat(Files.getPosixFilePermissions(file)).isEqualTo(SharedFile.OWNER_ONLY);
+  }
+
+  /** Writes a secret in a process that has fewer capabilities than the test. */
+  static final class SecretWriter {
+    private SecretWriter() {}
+
+    static void main(String[] arguments) throws IOException {
+      SharedFile.writeSecret(Path.of(arguments[0]), "new".getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   @Test
