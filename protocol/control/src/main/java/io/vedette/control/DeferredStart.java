@@ -1,10 +1,9 @@
 package io.vedette.control;
 
 /**
- * Delays non-urgent work that takes seconds of CPU time until the machine has an idle CPU, for at
- * most {@link #MAX_DELAY_MS} milliseconds. Right after startup the CPUs are busy loading data,
- * syncing replicas, accepting clients and starting other processes. Does no I/O; all times come
- * from one monotonic clock.
+ * Delays non-urgent work that takes seconds of CPU time until the machine has an idle CPU, or until
+ * it is overdue. Right after startup the CPUs are busy loading data, syncing replicas, accepting
+ * clients and starting other processes. Does no I/O; all times come from one monotonic clock.
  */
 final class DeferredStart {
   static final int MAX_DELAY_MS = 60_000;
@@ -14,6 +13,13 @@ final class DeferredStart {
 
   /** The required idle time since the last poll, in percent of one CPU. */
   private static final int MIN_IDLE_PERCENT = 75;
+
+  enum Decision {
+    WAIT,
+    START,
+    /** No CPU is idle, so the work needs one of the {@link StartPermits}. */
+    OVERDUE
+  }
 
   private final long startMs;
   private long polledMs;
@@ -28,11 +34,14 @@ final class DeferredStart {
     this.idleMs = idleMs;
   }
 
-  /** Records a sample, and returns whether the work should start now. */
-  boolean poll(long idleNowMs, long nowMs) {
+  /** Records a sample, and decides whether the work should start now. */
+  Decision poll(long idleNowMs, long nowMs) {
     boolean isIdle = (idleNowMs - idleMs) * 100 >= (nowMs - polledMs) * MIN_IDLE_PERCENT;
     polledMs = nowMs;
     idleMs = idleNowMs;
-    return nowMs - startMs >= (isIdle ? MIN_DELAY_MS : MAX_DELAY_MS);
+    if (nowMs - startMs < (isIdle ? MIN_DELAY_MS : MAX_DELAY_MS)) {
+      return Decision.WAIT;
+    }
+    return isIdle ? Decision.START : Decision.OVERDUE;
   }
 }

@@ -51,6 +51,11 @@ public final class MembershipAdapter {
    */
   private static final String INVITATION = "membership invitation";
 
+  /** The query by which an overdue process asks the first sentinel for a permit to start. */
+  private static final String PERMIT = "membership permit";
+
+  private static final String PERMIT_DENIED = "denied";
+
   /**
    * The shortest interval between polls of {@link DeferredStart}. The intervals are random, so that
    * processes start one by one.
@@ -66,6 +71,7 @@ public final class MembershipAdapter {
   private final ControlTransport wire;
   private final MemberAttributes self;
   private final SentinelDirectory directory;
+  private final StartPermits permits = new StartPermits();
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -73,6 +79,7 @@ public final class MembershipAdapter {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
+  private volatile boolean isStarted;
 
   /** The membership's actor system; empty before the start and between two attempts to join. */
   private volatile Optional<MemberSystemAdapter> system = Optional.empty();
@@ -80,7 +87,6 @@ public final class MembershipAdapter {
   // Confined to the membership thread.
   private List<Endpoint> sentinels = List.of();
   private JoinPlan plan;
-  private boolean isStarted;
   private boolean wasMember;
   private long queriedMs;
 
@@ -117,6 +123,11 @@ public final class MembershipAdapter {
               membership.startNow();
               return completedFuture("");
             });
+    // The first sentinel starts first, because the others join through it.
+    wire.queries()
+        .answer(
+            PERMIT,
+            _ -> completedFuture(membership.isStarted ? membership.grant() : PERMIT_DENIED));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
     membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
@@ -168,12 +179,39 @@ public final class MembershipAdapter {
     schedule(
         ThreadLocalRandom.current().nextInt(MIN_START_POLL_MS, MAX_START_POLL_MS),
         () -> {
-          if (isStarted || deferred.poll(CpuTimes.machineIdleMs(), nowMs())) {
-            start();
-          } else {
-            startWhenIdle(deferred);
+          if (isStarted) {
+            return;
           }
+          switch (deferred.poll(CpuTimes.machineIdleMs(), nowMs())) {
+            case WAIT -> {}
+            case START -> start();
+            case OVERDUE -> startIfPermitted();
+          }
+          startWhenIdle(deferred);
         });
+  }
+
+  /** Starts without a permit if the sentinel is down, or runs a release that has no permits. */
+  private void startIfPermitted() {
+    directory.voters().stream()
+        .findFirst()
+        .map(
+            first ->
+                first.equals(wire.control())
+                    ? completedFuture(grant())
+                    : wire.queries().ask(first, PERMIT, ""))
+        .orElse(completedFuture(""))
+        .whenCompleteAsync(
+            (answer, _) -> {
+              if (!PERMIT_DENIED.equals(answer)) {
+                start();
+              }
+            },
+            thread);
+  }
+
+  private String grant() {
+    return permits.tryAcquire(nowMs()) ? "" : PERMIT_DENIED;
   }
 
   private void start() {

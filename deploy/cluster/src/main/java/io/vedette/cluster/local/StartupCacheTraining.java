@@ -26,6 +26,9 @@ public final class StartupCacheTraining {
   /** Generous even for a slow machine. Without a limit, broken processes would retry forever. */
   private static final Duration START = Duration.ofSeconds(60);
 
+  /** On a busy machine, the processes start their membership one at a time, after a minute. */
+  private static final Duration JOIN = Duration.ofSeconds(180);
+
   /** On exit, a JVM starts a second JVM to write the cache. */
   private static final Duration WRITE_CACHE = Duration.ofSeconds(120);
 
@@ -70,7 +73,7 @@ public final class StartupCacheTraining {
     ClusterStateFile state = cluster.up(small, Timeout.whileProgressing(), System.out::println);
     try {
       warm(state.proxy());
-      Await.until(START, () -> areMembers(ClusterView.look(state.inventory())));
+      Await.until(JOIN, () -> areMembers(ClusterView.look(state.inventory())));
       failOver(cluster, state);
     } finally {
       cluster.destroy(WRITE_CACHE);
