@@ -3,6 +3,7 @@ package io.vedette.sentinel;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -74,6 +75,7 @@ final class ElectionWarmUp {
         0,
         control,
         control,
+        ExternalAddress.NONE,
         SENTINELS,
         SENTINELS.size(),
         NODES,

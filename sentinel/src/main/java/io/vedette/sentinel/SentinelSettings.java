@@ -3,6 +3,7 @@ package io.vedette.sentinel;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.control.BackupQueries;
+import io.vedette.control.ExternalDirectives;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.ShutdownGate;
@@ -16,6 +17,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
@@ -29,7 +31,9 @@ import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +84,8 @@ public final class SentinelSettings {
           DATABASE,
           BIND,
           ANNOUNCE_IP,
+          ExternalDirectives.SENTINEL.host(),
+          ExternalDirectives.SENTINEL.port(),
           PORT,
           CONTROL_PORT,
           ControlDirectives.SECRET_FILE,
@@ -141,7 +147,7 @@ public final class SentinelSettings {
   static SentinelSettings parse(List<String> arguments) throws ConfigException, IOException {
     CommandLine line = CommandLine.parse(arguments);
     SentinelSettings settings = new SentinelSettings(line.file());
-    settings.values.load(line.read(System.in));
+    settings.values.load(line.read(System.in).stream().map(SentinelSettings::translate).toList());
     for (Directive<?> needed : List.of(NAME, CONTROL_PORT, SENTINELS, DIR)) {
       if (settings.values.isDefault(needed)) {
         throw new ConfigException("the required directive '" + needed.name() + "' is missing");
@@ -153,6 +159,22 @@ public final class SentinelSettings {
           "standby-of also sets the destination, which both sites share; remove backup-destination");
     }
     return settings;
+  }
+
+  /** Rewrites the lines with which Redis Sentinel announces its address behind NAT. */
+  private static ConfigLine translate(ConfigLine line) {
+    if (line.problem() != null || !line.name().equals("sentinel") || line.arguments().isEmpty()) {
+      return line;
+    }
+    List<String> words = new ArrayList<>(line.arguments());
+    switch (words.getFirst().toLowerCase(Locale.ROOT)) {
+      case "announce-ip" -> words.set(0, ExternalDirectives.SENTINEL.host().name());
+      case "announce-port" -> words.set(0, ExternalDirectives.SENTINEL.port().name());
+      default -> {
+        return line;
+      }
+    }
+    return new ConfigLine(line.source(), line.number(), line.text(), words, null);
   }
 
   ConfigSet values() {
@@ -245,6 +267,7 @@ public final class SentinelSettings {
           pid,
           control(),
           api(),
+          ExternalDirectives.SENTINEL.ofSentinel(values),
           get(SENTINELS).stream().map(Endpoint::parse).toList(),
           get(QUORUM),
           get(NODES),

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.RequestVote;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
@@ -53,6 +54,7 @@ class SentinelActorTest {
         1,
         CONTROL,
         new Endpoint("127.0.0.1", 26379),
+        ExternalAddress.NONE,
         sentinels,
         1,
         2,

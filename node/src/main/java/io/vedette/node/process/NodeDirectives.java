@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.control.ExternalDirectives;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.ShutdownGate;
@@ -104,6 +105,9 @@ public final class NodeDirectives {
         ProxyDirectives.COALESCE_US,
         ProxyDirectives.ATOMIC,
         ProxyDirectives.REPLICA_PORT,
+        ExternalDirectives.NODE.host(),
+        ExternalDirectives.NODE.port(),
+        ExternalDirectives.NODE.replicaPort(),
         ProxyDirectives.CLOSE_SUBSCRIBERS);
   }
 

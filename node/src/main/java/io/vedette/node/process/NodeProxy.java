@@ -1,6 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.ExternalDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.copy.DatabaseSettings;
@@ -45,6 +46,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
           "timeout",
           "tcp-backlog",
           "server_cpulist",
+          "proxy-announce-*",
           "proxy-coalesce-requests-us",
           "proxy-protected-mode",
           "proxy-replica-port",
@@ -73,6 +75,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             node.host(),
             port,
             config.get(ProxyDirectives.REPLICA_PORT),
+            ExternalDirectives.NODE.ofProxy(config),
             node.control(),
             sentinels,
             config.get(LoginDirectives.REQUIREPASS),

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.config;
 
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Objects;
  * @param pid operating system process id
  * @param control this sentinel's control address
  * @param api address of its Sentinel API
+ * @param external the address at which clients reach the API through a port mapping
  * @param sentinels control addresses of the first contacts, including this sentinel. They are the
  *     voters until a topology names others
  * @param quorum sentinels that must consider a master down before a failover, at least 1;
@@ -46,6 +48,7 @@ public record SentinelConfig(
     long pid,
     Endpoint control,
     Endpoint api,
+    ExternalAddress external,
     List<Endpoint> sentinels,
     int quorum,
     int nodes,

@@ -111,7 +111,8 @@ final class DownVoteSender {
                 ledger.accepted().version(),
                 ProcessRelease.OWN,
                 releases.readyLevel(nowMs),
-                lastProxyVote));
+                lastProxyVote),
+            config.external());
     peers.recipients(nowMs).forEach(peer -> out.toSentinel(peer, votes));
   }
 

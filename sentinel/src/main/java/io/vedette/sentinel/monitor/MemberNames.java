@@ -29,7 +29,7 @@ public final class MemberNames {
   }
 
   public static String sentinel(Shard shard, DownVotes peer) {
-    Endpoint api = peer.api();
+    Endpoint api = peer.announcedApi();
     return "sentinel " + peer.id() + " " + api.host() + " " + api.port() + " @ " + at(shard);
   }
 

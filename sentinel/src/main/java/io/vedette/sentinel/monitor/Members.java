@@ -46,8 +46,9 @@ public final class Members {
       return !hasLeft && nowMs - lastSeenMs < FRESH_MS;
     }
 
+    /** Returns the address of a proxy that Sentinel clients receive. */
     Endpoint address() {
-      return new Endpoint(announce.host(), announce.port());
+      return announce.external().ofClientPort(new Endpoint(announce.host(), announce.port()));
     }
 
     boolean hasOpenReplicaPort() {
@@ -57,7 +58,7 @@ public final class Members {
     /** Returns a proxy's read-only address, or else its client address. */
     public Endpoint replicaAddress() {
       return hasOpenReplicaPort()
-          ? new Endpoint(announce.host(), announce.replicaPort())
+          ? announce.external().ofReplicaPort(new Endpoint(announce.host(), announce.replicaPort()))
           : address();
     }
 

@@ -163,7 +163,7 @@ final class StateMaps {
   SequencedMap<String, String> sentinel(PeerObservation peer, DownVotes last, List<DownVotes> all) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     String flags = peer.isDown() ? "s_down,sentinel,disconnected" : "sentinel";
-    identity(map, last.id(), last.api(), last.id(), flags);
+    identity(map, last.id(), last.announcedApi(), last.id(), flags);
     String ago = Long.toString(nowMs - peer.lastSeenMs());
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);

@@ -3,6 +3,7 @@ package io.vedette.sentinel.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.Accepted;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.Propose;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.slot.KeyPlacement;
@@ -37,6 +38,7 @@ class TopologyAcceptorTest {
           1,
           OWN,
           OWN,
+          ExternalAddress.NONE,
           List.of(OWN, LEADER),
           1,
           2,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -44,7 +45,8 @@ class PeerObservationTest {
               TopologyVersion.NONE,
               ProcessRelease.OWN,
               FeatureLevel.SUPPORTED,
-              Optional.empty()));
+              Optional.empty()),
+          ExternalAddress.NONE);
 
   private final PeerObservation peer = new PeerObservation(ANY);
 

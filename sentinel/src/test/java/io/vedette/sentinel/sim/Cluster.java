@@ -1,6 +1,7 @@
 package io.vedette.sentinel.sim;
 
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -140,6 +141,7 @@ final class Cluster {
               i,
               controls.get(i),
               new Endpoint("s", 26_379 + i),
+              ExternalAddress.NONE,
               controls,
               quorum,
               nodeCount,
@@ -192,6 +194,7 @@ final class Cluster {
         control.port(),
         control,
         new Endpoint("s", 26_378 + control.port()),
+        ExternalAddress.NONE,
         listed,
         listed.size() / 2 + 1,
         nodes.size(),

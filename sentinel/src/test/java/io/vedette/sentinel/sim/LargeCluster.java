@@ -12,6 +12,7 @@ import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.HealthCheck;
@@ -99,6 +100,7 @@ final class LargeCluster {
               1,
               control,
               control,
+              ExternalAddress.NONE,
               controls,
               2,
               nodeCount,

@@ -3,6 +3,7 @@ package io.vedette.sentinel.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
@@ -142,6 +143,11 @@ class ViewsSimTest {
   }
 
   private void announceProxy(SimSentinel to, String name, int port, int replicaPort) {
+    announceProxy(to, name, port, replicaPort, ExternalAddress.NONE);
+  }
+
+  private void announceProxy(
+      SimSentinel to, String name, int port, int replicaPort, ExternalAddress external) {
     to.receive(
         new Announce(
                 new Endpoint("proxy", port + 1),
@@ -153,7 +159,26 @@ class ViewsSimTest {
                 port,
                 1,
                 cluster.topology().version())
-            .withReplicaPort(replicaPort));
+            .withReplicaPort(replicaPort)
+            .withExternal(external));
+  }
+
+  @Test
+  void clientsReceiveTheExternalAddressOfAProxyAndToolsTheInternalOne() {
+    start();
+    announceProxy(sentinel(), "proxy-1", 6001, 7001, new ExternalAddress("", 30_001, 31_001));
+    cluster.world.runFor(2_000);
+    assertThat(views().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 30_001));
+    assertThat(replicaPorts()).containsExactly("31001");
+    assertThat(views().processes())
+        .extracting(ProcessView::endpoint)
+        .contains(new Endpoint("proxy", 6001));
+    announceProxy(sentinel(), "proxy-2", 6002, 7002, new ExternalAddress("::1", 30_002, 0));
+    cluster.world.runFor(2_000);
+    assertThat(sentinel().events)
+        .contains(
+            new SentinelEvent("+switch-master", "sim proxy 30001 ::1 30002"),
+            new SentinelEvent("+slave", "slave [::1]:7002 ::1 7002 @ sim proxy 30001"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,7 +26,9 @@ record JoinedConfiguration(
   private static final String ANYWHERE = "bind * -::*";
 
   /** Directives that only the operator can adapt to the new host. They are commented out. */
-  private static final String EXTERNAL_ADDRESS = "cluster-announce-";
+  private static final Pattern EXTERNAL_ADDRESS =
+      Pattern.compile(
+          "cluster-announce-.*|(proxy-)?announce-(client-host|port|replica-port)|sentinel");
 
   /**
    * @param voters the control addresses of the voting sentinels
@@ -62,7 +65,8 @@ record JoinedConfiguration(
           }
         }
         case "bind" -> lines.add(bind(words));
-        default -> lines.add(directive.startsWith(EXTERNAL_ADDRESS) ? "# " + line : moved(line));
+        default ->
+            lines.add(EXTERNAL_ADDRESS.matcher(directive).matches() ? "# " + line : moved(line));
       }
     }
     if (!isAnnounced) {

@@ -59,6 +59,13 @@ class JoinedConfigurationTest {
   }
 
   @Test
+  void theMappedPortsOfTheExistingHostAreNotCopied() {
+    assertThat(
+            joined("10.0.0.4", "10.0.0.1", "announce-port 30000", "proxy-announce-client-host a"))
+        .containsExactly("# announce-port 30000", "# proxy-announce-client-host a");
+  }
+
+  @Test
   void aHostThatJoinsByNameSetsAnnounceHostToThatName() {
     assertThat(joined("db4", "db1", "bind * -::*", "announce-host db1"))
         .containsExactly("bind * -::*", "announce-host db4");

@@ -188,6 +188,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
             .withProblem(Watchdog.ofProcess().problemReason())
             .withZone(config.zone())
             .withReplicaPort(port.replicaPort())
+            .withExternal(config.external())
             .withNotices(
                 Notices.ofProcess(warnings)
                     .withUnreachableShards(port.unreachableShards())

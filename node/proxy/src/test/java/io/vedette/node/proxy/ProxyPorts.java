@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.socket.ProxyPort;
@@ -111,6 +112,7 @@ public final class ProxyPorts {
         "127.0.0.1",
         port,
         replicaPort,
+        ExternalAddress.NONE,
         control,
         new SentinelDirectory(sentinels),
         password,

@@ -30,6 +30,7 @@ import java.util.Optional;
  *     a proxy
  * @param replicaPort a proxy's read-only port, {@link #REPLICA_PORT_UNAVAILABLE}, or 0 if none is
  *     configured
+ * @param external the address at which clients reach a proxy through a port mapping
  */
 public record Announce(
     Endpoint from,
@@ -48,7 +49,8 @@ public record Announce(
     String zone,
     TopologyStamp stored,
     Notices notices,
-    int replicaPort)
+    int replicaPort,
+    ExternalAddress external)
     implements ToSentinel {
 
   /** The proxy has a replica port configured, but cannot listen on it. */
@@ -82,7 +84,8 @@ public record Announce(
         "",
         Topology.none().stamp(),
         Notices.NONE,
-        0);
+        0,
+        ExternalAddress.NONE);
   }
 
   public Announce withLeaving(boolean newLeaving) {
@@ -117,6 +120,14 @@ public record Announce(
   }
 
   public Announce withReplicaPort(int newPort) {
+    return withPorts(newPort, external);
+  }
+
+  public Announce withExternal(ExternalAddress newExternal) {
+    return withPorts(replicaPort, newExternal);
+  }
+
+  private Announce withPorts(int newReplicaPort, ExternalAddress newExternal) {
     return new Announce(
         from,
         database,
@@ -134,7 +145,8 @@ public record Announce(
         zone,
         stored,
         notices,
-        newPort);
+        newReplicaPort,
+        newExternal);
   }
 
   private Announce with(
@@ -162,6 +174,7 @@ public record Announce(
         newZone,
         newStored,
         newNotices,
-        replicaPort);
+        replicaPort,
+        external);
   }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param votedFor the control address of the candidate that the sender last voted for
  * @param votedEpoch the epoch of that vote; 0 before the first vote
  * @param zone the sender's {@code availability-zone}; empty if not set
+ * @param external the address at which clients reach the API through a port mapping
  */
 public record DownVotes(
     Endpoint from,
@@ -34,7 +35,8 @@ public record DownVotes(
     long votedEpoch,
     List<DownVote> down,
     String zone,
-    Standing standing)
+    Standing standing,
+    ExternalAddress external)
     implements ToSentinel {
   /**
    * What the other sentinels need to know to change their group, and to advertise the same proxy.
@@ -61,6 +63,11 @@ public record DownVotes(
 
   public DownVotes {
     down = List.copyOf(down);
+  }
+
+  /** Returns the address of the sender's API that Sentinel clients receive. */
+  public Endpoint announcedApi() {
+    return external.ofClientPort(api);
   }
 
   /** Returns the newest topology version that the sender is known to have accepted. */

@@ -35,6 +35,7 @@ final class MemberMessages {
     if (m.role() == Role.PROXY) {
       out.writeLong(m.replicaPort());
       m.notices().service().write(out);
+      m.external().write(out);
     }
   }
 
@@ -71,6 +72,7 @@ final class MemberMessages {
       if (in.hasMore()) {
         announce = announce.withNotices(announce.notices().withService(ServiceReport.read(in)));
       }
+      announce = announce.withExternal(ExternalAddress.readIfPresent(in));
     }
     return announce;
   }

@@ -209,6 +209,7 @@ public final class MessageCodec {
     m.standing().release().write(out);
     out.writeLong(m.standing().readyLevel().number());
     writeOptional(out, m.standing().proxyVote());
+    m.external().write(out);
   }
 
   /** Writes a flag that is always set, and that a process at feature level 1 checks. */
@@ -275,7 +276,8 @@ public final class MessageCodec {
         votedEpoch,
         down,
         zone,
-        standing);
+        standing,
+        ExternalAddress.readIfPresent(in));
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {

@@ -118,8 +118,12 @@ class MessageCodecTest {
       case Announce m when m.role() == Role.PROXY -> {
         out.writeLong(m.replicaPort());
         m.notices().service().write(out);
+        m.external().write(out);
       }
-      case DownVotes m -> MessageCodec.writeOptional(out, m.standing().proxyVote());
+      case DownVotes m -> {
+        MessageCodec.writeOptional(out, m.standing().proxyVote());
+        m.external().write(out);
+      }
       case Propose m -> ProposedChanges.write(out, m.changes());
       case Fence m -> out.writeBoolean(m.mayMasterServe());
       default -> {}
@@ -210,9 +214,27 @@ class MessageCodecTest {
         assertThat(read)
             .isEqualTo(
                 sent.withReplicaPort(0)
+                    .withExternal(ExternalAddress.NONE)
                     .withNotices(sent.notices().withService(ServiceReport.NONE)));
       } else if (read instanceof DownVotes votes) {
         assertThat(votes.standing().proxyVote()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void release08ReportsNoExternalAddress() {
+    for (ControlMessage message : new Samples(3).all()) {
+      if (message instanceof DownVotes sent) {
+        WireWriter external = new WireWriter();
+        sent.external().write(external);
+        byte[] bytes = MessageCodec.encode(sent);
+        DownVotes read =
+            (DownVotes)
+                MessageCodec.decode(
+                    Arrays.copyOf(bytes, bytes.length - external.toByteArray().length));
+        assertThat(read.standing()).isEqualTo(sent.standing());
+        assertThat(read.announcedApi()).isEqualTo(sent.api());
       }
     }
   }

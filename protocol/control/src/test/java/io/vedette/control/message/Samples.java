@@ -53,6 +53,7 @@ final class Samples {
                     ServiceReport.NONE)),
         new Announce(from, "vedette", Role.PROXY, text(), 1, "::1", port(), 1, version())
             .withReplicaPort(6390)
+            .withExternal(new ExternalAddress(text(), port(), port()))
             .withNotices(
                 new Notices(
                     List.of(text()),
@@ -117,7 +118,8 @@ final class Samples {
                 version(),
                 release(),
                 new FeatureLevel(random.nextInt(1, 9)),
-                Optional.of(from))),
+                Optional.of(from)),
+            new ExternalAddress(text(), port(), 0)),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(
             from,

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.TopologyUpdate;
@@ -144,6 +145,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             host(),
             PORT,
             0,
+            ExternalAddress.NONE,
             controlAddress(),
             new SentinelDirectory(layout.sentinels()),
             "",

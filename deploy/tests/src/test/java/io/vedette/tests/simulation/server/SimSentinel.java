@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.RecoveryView;
@@ -189,6 +190,7 @@ public final class SimSentinel extends SimStatefulProcess {
             1,
             controlAddress(),
             new Endpoint(host(), 26_379),
+            ExternalAddress.NONE,
             layout.sentinels(),
             quorum,
             layout.nodes(),

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.config;
 
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.CpuList;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param host the address at which clients and other processes reach this proxy
  * @param port the RESP port for clients; 0 lets the operating system choose
  * @param replicaPort the read-only port, which the sentinels list as a replica; 0 for none
+ * @param external the address at which clients reach the ports through a port mapping
  * @param control the control address of this process
  * @param sentinels shared with the node, if the proxy is embedded in one
  * @param requirePass the password for clients; empty for none
@@ -43,6 +45,7 @@ public record ProxyConfig(
     String host,
     int port,
     int replicaPort,
+    ExternalAddress external,
     Endpoint control,
     SentinelDirectory sentinels,
     String requirePass,

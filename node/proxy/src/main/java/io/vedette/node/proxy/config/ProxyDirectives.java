@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.config;
 
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.ExternalDirectives;
 import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.JoinQuery;
@@ -101,6 +102,9 @@ public final class ProxyDirectives {
           ANNOUNCE,
           PORT,
           REPLICA_PORT,
+          ExternalDirectives.PROXY.host(),
+          ExternalDirectives.PROXY.port(),
+          ExternalDirectives.PROXY.replicaPort(),
           CONTROL_PORT,
           ControlDirectives.SECRET_FILE,
           ControlDirectives.OPEN,
@@ -179,6 +183,7 @@ public final class ProxyDirectives {
           host(values),
           values.get(PORT) == 0 ? values.get(TlsDirectives.PORT) : values.get(PORT),
           values.get(REPLICA_PORT),
+          ExternalDirectives.PROXY.ofProxy(values),
           control,
           sentinels,
           values.get(PASSWORD),

@@ -332,8 +332,8 @@ public final class LocalCommands {
     if (call.session().info().isReadOnly()) {
       call.out().array(5);
       call.out().bulk("slave");
-      call.out().bulk(atStart.host());
-      call.out().integer(processInfo.port().getAsInt());
+      call.out().bulk(processInfo.announcedAddress().host());
+      call.out().integer(processInfo.announcedAddress().port());
       call.out().bulk("connected");
       call.out().integer(0);
       return;

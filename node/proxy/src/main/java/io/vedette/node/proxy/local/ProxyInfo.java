@@ -163,8 +163,8 @@ final class ProxyInfo {
 
   private void reportAsReplica(Map<String, Object> fields) {
     fields.put("role", "slave");
-    fields.put("master_host", processInfo.config().host());
-    fields.put("master_port", processInfo.port().getAsInt());
+    fields.put("master_host", processInfo.announcedAddress().host());
+    fields.put("master_port", processInfo.announcedAddress().port());
     fields.put("master_link_status", core.routing().shards() == 0 ? "down" : "up");
     fields.put("master_sync_in_progress", 0);
     fields.put("slave_read_only", 1);

@@ -3,6 +3,7 @@ package io.vedette.node.proxy.local;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;
+import io.vedette.protocol.topology.Endpoint;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 
@@ -30,4 +31,9 @@ public record ProxyProcessInfo(
     ProxySettings settings,
     LongAdder rejected,
     CommandCounter commands,
-    IntSupplier port) {}
+    IntSupplier port) {
+  /** Returns the address of the client port that Sentinel clients receive. */
+  public Endpoint announcedAddress() {
+    return config.external().ofClientPort(new Endpoint(config.host(), port.getAsInt()));
+  }
+}

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.local;
 
+import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
@@ -113,6 +114,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             "127.0.0.1",
             0,
             0,
+            ExternalAddress.NONE,
             control,
             new SentinelDirectory(List.of()),
             password,

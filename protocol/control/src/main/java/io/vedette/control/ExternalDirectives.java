@@ -1,0 +1,39 @@
+package io.vedette.control;
+
+import io.vedette.control.message.ExternalAddress;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+
+/** The directives that set an {@link ExternalAddress}. */
+public record ExternalDirectives(
+    Directive<String> host, Directive<Integer> port, Directive<Integer> replicaPort) {
+  public static final ExternalDirectives SENTINEL = withPrefix("");
+
+  /** For the proxy that is embedded in a node. */
+  public static final ExternalDirectives NODE = withPrefix("proxy-");
+
+  /** A proxy also accepts a node's names, because {@code up --set} passes those on to it. */
+  public static final ExternalDirectives PROXY = withPrefix("").withAliases(NODE);
+
+  private static ExternalDirectives withPrefix(String prefix) {
+    return new ExternalDirectives(
+        Directive.text(prefix + "announce-client-host", "").immutable(),
+        Directive.integer(prefix + "announce-port", 0, 0, 65_535).immutable(),
+        Directive.integer(prefix + "announce-replica-port", 0, 0, 65_535).immutable());
+  }
+
+  private ExternalDirectives withAliases(ExternalDirectives other) {
+    return new ExternalDirectives(
+        host.alias(other.host.name()),
+        port.alias(other.port.name()),
+        replicaPort.alias(other.replicaPort.name()));
+  }
+
+  public ExternalAddress ofProxy(ConfigSet values) {
+    return new ExternalAddress(values.get(host), values.get(port), values.get(replicaPort));
+  }
+
+  public ExternalAddress ofSentinel(ConfigSet values) {
+    return new ExternalAddress(values.get(host), values.get(port), 0);
+  }
+}
