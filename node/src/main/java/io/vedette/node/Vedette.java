@@ -12,6 +12,7 @@ import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
@@ -114,7 +115,7 @@ public final class Vedette implements AutoCloseable {
 
   /** Returns the connection URI, such as {@code redis://127.0.0.1:41234}. */
   public String uri() {
-    return "redis://" + host() + ":" + port();
+    return "redis://" + new Endpoint(host(), port());
   }
 
   /** Deletes all keys, functions and scripts, using ordinary client commands. */

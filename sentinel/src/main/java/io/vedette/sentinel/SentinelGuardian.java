@@ -175,6 +175,7 @@ final class SentinelGuardian {
             SentinelGuardian::monotonicMs,
             System::currentTimeMillis);
     port.replicateUsers(wire.users());
+    port.followSettings(wire.settings());
     defaultUser.connect(port);
     port.admitMembers(wire::isMember);
     EventCount events = new EventCount();

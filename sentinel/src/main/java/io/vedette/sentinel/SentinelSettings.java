@@ -26,6 +26,7 @@ import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.config.AgreedSetting;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.tls.Tls;
 import io.vedette.transport.tls.TlsDirectives;
@@ -116,6 +117,10 @@ public final class SentinelSettings {
           LoginDirectives.REQUIREPASS,
           AUTH_PASS,
           LoginDirectives.MAXCLIENTS,
+          LoginDirectives.PUBSUB_DEFAULT,
+          LoginDirectives.ACLLOG_MAX_LEN,
+          ConnectionDirectives.TCP_BACKLOG,
+          ConnectionDirectives.TCP_KEEPALIVE,
           WebDirectives.PORT,
           WebDirectives.OPEN,
           ServiceDirectives.LOGLEVEL,

@@ -14,6 +14,7 @@ import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import java.io.IOException;
 import java.util.List;
@@ -45,6 +46,11 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
           "maxclients",
           "timeout",
           "tcp-backlog",
+          "tcp-keepalive",
+          "client-query-buffer-limit",
+          "proto-max-bulk-len",
+          "acl-pubsub-default",
+          "acllog-max-len",
           "server_cpulist",
           "proxy-announce-*",
           "proxy-coalesce-requests-us",
@@ -85,7 +91,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(ValueDirectives.DATABASES),
             config.get(LoginDirectives.MAXCLIENTS),
             config.get(ClientDirectives.TIMEOUT),
-            config.get(ClientDirectives.TCP_BACKLOG),
+            config.get(ConnectionDirectives.TCP_BACKLOG),
             config.get(ProxyDirectives.PARK_TIMEOUT),
             config.get(ProxyDirectives.PARK_BYTES),
             config.get(ProxyDirectives.ATOMIC),

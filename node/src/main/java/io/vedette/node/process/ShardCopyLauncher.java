@@ -22,7 +22,6 @@ import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.acl.AccessDirectives;
-import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
 import io.vedette.node.subsystem.memory.MemoryShare;
@@ -33,6 +32,7 @@ import io.vedette.node.subsystem.snapshot.TemporaryFiles;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +160,7 @@ public final class ShardCopyLauncher {
             loops.loop(loop),
             loops.muxPorts(loop),
             shard,
-            host.config().get(ClientDirectives.TCP_BACKLOG));
+            host.config().get(ConnectionDirectives.TCP_BACKLOG));
     opening.open(copy.listener, shard);
     host.gracefulShutdown().addCopy(shard);
     return shard;

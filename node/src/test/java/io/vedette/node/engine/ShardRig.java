@@ -400,7 +400,12 @@ public final class ShardRig {
 
   /** Connects a client from this host. */
   public Connection connect() {
-    return new Connection(++nextId);
+    return connectFrom("127.0.0.1");
+  }
+
+  /** Connects a client from a host, which is in brackets if it is an IPv6 address. */
+  public Connection connectFrom(String host) {
+    return new Connection(++nextId, host);
   }
 
   /** The replication log from the offset on, line breaks shown as spaces. */
@@ -449,8 +454,8 @@ public final class ShardRig {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private boolean closed;
 
-    private Connection(long id) {
-      Session session = new Session(id, "127.0.0.1:" + (5000 + id), "127.0.0.1:6379", nowMs, this);
+    private Connection(long id, String host) {
+      Session session = new Session(id, host + ":" + (5000 + id), "127.0.0.1:6379", nowMs, this);
       client = new ClientInputQueue(session, batch -> {});
       clients.onConnected(client);
     }

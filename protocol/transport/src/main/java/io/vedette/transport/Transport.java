@@ -78,9 +78,6 @@ public enum Transport {
    */
   public static final String PROPERTY = "vedette.transport";
 
-  /** The default of {@code tcp-keepalive}. The kernel's two hours outlast a load balancer. */
-  public static final int KEEP_ALIVE_SECONDS = 300;
-
   /** Linux rejects a longer time. */
   private static final int MAX_KEEP_ALIVE_SECONDS = 32_767;
 

@@ -9,15 +9,21 @@ import io.netty.channel.socket.SocketChannel;
 import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.file.AclFile;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.auth.login.LoginDirectives.PubSubDefault;
 import io.vedette.control.wire.SettingsReplication;
+import io.vedette.runtime.config.Directive;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.ConnectionLimiter;
 import io.vedette.transport.FileDescriptorBudget.Peers;
+import io.vedette.transport.KeepAliveScheduler;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -27,7 +33,6 @@ import java.util.function.Predicate;
  * be called from any thread.
  */
 public final class SentinelPort implements AutoCloseable {
-  private static final int ACCEPT_BACKLOG = 511;
   private static final String DENIED =
       "DENIED This sentinel is running in protected mode and its default user has no"
           + " password, so it accepts connections only from the loopback interface. Set a"
@@ -38,6 +43,7 @@ public final class SentinelPort implements AutoCloseable {
   private final ApiContext context;
   private final SentinelCommands commands;
   private final List<Channel> listening = new ArrayList<>();
+  private volatile Map<String, String> databaseSettings = Map.of();
   private boolean isProtected;
   private long nextSessionId = 1 + ThreadLocalRandom.current().nextInt(16);
 
@@ -57,6 +63,7 @@ public final class SentinelPort implements AutoCloseable {
     this.transport = transport;
     this.context = context(identity, control, clockMs, unixClockMs);
     this.commands = new SentinelCommands(context);
+    applySettings();
   }
 
   /** Creates the port of a sentinel that monitors plain Redis masters. */
@@ -71,6 +78,7 @@ public final class SentinelPort implements AutoCloseable {
     this.transport = transport;
     this.context = context(identity, null, clockMs, unixClockMs);
     this.commands = new SentinelCommands(context, watch);
+    applySettings();
   }
 
   private static ApiContext context(
@@ -89,6 +97,28 @@ public final class SentinelPort implements AutoCloseable {
         new ApiContext.Traffic());
   }
 
+  private <T> T setting(Directive<T> directive) {
+    return directive.effectiveValue(databaseSettings, context.identity().settings());
+  }
+
+  private void applySettings() {
+    context
+        .users()
+        .all()
+        .allChannelsByDefault(setting(LoginDirectives.PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS);
+    context.users().setMaxDenials(setting(LoginDirectives.ACLLOG_MAX_LEN));
+  }
+
+  /** Lets the database-wide settings override those of the configuration file. */
+  public void followSettings(SettingsReplication replication) {
+    replication.subscribe(
+        loop,
+        values -> {
+          databaseSettings = values;
+          applySettings();
+        });
+  }
+
   /**
    * Adds a user from the configuration. Call it before {@link #bind}.
    *
@@ -105,20 +135,9 @@ public final class SentinelPort implements AutoCloseable {
     context.users().useFile(file);
   }
 
-  /** Applies {@code acl-pubsub-default}. Call it before users are added. */
-  public void setAllChannelsByDefault(boolean isOn) {
-    context.users().all().allChannelsByDefault(isOn);
-  }
-
-  /**
-   * Call it before {@link #bind}.
-   *
-   * @param protectedMode whether to reject remote clients while no password is set
-   * @param maxRefusals the maximum number of ACL LOG entries
-   */
-  public void configureProtection(boolean protectedMode, long maxRefusals) {
-    isProtected = protectedMode;
-    context.users().setMaxDenials(maxRefusals);
+  /** Rejects remote clients while no password is set. Call it before {@link #bind}. */
+  public void setProtectedMode(boolean isOn) {
+    isProtected = isOn;
   }
 
   /**
@@ -151,17 +170,19 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   private ServerBootstrap bootstrap() {
+    KeepAliveScheduler keepAlive =
+        new KeepAliveScheduler(transport, () -> setting(ConnectionDirectives.TCP_KEEPALIVE));
     return transport
         .listener(loop)
         .handler(
             new ConnectionLimiter(
                 Peers.CLIENTS_AND_CLUSTER, () -> context.traffic().rejectedConnections++))
-        .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
+        .option(ChannelOption.SO_BACKLOG, setting(ConnectionDirectives.TCP_BACKLOG))
         .childHandler(
             new ChannelInitializer<SocketChannel>() {
               @Override
               protected void initChannel(SocketChannel channel) {
-                transport.keepAlive(channel, Transport.KEEP_ALIVE_SECONDS);
+                keepAlive.add(channel);
                 accept(channel);
               }
             });

@@ -22,9 +22,8 @@ import java.util.function.LongSupplier;
  */
 final class SentinelUsers {
   /** The default number of ACL LOG entries. */
-  private static final int MAX_REFUSALS = 128;
-
   private final Users users = new Users();
+
   private final Authenticator authenticator = new Authenticator(users, new AuthRateLimiter());
   private final DenialLog denials = new DenialLog();
   private final String password;
@@ -42,7 +41,6 @@ final class SentinelUsers {
    */
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
     this.password = password;
-    denials.maxEntries(MAX_REFUSALS);
     access = new AccessGuard(denials, clockMs, unixClockMs);
     defaultUserGuard = new DefaultUserGuard(authenticator, access);
     authenticator.password(password);

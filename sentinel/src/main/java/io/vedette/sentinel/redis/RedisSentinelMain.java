@@ -36,7 +36,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -182,7 +181,6 @@ public final class RedisSentinelMain {
   }
 
   private void open(SentinelPort port) throws ConfigException, IOException {
-    port.setAllChannelsByDefault(settings.hasAllChannelsByDefault());
     String aclFile = settings.get(RedisSentinelSettings.ACL_FILE);
     if (!aclFile.isEmpty()) {
       port.loadUsers(new AclFile(settings.dir().resolve(aclFile)));
@@ -195,9 +193,7 @@ public final class RedisSentinelMain {
         throw user.refused(e.getMessage());
       }
     }
-    port.configureProtection(
-        settings.get(RedisSentinelSettings.PROTECTED_MODE),
-        settings.get(RedisSentinelSettings.ACLLOG_MAX_LEN));
+    port.setProtectedMode(settings.get(RedisSentinelSettings.PROTECTED_MODE));
     try {
       port.bind(settings.get(RedisSentinelSettings.BIND), port());
     } catch (IOException e) {
@@ -222,6 +218,6 @@ public final class RedisSentinelMain {
         ProcessHandle.current().pid(),
         settings.get(LoginDirectives.REQUIREPASS),
         settings.get(LoginDirectives.MAXCLIENTS),
-        Map.of());
+        settings.portSettings());
   }
 }

@@ -10,6 +10,7 @@ import io.vedette.runtime.config.Fallback;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.redis.core.StateLine;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.tls.TlsDirectives;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,17 +24,16 @@ final class RedisSentinelSettings {
   static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");
   static final Directive<String> DIR = Directive.text("dir", ".");
   static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", false);
-  static final Directive<Long> ACLLOG_MAX_LEN =
-      Directive.number("acllog-max-len", 128, 0, Long.MAX_VALUE);
   static final Directive<String> ACL_FILE = Directive.text("aclfile", "");
-  private static final Directive<DefaultChannels> PUBSUB_DEFAULT =
-      Directive.choice("acl-pubsub-default", DefaultChannels.RESETCHANNELS);
   static final String USER = "user";
 
-  private enum DefaultChannels {
-    ALLCHANNELS,
-    RESETCHANNELS
-  }
+  /** The directives that the client port applies. Release 0.8 accepted any socket option. */
+  private static final List<Directive<?>> OF_PORT =
+      List.of(
+          LoginDirectives.PUBSUB_DEFAULT,
+          LoginDirectives.ACLLOG_MAX_LEN,
+          ConnectionDirectives.TCP_BACKLOG.lenientInFiles(),
+          ConnectionDirectives.TCP_KEEPALIVE.lenientInFiles());
 
   /** Directives that restrict access, and that are therefore unsafe to ignore. */
   private static final List<Directive<?>> UNSUPPORTED =
@@ -120,15 +120,15 @@ final class RedisSentinelSettings {
                     !isExternal(saved) && StateLine.subject(saved.arguments()).equals(subject));
   }
 
-  boolean hasAllChannelsByDefault() {
-    return get(PUBSUB_DEFAULT) == DefaultChannels.ALLCHANNELS;
+  Map<String, String> portSettings() {
+    return values.matching(OF_PORT.stream().map(Directive::name).toList());
   }
 
   private static Directives directives() {
     List<Directive<?>> all = new ArrayList<>(ServiceDirectives.ALL);
-    all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACLLOG_MAX_LEN, Watchdog.EXIT));
+    all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACL_FILE, Watchdog.EXIT));
     all.addAll(List.of(LoginDirectives.REQUIREPASS, LoginDirectives.MAXCLIENTS));
-    all.addAll(List.of(ACL_FILE, PUBSUB_DEFAULT));
+    all.addAll(OF_PORT);
     all.addAll(TlsDirectives.all());
     all.addAll(UNSUPPORTED);
     Directives own = Directives.of(all);

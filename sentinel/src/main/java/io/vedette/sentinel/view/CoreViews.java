@@ -265,7 +265,9 @@ public final class CoreViews implements SentinelViews {
         + ",status="
         + status
         + ",address="
-        + address
+        + address.host() // Like Redis Sentinel, without brackets around an IPv6 address.
+        + ":"
+        + address.port()
         + ",slaves="
         + replicas
         + ",sentinels="

@@ -40,6 +40,17 @@ class RedisSentinelSettingsTest {
   }
 
   @Test
+  void passesValidSocketOptionsToTheClientPort() throws ConfigException {
+    Path file = Path.of("sentinel.conf");
+    String text = "tcp-keepalive 60\ntcp-backlog many\ntcp-backlog\n";
+    assertThat(
+            new RedisSentinelSettings(file, ConfigReader.readText(file.toString(), text))
+                .portSettings())
+        .containsEntry("tcp-keepalive", "60")
+        .containsEntry("tcp-backlog", "511");
+  }
+
+  @Test
   void savesOnlyTheChangesToAnIncludedFile(@TempDir Path directory) throws Exception {
     Files.writeString(
         directory.resolve("more.conf"),

@@ -179,6 +179,7 @@ class ViewsSimTest {
         .contains(
             new SentinelEvent("+switch-master", "sim proxy 30001 ::1 30002"),
             new SentinelEvent("+slave", "slave [::1]:7002 ::1 7002 @ sim proxy 30001"));
+    assertThat(views().infoLines().getLast()).contains(",address=::1:30002,");
   }
 
   @Test

@@ -46,6 +46,8 @@ final class SentinelSource implements SourceCluster {
       int port = Integer.parseInt(fields.get("port").text());
       masters.put(fields.get("name").text(), new Address(fields.get("ip").text(), port));
     }
+    // The database's own entry is a proxy, whose address only clients may be able to reach.
+    masters.keySet().removeIf(name -> !name.startsWith("shard-"));
     return masters;
   }
 

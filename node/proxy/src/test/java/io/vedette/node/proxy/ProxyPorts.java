@@ -61,6 +61,13 @@ public final class ProxyPorts {
     return ProxyPort.create(config(port, eventLoops, password), Map.of(), "0".repeat(40), true);
   }
 
+  /** Opens a proxy whose configuration file has these directives. */
+  public static ProxyPort open(Map<String, String> settings) throws IOException {
+    ProxyPort proxy = ProxyPort.create(config(0, 1, ""), settings, "0".repeat(40), true);
+    proxy.listen();
+    return proxy;
+  }
+
   public static ProxyConfig config(int port, int eventLoops, String password) {
     return config(List.of("127.0.0.1"), port, eventLoops, password, false);
   }

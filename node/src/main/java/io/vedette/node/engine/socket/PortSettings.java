@@ -3,7 +3,7 @@ package io.vedette.node.engine.socket;
 import io.vedette.node.stats.NetworkStats;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryLedger;
-import io.vedette.transport.Transport;
+import io.vedette.transport.ConnectionDirectives;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -23,7 +23,7 @@ public final class PortSettings {
   public NetworkStats traffic = new NetworkStats();
 
   /** {@code tcp-keepalive} for new connections; 0 disables it. */
-  public int keepAliveSeconds = Transport.KEEP_ALIVE_SECONDS;
+  public int keepAliveSeconds = ConnectionDirectives.TCP_KEEPALIVE.defaultValue();
 
   final MemoryLedger ledger;
 

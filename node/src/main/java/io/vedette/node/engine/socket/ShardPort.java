@@ -10,6 +10,7 @@ import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ConnectionLimiter;
 import io.vedette.transport.FileDescriptorBudget.Peers;
+import io.vedette.transport.KeepAliveScheduler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.Transport;
 import io.vedette.transport.mux.MuxPorts;
@@ -62,8 +63,7 @@ public final class ShardPort {
     this.shard = shard;
     this.backlog = backlog;
     KeepAliveScheduler keepAlive =
-        new KeepAliveScheduler(
-            connection -> transport.keepAlive(connection, settings.keepAliveSeconds));
+        new KeepAliveScheduler(transport, () -> settings.keepAliveSeconds);
     ServerBootstrap bootstrap = accepting(transport.listener(loop), keepAlive::add);
     this.sockets = new ListeningSockets(bootstrap);
     this.tlsSockets = new ListeningSockets(bootstrap);

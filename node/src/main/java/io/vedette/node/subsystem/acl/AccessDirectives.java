@@ -5,6 +5,7 @@ import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.auth.login.LoginDirectives.PubSubDefault;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -15,19 +16,7 @@ import java.util.Optional;
 
 /** Directives for ACL users and their permissions. */
 public final class AccessDirectives {
-  /** The default channel permissions of new users. */
-  public enum PubSubDefault {
-    ALLCHANNELS,
-    RESETCHANNELS
-  }
-
-  private static final long LOG_LENGTH = 128;
-
   static final Directive<String> ACL_FILE = Directive.text("aclfile", "").immutable();
-  static final Directive<PubSubDefault> PUBSUB_DEFAULT =
-      Directive.choice("acl-pubsub-default", PubSubDefault.RESETCHANNELS);
-  static final Directive<Long> LOG_MAX_LEN =
-      Directive.number("acllog-max-len", LOG_LENGTH, 0, Long.MAX_VALUE);
 
   /** The user definitions from the configuration, updated by ACL SETUSER. */
   static final Directive<List<List<String>>> USERS =
@@ -47,7 +36,12 @@ public final class AccessDirectives {
   }
 
   public static List<Directive<?>> all() {
-    return List.of(LoginDirectives.REQUIREPASS, ACL_FILE, PUBSUB_DEFAULT, LOG_MAX_LEN, USERS);
+    return List.of(
+        LoginDirectives.REQUIREPASS,
+        ACL_FILE,
+        LoginDirectives.PUBSUB_DEFAULT,
+        LoginDirectives.ACLLOG_MAX_LEN,
+        USERS);
   }
 
   /**
@@ -57,7 +51,8 @@ public final class AccessDirectives {
    */
   public static Users users(ConfigSet config) throws IOException {
     Users users = new Users();
-    users.allChannelsByDefault(config.get(PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS);
+    users.allChannelsByDefault(
+        config.get(LoginDirectives.PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS);
     new Authenticator(users, new AuthRateLimiter())
         .password(config.get(LoginDirectives.REQUIREPASS));
     for (List<String> line : config.get(USERS)) {

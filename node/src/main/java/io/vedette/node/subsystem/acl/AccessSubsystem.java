@@ -55,10 +55,10 @@ public final class AccessSubsystem implements Subsystem {
         });
     port.passwordRequired = authenticator::isRequired;
     DenialLog log = copy.stats().denialLog();
-    settings.subscribe(AccessDirectives.LOG_MAX_LEN, log::maxEntries);
+    settings.subscribe(LoginDirectives.ACLLOG_MAX_LEN, log::maxEntries);
     settings.subscribe(
-        AccessDirectives.PUBSUB_DEFAULT,
-        value -> users.allChannelsByDefault(value == AccessDirectives.PubSubDefault.ALLCHANNELS));
+        LoginDirectives.PUBSUB_DEFAULT,
+        value -> users.allChannelsByDefault(value == LoginDirectives.PubSubDefault.ALLCHANNELS));
     this.guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
     copy.messages()
         .register(

@@ -15,6 +15,7 @@ import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.RequestCoalescing;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,7 @@ public final class ClientSubsystem implements Subsystem {
     follow(copy.settings(), copy.policy(), port);
     copy.settings()
         .subscribe(
-            ClientDirectives.PROTO_MAX_BULK_LEN,
+            ConnectionDirectives.PROTO_MAX_BULK_LEN,
             value -> {
               port.limits = new RespLimits(value.intValue(), Integer.MAX_VALUE);
               copy.keyspace().maxStringBytes(value);
@@ -79,15 +80,15 @@ public final class ClientSubsystem implements Subsystem {
             ClientDirectives.TIMEOUT,
             ClientDirectives.PROTECTED_MODE,
             ClientDirectives.OUTPUT_LIMITS,
-            ClientDirectives.TCP_KEEPALIVE,
-            ClientDirectives.QUERY_BUFFER_LIMIT),
+            ConnectionDirectives.TCP_KEEPALIVE,
+            ConnectionDirectives.QUERY_BUFFER_LIMIT),
         () -> {
           policy.maxClients = settings.get(LoginDirectives.MAXCLIENTS);
           policy.timeoutMs = settings.get(ClientDirectives.TIMEOUT) * SECOND_MS;
           policy.protectedMode = settings.get(ClientDirectives.PROTECTED_MODE);
           policy.outputLimits = settings.get(ClientDirectives.OUTPUT_LIMITS);
-          port.keepAliveSeconds = settings.get(ClientDirectives.TCP_KEEPALIVE);
-          port.maxQueryBytes = settings.get(ClientDirectives.QUERY_BUFFER_LIMIT);
+          port.keepAliveSeconds = settings.get(ConnectionDirectives.TCP_KEEPALIVE);
+          port.maxQueryBytes = settings.get(ConnectionDirectives.QUERY_BUFFER_LIMIT);
         });
   }
 

@@ -56,6 +56,17 @@ class ProxyConfigCommandsTest {
     assertThat(proxy.links).allMatch(link -> link.closed);
   }
 
+  @Test
+  void theProxyFollowsTheDatabaseWideSettingsForClients() {
+    proxy.settings.onDatabaseSettings(
+        Map.of("acl-pubsub-default", "allchannels", "tcp-keepalive", "30"), Map.of(), _ -> {});
+    client.send("ACL SETUSER a +@all", "ACL DRYRUN a PUBLISH c m");
+    assertThat(client.replies()).isEqualTo("+OK|+OK");
+    assertThat(proxy.settings.keepAliveSeconds()).isEqualTo(30);
+    proxy.settings.removeSetting("tcp-keepalive", "300");
+    assertThat(proxy.settings.keepAliveSeconds()).isEqualTo(300);
+  }
+
   /** Checks that the node's connection received the command, and sends the reply. */
   private void answer(String node, String reply) {
     int port = node.charAt(0) * 10;

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** The ACL users of a server, always including {@link User#DEFAULT}. Not thread-safe. */
 public final class Users {
   private final TreeMap<String, Account> byName = new TreeMap<>();
-  private boolean allChannelsByDefault;
+  private BooleanSupplier allChannelsByDefault = () -> false;
 
   /** Begins with the default user, who needs no password and may do everything. */
   public Users() {
@@ -69,7 +70,12 @@ public final class Users {
   }
 
   /** Whether new users may use all channels: {@code acl-pubsub-default}. */
-  public void allChannelsByDefault(boolean allChannelsByDefault) {
+  public void allChannelsByDefault(boolean isOn) {
+    allChannelsByDefault(() -> isOn);
+  }
+
+  /** Reads {@code acl-pubsub-default} each time that a user is created or changed. */
+  public void allChannelsByDefault(BooleanSupplier allChannelsByDefault) {
     this.allChannelsByDefault = allChannelsByDefault;
   }
 
@@ -90,8 +96,9 @@ public final class Users {
   /** Creates or modifies a user. The rules are applied atomically. */
   public Account set(String name, List<String> rules) throws AccessRuleException {
     Account account = byName.get(name);
-    User before = account == null ? User.create(name, allChannelsByDefault) : account.user();
-    User after = UserRules.apply(before, rules, allChannelsByDefault);
+    User before =
+        account == null ? User.create(name, allChannelsByDefault.getAsBoolean()) : account.user();
+    User after = UserRules.apply(before, rules, allChannelsByDefault.getAsBoolean());
     if (account == null) {
       account = new Account(after);
       byName.put(name, account);
@@ -152,9 +159,9 @@ public final class Users {
       return "Duplicate user '" + words[1] + "' found";
     }
     try {
-      User user = User.create(words[1], allChannelsByDefault);
+      User user = User.create(words[1], allChannelsByDefault.getAsBoolean());
       List<String> rules = List.of(words).subList(2, words.length);
-      loaded.put(words[1], UserRules.apply(user, rules, allChannelsByDefault));
+      loaded.put(words[1], UserRules.apply(user, rules, allChannelsByDefault.getAsBoolean()));
       return null;
     } catch (AccessRuleException e) {
       return e.getMessage();

@@ -135,7 +135,11 @@ function processes(news) {
     make('ul', {}, news.processes.filter(process => process.role === role).map(process =>
       make('li', {class: process.alive ? 'well' : 'down'},
         make('b', {}, process.name),
-        make('span', {}, process.host + ':' + process.port + zoneOf(process) + standing(process))))))));
+        make('span', {}, addressOf(process) + zoneOf(process) + standing(process))))))));
+}
+
+function addressOf({host, port}) {
+  return (host.includes(':') ? '[' + host + ']' : host) + ':' + port;
 }
 
 function zoneOf(process) {

@@ -232,6 +232,20 @@ public final class Directive<T> {
     return requireAccepted(type.parse(arguments, current));
   }
 
+  private T valueIn(Map<String, String> settings, T fallback) {
+    String text = settings.get(name());
+    try {
+      return text == null ? fallback : parse(List.of(text), fallback);
+    } catch (InvalidValueException e) {
+      return fallback;
+    }
+  }
+
+  /** Returns the database-wide value, or else the configured one, or else the default. */
+  public T effectiveValue(Map<String, String> databaseWide, Map<String, String> configured) {
+    return valueIn(databaseWide, valueIn(configured, defaultValue()));
+  }
+
   /**
    * Returns the value after another line of a file or command line.
    *

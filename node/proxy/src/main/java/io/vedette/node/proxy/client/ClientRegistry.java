@@ -15,10 +15,9 @@ import java.util.concurrent.atomic.LongAdder;
 /** The clients of all event loops of a proxy, ordered by ID. Thread-safe. */
 public final class ClientRegistry {
   /** The maximum number of ACL LOG entries. */
-  private static final int MAX_REFUSALS = 128;
-
   private final ConcurrentSkipListMap<Long, ProxyClientInfo> clients =
       new ConcurrentSkipListMap<>();
+
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicInteger disconnected = new AtomicInteger();
   private final AtomicLong lastId = new AtomicLong();
@@ -37,7 +36,6 @@ public final class ClientRegistry {
   private volatile int maxClients;
 
   public ClientRegistry(int maxClients) {
-    denialLog.maxEntries(MAX_REFUSALS);
     this.maxClients = maxClients;
   }
 

@@ -16,7 +16,6 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.command.ReplyMode;
 
@@ -126,10 +125,6 @@ public final class ProxySession implements SessionReads.Client {
       snapshotOptions = new SnapshotOptions();
     }
     return snapshotOptions;
-  }
-
-  public RespLimits limits() {
-    return info.authenticated() ? RespLimits.AUTHENTICATED : RespLimits.UNAUTHENTICATED;
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.tls.TlsDirectives;
@@ -61,8 +62,6 @@ public final class ProxyDirectives {
   static final Directive<Integer> DATABASES =
       Directive.integer("databases", 16, 1, 65_536).immutable();
   static final Directive<Integer> TIMEOUT = Directive.integer("timeout", 0, 0, Integer.MAX_VALUE);
-  static final Directive<Integer> BACKLOG =
-      Directive.integer("tcp-backlog", 511, 0, Integer.MAX_VALUE).immutable();
   static final Directive<Integer> IO_THREADS =
       Directive.integer("io-threads", 1, 1, 128).immutable();
 
@@ -118,7 +117,12 @@ public final class ProxyDirectives {
           DATABASES,
           LoginDirectives.MAXCLIENTS,
           TIMEOUT,
-          BACKLOG,
+          ConnectionDirectives.TCP_BACKLOG,
+          ConnectionDirectives.TCP_KEEPALIVE,
+          ConnectionDirectives.QUERY_BUFFER_LIMIT,
+          ConnectionDirectives.PROTO_MAX_BULK_LEN,
+          LoginDirectives.PUBSUB_DEFAULT,
+          LoginDirectives.ACLLOG_MAX_LEN,
           IO_THREADS,
           CpuList.SERVER_CPULIST,
           PARK_TIMEOUT,
@@ -193,7 +197,7 @@ public final class ProxyDirectives {
           values.get(DATABASES),
           values.get(LoginDirectives.MAXCLIENTS),
           values.get(TIMEOUT),
-          values.get(BACKLOG),
+          values.get(ConnectionDirectives.TCP_BACKLOG),
           values.get(PARK_TIMEOUT),
           values.get(PARK_BYTES),
           values.get(ATOMIC),

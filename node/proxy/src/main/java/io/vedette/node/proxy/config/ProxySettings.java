@@ -1,15 +1,17 @@
 package io.vedette.node.proxy.config;
 
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.auth.login.LoginDirectives.PubSubDefault;
 import io.vedette.node.proxy.client.ClientRegistry;
+import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.glob.Glob;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.FileDescriptorBudget;
-import io.vedette.transport.Transport;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -26,17 +28,29 @@ import java.util.function.Predicate;
  * Holds the proxy's own settings for CONFIG, and its view of the database-wide ones. Thread-safe.
  */
 public final class ProxySettings {
-
-  private static final String TCP_KEEPALIVE = "tcp-keepalive";
+  /**
+   * The nodes' directives that a proxy also applies to its own clients. CONFIG GET and SET go to
+   * the nodes, and a database-wide value overrides the proxy's file.
+   */
+  private static final Directives SHARED_WITH_NODES =
+      Directives.of(
+          ConnectionDirectives.TCP_KEEPALIVE,
+          ConnectionDirectives.QUERY_BUFFER_LIMIT,
+          ConnectionDirectives.PROTO_MAX_BULK_LEN,
+          LoginDirectives.PUBSUB_DEFAULT,
+          LoginDirectives.ACLLOG_MAX_LEN);
 
   private final Map<String, String> atStart;
+  private final ClientRegistry clients;
   private final ConfigSet changeable =
       new ConfigSet(Directives.of(LoginDirectives.MAXCLIENTS, ProxyDirectives.TIMEOUT));
 
   /** The database-wide settings, including this proxy's changes that are still being published. */
   private final Map<String, String> stored = new HashMap<>();
 
-  private volatile int keepAliveSeconds = Transport.KEEP_ALIVE_SECONDS;
+  private volatile int keepAliveSeconds;
+  private volatile long maxCommandBytes;
+  private volatile RespLimits requestLimits;
   private Map<String, Long> knownRemovalCounts = Map.of();
   private BiConsumer<String, String> publisher = (_, _) -> {};
   private BiConsumer<String, String> remover = (_, _) -> {};
@@ -51,10 +65,25 @@ public final class ProxySettings {
    */
   public ProxySettings(ProxyConfig config, Map<String, String> atStart, ClientRegistry clients) {
     this.atStart = Map.copyOf(atStart);
+    this.clients = clients;
     changeable.put(LoginDirectives.MAXCLIENTS, config.maxClients());
     changeable.put(ProxyDirectives.TIMEOUT, config.timeoutSeconds());
     changeable.onChange(LoginDirectives.MAXCLIENTS, clients::maxClients);
     FileDescriptorBudget.ofProcess().constrain(changeable, LoginDirectives.MAXCLIENTS);
+    applyShared();
+  }
+
+  private void applyShared() {
+    keepAliveSeconds = shared(ConnectionDirectives.TCP_KEEPALIVE);
+    maxCommandBytes = shared(ConnectionDirectives.QUERY_BUFFER_LIMIT);
+    requestLimits =
+        new RespLimits(
+            shared(ConnectionDirectives.PROTO_MAX_BULK_LEN).intValue(), Integer.MAX_VALUE);
+    clients.denialLog().maxEntries(shared(LoginDirectives.ACLLOG_MAX_LEN));
+  }
+
+  private synchronized <T> T shared(Directive<T> directive) {
+    return directive.effectiveValue(stored, atStart);
   }
 
   /** Sets the callbacks that change and remove a database-wide setting in all processes. */
@@ -100,22 +129,20 @@ public final class ProxySettings {
     }
     stored.clear();
     stored.putAll(settings);
-    // The nodes have validated the value.
-    keepAliveSeconds =
-        settings.containsKey(TCP_KEEPALIVE)
-            ? Integer.parseInt(settings.get(TCP_KEEPALIVE))
-            : Transport.KEEP_ALIVE_SECONDS;
+    applyShared();
     knownRemovalCounts = Map.copyOf(removalCounts);
   }
 
   public synchronized void publishSetting(String name, String value) {
     stored.put(name, value);
+    applyShared();
     publisher.accept(name, value);
   }
 
   /** Removes a database-wide setting. Processes of release 0.7 apply the fallback value instead. */
   public synchronized void removeSetting(String name, String fallback) {
     stored.remove(name);
+    applyShared();
     remover.accept(name, fallback);
   }
 
@@ -155,7 +182,20 @@ public final class ProxySettings {
     return sentinel.apply(subject, text);
   }
 
-  /** Returns the database-wide {@code tcp-keepalive}. */
+  /** Returns {@code client-query-buffer-limit}. */
+  public long maxCommandBytes() {
+    return maxCommandBytes;
+  }
+
+  /** Returns the limits of an authenticated client. */
+  public RespLimits requestLimits() {
+    return requestLimits;
+  }
+
+  public boolean hasAllChannelsByDefault() {
+    return shared(LoginDirectives.PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS;
+  }
+
   public int keepAliveSeconds() {
     return keepAliveSeconds;
   }
@@ -166,7 +206,7 @@ public final class ProxySettings {
 
   /** Whether a lowercase directive name belongs to the proxy rather than the database. */
   public boolean has(String name) {
-    return atStart.containsKey(name) || isChangeable(name);
+    return atStart.containsKey(name) && SHARED_WITH_NODES.find(name) == null || isChangeable(name);
   }
 
   public boolean isChangeable(String name) {
@@ -174,12 +214,26 @@ public final class ProxySettings {
   }
 
   /** The directives that match a pattern, with their values. */
-  public Map<String, String> matching(String pattern) {
+  public synchronized Map<String, String> matching(String pattern) {
     Map<String, String> found = new TreeMap<>(atStart);
+    for (Directive<?> directive : SHARED_WITH_NODES.all()) {
+      if (isShownByNodes(directive)) {
+        found.remove(directive.name());
+      }
+    }
     found.putAll(changeable.matching(List.of("*")));
     byte[] glob = pattern.getBytes(StandardCharsets.ISO_8859_1);
     found.keySet().removeIf(name -> !Glob.matches(glob, name.getBytes(StandardCharsets.US_ASCII)));
     return found;
+  }
+
+  /** A size limit that the proxy does not lower may still be lower in the nodes' files. */
+  private boolean isShownByNodes(Directive<?> directive) {
+    boolean isSizeLimit =
+        directive == ConnectionDirectives.QUERY_BUFFER_LIMIT
+            || directive == ConnectionDirectives.PROTO_MAX_BULK_LEN;
+    return stored.containsKey(directive.name())
+        || isSizeLimit && shared(directive).equals(directive.defaultValue());
   }
 
   /**

@@ -78,6 +78,7 @@ public final class LocalCommands {
     this.loop = loop;
     this.paused = new PausedClients(core, processInfo.clients());
     this.users = new ProxyUsers(processInfo.config(), processInfo.clients(), core);
+    users.users().allChannelsByDefault(processInfo.settings()::hasAllChannelsByDefault);
     this.masterLogin = users.login("master");
     this.replicaLogin = users.login("replica");
     this.acl = users.acl();

@@ -190,7 +190,12 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
     int before = input.size();
     endLoginWait();
     try {
-      loop.parser().parse(input, session.limits());
+      loop.parser()
+          .parse(
+              input,
+              session.info().authenticated()
+                  ? loop.processInfo().settings().requestLimits()
+                  : RespLimits.UNAUTHENTICATED);
     } catch (ProtocolException e) {
       violation = e.getMessage();
       onParseError(e, input.size() > 0);
@@ -214,10 +219,15 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
         session.info().authenticated()
             ? RespLimits.MAX_QUERY_BUFFER_BYTES
             : RespLimits.MAX_UNAUTHENTICATED_QUERY_BYTES;
-    if (batch != null && batch.receivedBytes() > limit) {
+    if (batch != null && (batch.receivedBytes() > limit || isCommandTooLarge())) {
       channel.close();
     }
     updateInput();
+  }
+
+  /** A master would close the connection that this client shares with others. */
+  private boolean isCommandTooLarge() {
+    return batch.announcedBytes() > loop.processInfo().settings().maxCommandBytes();
   }
 
   @Override

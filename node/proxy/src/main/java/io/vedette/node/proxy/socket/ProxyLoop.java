@@ -28,6 +28,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
 import io.vedette.transport.FileDescriptorBudget;
+import io.vedette.transport.KeepAliveScheduler;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
@@ -70,6 +71,7 @@ class ProxyLoop implements ProxyCore.Shell {
   private final Dialer dialer;
   private final EventLoop loop;
   private final RequestCoalescing coalescing;
+  private final KeepAliveScheduler keepAlive;
   private final ProxyCore core;
   private final CommandRouter router;
   private final ProxyUsers users;
@@ -117,6 +119,7 @@ class ProxyLoop implements ProxyCore.Shell {
       loop.execute(
           () -> coalescing.setMaxPause(TimeUnit.MICROSECONDS.toNanos(config.coalesceUs())));
     }
+    this.keepAlive = new KeepAliveScheduler(transport, processInfo.settings()::keepAliveSeconds);
     this.handshake = handshake;
     this.processInfo = processInfo;
     this.registry = processInfo.clients();
@@ -135,6 +138,10 @@ class ProxyLoop implements ProxyCore.Shell {
 
   RequestCoalescing coalescing() {
     return coalescing;
+  }
+
+  KeepAliveScheduler keepAlive() {
+    return keepAlive;
   }
 
   ProxyCore core() {

@@ -255,12 +255,13 @@ public final class ProxyPort implements AutoCloseable {
 
   private ProxyConnection connection(
       Channel client, SessionSnapshot handedOffSession, boolean isReadOnly) {
-    transport.keepAlive(client, processInfo.settings().keepAliveSeconds());
+    ProxyLoop loop = loops.get(client.eventLoop());
+    loop.keepAlive().add(client);
     // Read all input, even after the client disconnects or half-closes.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
     client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(OUTPUT_LOW, OUTPUT_HIGH));
-    return new ProxyConnection(loops.get(client.eventLoop()), handedOffSession, isReadOnly);
+    return new ProxyConnection(loop, handedOffSession, isReadOnly);
   }
 
   /** Adopts a connection that another process has {@linkplain HandoffSender handed off}. */

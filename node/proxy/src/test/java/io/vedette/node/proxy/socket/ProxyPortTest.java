@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -65,6 +66,40 @@ class ProxyPortTest {
       client.ask("PING");
       await().untilAsserted(() -> assertThat(keepAliveTimersSeconds()).isNotEmpty());
       assertThat(keepAliveTimersSeconds()).allMatch(seconds -> seconds <= 300);
+    }
+  }
+
+  private void restartWith(Map<String, String> settings) throws IOException {
+    proxy.close();
+    proxy = ProxyPorts.open(settings);
+    proxy.onTopology(ProxyPorts.topology(shards, 1));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theConfiguredKeepAliveTimeApplies() throws IOException {
+    restartWith(Map.of("tcp-keepalive", "30"));
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      client.ask("PING");
+      await().untilAsserted(() -> assertThat(keepAliveTimersSeconds()).isNotEmpty());
+      assertThat(keepAliveTimersSeconds()).allMatch(seconds -> seconds <= 30);
+    }
+  }
+
+  @Test
+  void anArgumentAboveTheLimitIsRejectedBeforeItReachesAShard() throws IOException {
+    restartWith(Map.of("proto-max-bulk-len", "1mb"));
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("*2\r\n$4\r\nECHO\r\n$2000000"))
+          .isEqualTo("-ERR Protocol error: invalid bulk length");
+    }
+  }
+
+  @Test
+  void aCommandAboveTheLimitClosesItsConnection() throws IOException {
+    restartWith(Map.of("client-query-buffer-limit", "1mb"));
+    try (SocketClient client = new SocketClient(proxy.port())) {
+      assertThat(client.ask("*2\r\n$4\r\nECHO\r\n$2000000")).isNull();
     }
   }
 

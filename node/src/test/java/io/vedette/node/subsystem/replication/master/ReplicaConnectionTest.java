@@ -33,6 +33,12 @@ class ReplicaConnectionTest {
   }
 
   @Test
+  void infoListsAnIpv6ReplicaWithoutBrackets() {
+    rig.connectFrom("[::1]").send("PSYNC ? -1");
+    assertThat(operator.send("INFO replication")).contains("slave1:ip=::1,port=");
+  }
+
+  @Test
   void killingNormalClientsSparesReplicas() {
     ShardRig.Connection other = rig.connect();
     assertThat(operator.send("CLIENT KILL TYPE normal")).isEqualTo(":1");

@@ -1,4 +1,4 @@
-package io.vedette.node.engine.socket;
+package io.vedette.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
