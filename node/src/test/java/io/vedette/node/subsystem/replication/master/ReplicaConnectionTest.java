@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
+import io.vedette.node.stats.InfoText;
+import io.vedette.node.subsystem.replication.ReplicationInfo;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaLinkDown;
 import io.vedette.protocol.topology.Endpoint;
@@ -35,7 +37,9 @@ class ReplicaConnectionTest {
   @Test
   void infoListsAnIpv6ReplicaWithoutBrackets() {
     rig.connectFrom("[::1]").send("PSYNC ? -1");
-    assertThat(operator.send("INFO replication")).contains("slave1:ip=::1,port=");
+    InfoText info = new InfoText();
+    ReplicationInfo.report(info, rig.replication, rig.nowMs);
+    assertThat(info.toString()).contains("slave1:ip=::1,port=");
   }
 
   @Test
