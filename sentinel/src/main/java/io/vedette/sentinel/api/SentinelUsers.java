@@ -21,9 +21,7 @@ import java.util.function.LongSupplier;
  * such a password, {@link DefaultUserGuard} restricts it.
  */
 final class SentinelUsers {
-  /** The default number of ACL LOG entries. */
   private final Users users = new Users();
-
   private final Authenticator authenticator = new Authenticator(users, new AuthRateLimiter());
   private final DenialLog denials = new DenialLog();
   private final String password;

@@ -9,7 +9,6 @@ import java.util.List;
 
 /** The directives about clients, with Redis's names and, mostly, defaults. */
 public final class ClientDirectives {
-
   public static final Directive<Integer> IO_THREADS =
       Directive.integer("io-threads", 1, 1, 128).immutable();
   public static final Directive<Integer> TIMEOUT =

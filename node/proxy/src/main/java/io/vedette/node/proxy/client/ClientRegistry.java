@@ -14,10 +14,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The clients of all event loops of a proxy, ordered by ID. Thread-safe. */
 public final class ClientRegistry {
-  /** The maximum number of ACL LOG entries. */
   private final ConcurrentSkipListMap<Long, ProxyClientInfo> clients =
       new ConcurrentSkipListMap<>();
-
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicInteger disconnected = new AtomicInteger();
   private final AtomicLong lastId = new AtomicLong();
