@@ -247,7 +247,12 @@ public final class CommandBatch {
    * Returns the size of the incomplete command and its index, to the end of its current argument.
    */
   public long announcedBytes() {
-    return limit - commandStart + paged.partialBytes + 2L * Integer.BYTES * partialArguments();
+    return announcedWireBytes() + 2L * Integer.BYTES * partialArguments();
+  }
+
+  /** Returns {@link #announcedBytes} without the index. */
+  public long announcedWireBytes() {
+    return limit - commandStart + paged.partialBytes;
   }
 
   /** Returns the part of {@link #announcedBytes} that has not arrived. */

@@ -47,7 +47,7 @@ final class SentinelSource implements SourceCluster {
       masters.put(fields.get("name").text(), new Address(fields.get("ip").text(), port));
     }
     // The database's own entry is a proxy, whose address only clients may be able to reach.
-    masters.keySet().removeIf(name -> !name.startsWith("shard-"));
+    masters.keySet().removeIf(name -> !name.matches("shard-\\d+"));
     return masters;
   }
 

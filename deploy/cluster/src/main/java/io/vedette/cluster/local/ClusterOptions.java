@@ -84,6 +84,15 @@ public record ClusterOptions(
 
   /** One directive with its value. */
   public record Setting(String directive, String value) {
+    private static final Set<String> OF_EVERY_ROLE =
+        Set.of(
+            WebDirectives.OPEN.name(),
+            "tcp-keepalive",
+            "tcp-backlog",
+            "acl-pubsub-default",
+            "acllog-max-len");
+    private static final Set<String> OF_NODES_AND_PROXIES =
+        Set.of(CpuList.SERVER_CPULIST.name(), "client-query-buffer-limit", "proto-max-bulk-len");
 
     /** Reads {@code directive=value}. */
     public static Setting parse(String text) {
@@ -103,10 +112,10 @@ public record ClusterOptions(
 
     /** Returns whether the setting applies to processes of this role. */
     boolean appliesTo(ProcessRole role) {
-      if (directive.equals(WebDirectives.OPEN.name())) {
+      if (OF_EVERY_ROLE.contains(directive)) {
         return true;
       }
-      boolean both = directive.equals(CpuList.SERVER_CPULIST.name());
+      boolean both = OF_NODES_AND_PROXIES.contains(directive);
       return switch (role) {
         case SENTINEL -> SENTINEL_DIRECTIVES.contains(directive);
         case PROXY -> both || directive.startsWith("proxy-");

@@ -119,6 +119,19 @@ class ClusterOptionsTest {
   }
 
   @Test
+  void aSettingForClientsReachesEveryRoleThatAppliesIt() {
+    ClusterLayout layout = layout(withSettings("tcp-keepalive=60", "proto-max-bulk-len=2mb"));
+    assertThat(List.of("node-1", "proxy-1"))
+        .allSatisfy(
+            name ->
+                assertThat(configuration(layout, name))
+                    .contains("tcp-keepalive 60", "proto-max-bulk-len 2mb"));
+    assertThat(configuration(layout, "sentinel-1"))
+        .contains("tcp-keepalive 60")
+        .doesNotContain("proto-max-bulk-len 2mb");
+  }
+
+  @Test
   void aCpuListAppliesToNodesAndProxy() {
     ClusterLayout layout = layout(withSettings().withDefault(PLACED));
     assertThat(configuration(layout, "node-1")).contains("server_cpulist 7");

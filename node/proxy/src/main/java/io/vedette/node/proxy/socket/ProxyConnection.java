@@ -220,6 +220,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
             ? RespLimits.MAX_QUERY_BUFFER_BYTES
             : RespLimits.MAX_UNAUTHENTICATED_QUERY_BYTES;
     if (batch != null && (batch.receivedBytes() > limit || isCommandTooLarge())) {
+      rejectInput();
       channel.close();
     }
     updateInput();
@@ -227,7 +228,7 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
 
   /** A master would close the connection that this client shares with others. */
   private boolean isCommandTooLarge() {
-    return batch.announcedBytes() > loop.processInfo().settings().maxCommandBytes();
+    return batch.announcedWireBytes() > loop.processInfo().settings().maxCommandBytes();
   }
 
   @Override

@@ -99,6 +99,9 @@ class ProxyPortTest {
   void aCommandAboveTheLimitClosesItsConnection() throws IOException {
     restartWith(Map.of("client-query-buffer-limit", "1mb"));
     try (SocketClient client = new SocketClient(proxy.port())) {
+      // The limit applies to the bytes on the wire, which are 700 kB here.
+      String manyArguments = "*100001\r\n$4\r\nECHO" + "\r\n$1\r\nx".repeat(100_000);
+      assertThat(client.ask(manyArguments)).startsWith("-ERR wrong number of arguments");
       assertThat(client.ask("*2\r\n$4\r\nECHO\r\n$2000000")).isNull();
     }
   }
