@@ -6,10 +6,13 @@ package io.vedette.control;
  * clients and starting other processes. Does no I/O; all times come from one monotonic clock.
  */
 final class DeferredStart {
-  static final int MAX_DELAY_MS = 60_000;
+  static final int OVERDUE_MS = 60_000;
 
   /** An idle CPU before this time is usually only the gap before the first clients arrive. */
   static final int MIN_DELAY_MS = 30_000;
+
+  /** Bounds the wait for a permit, in a large cluster or while the first sentinel restarts. */
+  static final int MAX_DELAY_MS = 300_000;
 
   /** The required idle time since the last poll, in percent of one CPU. */
   private static final int MIN_IDLE_PERCENT = 75;
@@ -39,9 +42,9 @@ final class DeferredStart {
     boolean isIdle = (idleNowMs - idleMs) * 100 >= (nowMs - polledMs) * MIN_IDLE_PERCENT;
     polledMs = nowMs;
     idleMs = idleNowMs;
-    if (nowMs - startMs < (isIdle ? MIN_DELAY_MS : MAX_DELAY_MS)) {
+    if (nowMs - startMs < (isIdle ? MIN_DELAY_MS : OVERDUE_MS)) {
       return Decision.WAIT;
     }
-    return isIdle ? Decision.START : Decision.OVERDUE;
+    return isIdle || nowMs - startMs >= MAX_DELAY_MS ? Decision.START : Decision.OVERDUE;
   }
 }

@@ -16,10 +16,10 @@ class DeferredStartTest {
   }
 
   @Test
-  void isOverdueAfterTheMaximumDelayOnABusyMachine() {
-    assertThat(moment.poll(500_000, DeferredStart.MAX_DELAY_MS)).isEqualTo(Decision.WAIT);
-    assertThat(moment.poll(500_000, 1_000 + DeferredStart.MAX_DELAY_MS))
-        .isEqualTo(Decision.OVERDUE);
+  void needsAPermitOnABusyMachineUntilTheMaximumDelay() {
+    assertThat(moment.poll(500_000, DeferredStart.OVERDUE_MS)).isEqualTo(Decision.WAIT);
+    assertThat(moment.poll(500_000, 1_000 + DeferredStart.OVERDUE_MS)).isEqualTo(Decision.OVERDUE);
+    assertThat(moment.poll(500_000, 1_000 + DeferredStart.MAX_DELAY_MS)).isEqualTo(Decision.START);
   }
 
   @Test
