@@ -78,6 +78,9 @@ serviceAccount:
 # Each node hosts shard copies and a proxy.
 nodes:
   count: 3
+  # The headless Service lists the ports of this many shards, or of `shards` if that is more.
+  # With a service mesh, raise it before `vedette reshard` creates more shards.
+  shardPorts: 16
   # Directives, as in redis.conf. A list repeats the directive.
   config:
     # For all copies on a node. See "Memory" in docs/CONFIGURATION.md for the memory limit that it needs.
@@ -104,6 +107,9 @@ nodes:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  podLabels: {}
+  # As in a container's `env`, such as [{name: VEDETTE_JVM_OPTS, value: -Xlog:gc}].
+  extraEnv: []
   extraVolumes: []
   extraVolumeMounts: []
 
@@ -126,6 +132,8 @@ proxies:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  podLabels: {}
+  extraEnv: []
   extraVolumes: []
   extraVolumeMounts: []
 
@@ -158,6 +166,8 @@ sentinels:
   tolerations: []
   priorityClassName: ""
   podAnnotations: {}
+  podLabels: {}
+  extraEnv: []
   extraVolumes: []
   extraVolumeMounts: []
 

@@ -26,9 +26,9 @@ metadata:
   labels: {{- include "vedette.labels" .root | nindent 4 }}
 data:
   {{ .role }}.conf: | {{- $config | trim | nindent 4 }}
-{{- if not $isProxy }}
 ---
-# Gives each pod a DNS name. Pods must resolve each other before they can become ready.
+# Gives each node and sentinel a DNS name. Pods must resolve each other before they can become ready.
+# A service mesh carries traffic between pods only on the ports that a headless Service lists.
 apiVersion: v1
 kind: Service
 metadata:
@@ -39,10 +39,18 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- $selector | nindent 4 }}
   ports:
-    {{- range $port, $number := .ports }}
-    - {name: {{ $port }}, port: {{ $number }}}
+    {{- $ports := merge (dict "http" 8080) .ports }}
+    {{- with and (ne .role "sentinel") (include "vedette.replicaPort" .root) }}
+    {{- $_ := set $ports "replica" (splitList " " . | last) }}
     {{- end }}
-{{- end }}
+    {{- if eq .role "node" }}
+    {{- range $shard := max $values.shards ($own.shardPorts | default 16) | int | until }}
+    {{- $_ := set $ports (printf "shard-%d" $shard) (add 10000 $shard) }}
+    {{- end }}
+    {{- end }}
+    {{- range $port, $number := $ports }}
+    - {name: {{ $port }}, port: {{ $number }}, appProtocol: tcp}
+    {{- end }}
 ---
 apiVersion: apps/v1
 kind: {{ ternary "Deployment" "StatefulSet" $isProxy }}
@@ -68,6 +76,7 @@ spec:
   template:
     metadata:
       labels: {{- $selector | nindent 8 }}
+        {{- with $own.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
         # Restarts the pods when their configuration changes.
         checksum/config: {{ sha256sum $config | quote }}
@@ -158,6 +167,7 @@ spec:
             - name: VEDETTE_S3_REGION
               value: {{ quote . }}
             {{- end }}
+            {{- with $own.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- with $own.envSecret }}
           envFrom:
             - secretRef: {name: {{ . | quote }}}

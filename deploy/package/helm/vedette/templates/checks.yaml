@@ -72,6 +72,11 @@
 {{- $_ := set $replacements . "tls.existingSecret" }}
 {{- end }}
 {{- range $role := list "nodes" "sentinels" "proxies" }}
+{{- range $label, $_ := (get $.Values $role).podLabels }}
+{{- if regexMatch "^app\\.kubernetes\\.io/(name|instance|component)$" $label }}
+{{- fail (printf "%s.podLabels cannot set %s, because the chart selects its pods by that label" $role $label) }}
+{{- end }}
+{{- end }}
 {{- range $directive, $_ := (get $.Values $role).config }}
 {{- if hasKey $replacements $directive }}
 {{- fail (printf "%s.config.%s is set by the chart: use the value %s" $role $directive (get $replacements $directive)) }}
