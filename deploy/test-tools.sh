@@ -16,7 +16,9 @@ install_test_tools() {
   unpack_predis
   unpack_from_debian prometheus promtool prometheus
   install_reference_redis
-  [ "$1" != release ] || install_from_conda_forge helm kubernetes-helm helm
+  [ "$1" = release ] || return 0
+  install_from_conda_forge helm kubernetes-helm helm
+  install_kubernetes
 }
 
 # TIER: prints the Debian packages that the tier needs and that are not installed.
@@ -71,6 +73,16 @@ install_reference_redis() {
   local prefix=$tool_cache/vedette-redis-8.8.0
   [ -f "$prefix/.complete" ] || install_with_conda "$prefix" redis-server=8.8.0 ||
     say "not installed: Redis 8.8, which needs micromamba, mamba or conda. $without_tool"
+}
+
+# The programs of KubernetesIT. They stay off the PATH, and the container runtime is only unpacked, so no service starts.
+install_kubernetes() {
+  local prefix=$tool_cache/vedette-kubernetes
+  [ -f "$prefix/.complete" ] || install_with_conda "$prefix" kubernetes-{server,node,client}=1.34.3 etcd coredns ||
+    say "not installed: Kubernetes, which needs micromamba, mamba or conda. $without_tool"
+  prefix=$tool_cache/vedette-containerd
+  [ -d "$prefix" ] || try_unpacking containerd nft containerd runc containernetworking-plugins nftables
+  [ -d "$prefix" ] || say "not installed: containerd. $without_tool"
 }
 
 # NAME PROGRAMS PACKAGE...: puts the programs on the PATH without installing their packages, unless the first one exists.

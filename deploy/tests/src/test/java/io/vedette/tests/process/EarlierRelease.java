@@ -5,6 +5,7 @@ import static io.vedette.tests.process.Installation.bash;
 
 import io.vedette.cluster.process.Launcher;
 import io.vedette.testkit.Checkout;
+import io.vedette.testkit.TestPackages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,14 @@ final class EarlierRelease {
   static Launcher launcher() {
     String built = System.getProperty("earlier.release");
     return Launcher.of(built == null ? build() : Path.of(built).toAbsolutePath());
+  }
+
+  /** Packages the release without startup caches, and returns the tarball in the directory. */
+  static Path tarball(Path directory) {
+    bash(
+        "VEDETTE_BUILD=never VEDETTE_AOT=never %s package %s",
+        quote(launcher().home().resolve("deploy/vedette")), quote(directory));
+    return new TestPackages(directory).tarball();
   }
 
   private static Path build() {
