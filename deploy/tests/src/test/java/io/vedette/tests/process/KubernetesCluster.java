@@ -90,7 +90,7 @@ final class KubernetesCluster implements AutoCloseable {
   List<String> command(String script) {
     return List.of(
         "nsenter",
-        "--net=/proc/" + namespaces.pid() + "/root/mnt/network",
+        "--net=" + Path.of("/proc", Long.toString(namespaces.pid()), "root", "mnt/network"),
         "env",
         "--ignore-environment",
         "--chdir=" + directory,
