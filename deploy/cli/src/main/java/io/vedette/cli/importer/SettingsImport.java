@@ -19,6 +19,7 @@ import java.util.Set;
 final class SettingsImport {
   private final ImportContext context;
   private final Set<Finding> reported = new HashSet<>();
+  private final Set<String> copied = new HashSet<>();
 
   SettingsImport(ImportContext context) {
     this.context = context;
@@ -91,7 +92,7 @@ final class SettingsImport {
     Reply reply = context.target().ask(0, List.of(difference.command())).getFirst();
     if (reply instanceof Reply.Failure(String error)) {
       failures.add(SettingsComparison.describeRejection(difference, error));
-    } else {
+    } else if (copied.add(difference.subject())) {
       context.report("copied %s", difference.subject());
     }
   }

@@ -349,12 +349,18 @@ public final class Cutover {
           .get(master)
           .forEach(
               (name, value) ->
-                  commands.add("CONFIG SET " + name + " " + value + " on " + master.address));
+                  commands.add(
+                      "CONFIG SET " + name + " " + beforeImports(value) + " on " + master.address));
     }
     if (!roles.isEmpty()) {
       commands.add("then CONFIG REWRITE on each server if the sentinels have failed over");
     }
     return commands.toString();
+  }
+
+  /** An earlier import may have switched the source already, and its original value is unknown. */
+  private static String beforeImports(String value) {
+    return value.equals(UNREACHABLE_REPLICAS) ? "0" : value;
   }
 
   private static Reply require(Master master, String... command) {

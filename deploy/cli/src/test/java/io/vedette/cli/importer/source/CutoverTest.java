@@ -97,6 +97,13 @@ class CutoverTest {
   }
 
   @Test
+  void theUndoCommandOfARepeatedSwitchAllowsWrites() {
+    first.settings.put("min-replicas-to-write", "1000000");
+    cutover.run(() -> true, () -> {}, TARGET);
+    assertThat(log.getLast()).contains("min-replicas-to-write 0 on").doesNotContain("1000000");
+  }
+
+  @Test
   void missingPermissionsAreFoundWithoutPausing() {
     first.afterCommand = _ -> assertThat(first.isPaused).isFalse();
     cutover.checkPermissions();
