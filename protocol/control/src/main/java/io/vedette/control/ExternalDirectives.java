@@ -3,10 +3,14 @@ package io.vedette.control;
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
+import java.util.regex.Pattern;
 
 /** The directives that set an {@link ExternalAddress}. */
 public record ExternalDirectives(
     Directive<String> host, Directive<Integer> port, Directive<Integer> replicaPort) {
+  private static final Pattern HOST_WITH_PORT = Pattern.compile("([^:]*|\\[.*]):\\d+");
+  private static final String PORT_IN_HOST = "expected a host without a port; use announce-port";
+
   public static final ExternalDirectives SENTINEL = withPrefix("");
 
   /** For the proxy that is embedded in a node. */
@@ -17,7 +21,9 @@ public record ExternalDirectives(
 
   private static ExternalDirectives withPrefix(String prefix) {
     return new ExternalDirectives(
-        Directive.text(prefix + "announce-client-host", "").immutable(),
+        Directive.text(prefix + "announce-client-host", "")
+            .unless(host -> HOST_WITH_PORT.matcher(host).matches() ? PORT_IN_HOST : null)
+            .immutable(),
         Directive.integer(prefix + "announce-port", 0, 0, 65_535).immutable(),
         Directive.integer(prefix + "announce-replica-port", 0, 0, 65_535).immutable());
   }
