@@ -117,6 +117,10 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       return late(WebResponse.unauthorized("wrong user or password"));
     }
     WebRoutes.Subject subject = clients.routes().find(path);
+    if (subject == null && path.equals(WebHealth.READY_PATH)) {
+      // The port opens before the process has registered its routes.
+      return done(503, "starting");
+    }
     if ((subject == null || subject.audience() == WebRoutes.Audience.READERS)
         && !visitor.isReader()) {
       return CompletableFuture.completedFuture(

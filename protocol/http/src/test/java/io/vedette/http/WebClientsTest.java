@@ -87,6 +87,12 @@ class WebClientsTest {
   }
 
   @Test
+  void aProcessWithoutRoutesIsNotReadyAndAsksForNoLogin() {
+    clients = new WebClients(new WebRoutes(), new WebAuthenticator(false, known));
+    assertThat(ask(connect(THERE), "GET /ready HTTP/1.1", "Host: db1")).startsWith("HTTP/1.1 503");
+  }
+
+  @Test
   void readsFromThisMachineNeedNoLogin() {
     EmbeddedChannel client = connect(HERE);
     assertThat(ask(client, "GET /who?a=1&a=2 HTTP/1.1", "Host: localhost:1"))
