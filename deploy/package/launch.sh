@@ -188,6 +188,8 @@ run() {
       if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
         jvm+=(-XX:CompileCommand=quiet
           "-XX:CompileCommand=CompileThresholdScaling,"{io.vedette.{node,store,protocol,transport},io.netty,akka.dispatch}".*::*,0.15")
+        # Heartbeats use these packages even if no client does. The last matching pattern applies.
+        jvm+=("-XX:CompileCommand=CompileThresholdScaling,"io.netty.{handler.ssl,channel.nio,channel.socket.nio}".*::*,1.0")
       fi
       # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.

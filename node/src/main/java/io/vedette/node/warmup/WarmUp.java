@@ -27,8 +27,9 @@ public final class WarmUp {
   /**
    * The rounds of each pass. Each pass has a new target, so that the compiler's profile includes
    * the first commands and the shutdown of one. These would otherwise invalidate the compiled code.
+   * The last pass must be long enough for the command path to reach the C2 compiler.
    */
-  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 4_000);
+  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 9_000);
 
   /** The launcher gives a standalone server higher thresholds for the C2 compiler. */
   private static final List<Integer> SERVER_PASS_ROUNDS = List.of(500, 2_000, 25_000);
