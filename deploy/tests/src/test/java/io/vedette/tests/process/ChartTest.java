@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.vedette.testkit.Checkout;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +66,7 @@ class ChartTest {
   void everyKindOfPodTakesVariablesAndLabels(String role, String kind) {
     String values =
         "proxies.count=1,%1$s.podLabels.team=shop,%1$s.extraEnv[0].name=A,%1$s.extraEnv[0].value=b";
-    JsonObject spec = spec(values.formatted(role), kind, "vedette-" + role);
+    JsonObject spec = spec(String.format(Locale.ROOT, values, role), kind, "vedette-" + role);
 
     JsonObject pod = spec.getAsJsonObject("template");
     assertThat(pod.getAsJsonObject("metadata").getAsJsonObject("labels").keySet()).contains("team");

@@ -35,13 +35,14 @@ final class KubernetesCluster implements AutoCloseable {
   KubernetesCluster(Path directory, Path images) throws IOException {
     this.directory = directory;
     String command =
-        "exec unshare --mount-proc --pid --kill-child bash %s %s %s %s %s"
-            .formatted(
-                quote(script("isolate.sh")),
-                quote(directory),
-                quote(RealTools.cacheDirectory("kubernetes")),
-                quote(RealTools.cacheDirectory("containerd")),
-                quote(images));
+        String.format(
+            Locale.ROOT,
+            "exec unshare --mount-proc --pid --kill-child bash %s %s %s %s %s",
+            quote(script("isolate.sh")),
+            quote(directory),
+            quote(RealTools.cacheDirectory("kubernetes")),
+            quote(RealTools.cacheDirectory("containerd")),
+            quote(images));
     namespaces =
         new ProcessBuilder("bash", "-c", "umask 022; " + command)
             .redirectErrorStream(true)
@@ -96,10 +97,11 @@ final class KubernetesCluster implements AutoCloseable {
         "--chdir=" + directory,
         "HOME=" + file("data/client"),
         "KUBECONFIG=" + file("kubeconfig"),
-        "PATH=%s/bin:%s:/usr/bin:/bin"
-            .formatted(
-                RealTools.cacheDirectory("kubernetes"),
-                RealTools.fromCache("helm", "helm").getParent()),
+        String.format(
+            Locale.ROOT,
+            "PATH=%s/bin:%s:/usr/bin:/bin",
+            RealTools.cacheDirectory("kubernetes"),
+            RealTools.fromCache("helm", "helm").getParent()),
         "bash",
         "-c",
         script);

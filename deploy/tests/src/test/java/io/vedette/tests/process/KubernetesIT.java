@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -268,7 +269,11 @@ class KubernetesIT {
             .orElseThrow();
     verifiedWrites = writes.size();
     System.out.printf(
+        Locale.ROOT,
         "%tT %s: %d writes, longest pause %d ms%n",
-        LocalTime.now(), step, verifiedWrites, pauseMillis);
+        LocalTime.now(),
+        step,
+        verifiedWrites,
+        pauseMillis);
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /** Appends numbers to the list {@code writes} through the Kubernetes Service {@code vedette}. */
 final class ServiceWriter implements AutoCloseable {
@@ -24,12 +25,13 @@ final class ServiceWriter implements AutoCloseable {
    */
   ServiceWriter(KubernetesCluster kubernetes, String arguments) throws IOException {
     String script =
-        "exec %s %s %s %s"
-            .formatted(
-                RealTools.PYTHON,
-                quote(KubernetesCluster.script("writer.py")),
-                kubernetes.field("service/vedette", ".spec.clusterIP"),
-                arguments);
+        String.format(
+            Locale.ROOT,
+            "exec %s %s %s %s",
+            RealTools.PYTHON,
+            quote(KubernetesCluster.script("writer.py")),
+            kubernetes.field("service/vedette", ".spec.clusterIP"),
+            arguments);
     output = kubernetes.file("acknowledged.log");
     process =
         new ProcessBuilder(kubernetes.command(script))

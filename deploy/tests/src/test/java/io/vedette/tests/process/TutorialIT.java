@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +89,9 @@ class TutorialIT {
     Path python = Path.of(RealTools.PYTHON).getParent();
     List<String> command = new ArrayList<>(List.of("env", "--chdir=" + directory));
     command.add("--unset=VEDETTE_PORTS");
-    command.add("PATH=%s:%s:%s:%s".formatted(vedette, java, python, System.getenv("PATH")));
+    command.add(
+        String.format(
+            Locale.ROOT, "PATH=%s:%s:%s:%s", vedette, java, python, System.getenv("PATH")));
     command.add("CLASSPATH=" + System.getProperty("java.class.path"));
     command.add("XDG_STATE_HOME=" + directory);
     command.addAll(List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child"));
