@@ -33,8 +33,10 @@ class FormatTest {
   @Test
   void uncommittedSourcesAreFormatted() throws IOException, InterruptedException {
     assumeTrue(Files.exists(Path.of(".git")), "the sources are not in a Git repository");
+    // A lock file that comes and goes would fail the tests that walk the checkout meanwhile.
     Process git =
-        new ProcessBuilder("git", "status", "--porcelain", "--untracked-files=all")
+        new ProcessBuilder(
+                "git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=all")
             .redirectErrorStream(true)
             .start();
     String changes = git.inputReader().readAllAsString();
