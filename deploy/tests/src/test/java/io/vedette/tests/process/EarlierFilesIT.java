@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,8 @@ class EarlierFilesIT {
     "f105a3e/server-snapshot, no, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
     "f105a3e/server-snapshot, yes, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
     "f105a3e/server-log, yes, 521e47938351cad69903b37dfade4fb9e610f96e",
+    "d3b1772/server-snapshot, no, f109549821b68cc2948c552ee9775dd0194e80f5",
+    "d3b1772/server-log, yes, a53701bb2b89c37fc4a9ab0e6a00b16c38c91485",
     "78e37f04/server-snapshot, no, b0ab8f651ac4312f7a76b347f449e37f98a3edfc"
   })
   void aServerLoadsFilesOfEveryType(String released, String appendOnly, String digest)
@@ -163,6 +166,27 @@ class EarlierFilesIT {
           assertThat(Servers.call(proxy, "FCALL", "twice", "0", "21").text()).isEqualTo("42");
           assertThat(Servers.call(proxy, "AUTH", "ann", "pw").text()).isEqualTo("OK");
           assertThat(Servers.call(proxy, "INCR", "kept")).isEqualTo(new Reply.Number(2));
+        });
+  }
+
+  @Tag("release")
+  @ParameterizedTest
+  @ValueSource(strings = {"37cd47b2", "2fbe2fe2"})
+  void aKilledClusterOfAnOlderReleaseKeepsItsData(String commit) throws IOException {
+    aKilledClusterOfARecentReleaseKeepsItsData(commit);
+  }
+
+  @Tag("release")
+  @Test
+  void aClusterOfTheSecondReleaseKeepsItsUsersFunctionsAndSettings() throws IOException {
+    withCluster(
+        "d3b1772/cluster",
+        (_, proxy) -> {
+          assertThat(Servers.call(proxy, "GET", "kept").text()).isEqualTo("1");
+          assertThat(Servers.call(proxy, "FCALL", "twice", "0", "21").text()).isEqualTo("42");
+          assertThat(Servers.call(proxy, "AUTH", "ann", "pw").text()).isEqualTo("OK");
+          assertThat(Servers.call(proxy, "CONFIG", "GET", "maxmemory").items().getLast().text())
+              .isEqualTo("104857600");
         });
   }
 

@@ -35,8 +35,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores backups and RDB files into real clusters and servers. */
@@ -171,11 +173,38 @@ class RestoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b4d55876", "b5e60f3a3", "3c886bd94"})
+  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94"})
   void restoresABackupOfARecentRelease(String commit) throws Exception {
     restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
     assertThat(client.call("FCALL", "twice", "0", "21").text()).isEqualTo("42");
+  }
+
+  @Test
+  void restoresAnArchiveOfThePreviousRelease() throws IOException {
+    assertRestoresArchive("3c886bd94", "2027-01-02T12:35:55Z");
+  }
+
+  @Tag("release")
+  @ParameterizedTest
+  @CsvSource({
+    "37cd47b2, 2026-12-27T10:14:54Z",
+    "2fbe2fe2, 2026-12-29T10:18:42Z",
+    "b4d55876, 2026-12-30T21:53:21Z",
+    "b5e60f3a3, 2026-12-31T22:05:17Z"
+  })
+  void restoresAnArchiveOfAnOlderRelease(String commit, String until) throws IOException {
+    assertRestoresArchive(commit, until);
+  }
+
+  /** The archived cluster wrote its last key, {@code late}, after the given time. */
+  private void assertRestoresArchive(String commit, String until) throws IOException {
+    Path archive = RESOURCES.resolve("released/" + commit + "/scheduled");
+    vedette("restore", archive, "--until", until, "--to", server.address());
+    assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(505));
+    assertThat(client.call("MGET", "a", "b", "{a}n", "{b}n", "late").items())
+        .extracting(Reply::text)
+        .containsExactly("100", "100", "200", "200", "");
   }
 
   @Test
