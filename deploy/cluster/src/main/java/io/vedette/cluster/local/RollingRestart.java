@@ -47,23 +47,24 @@ final class RollingRestart {
     this.progress = progress;
   }
 
-  /** Restarts the members. On failure, the message lists those that were not restarted. */
+  /** Restarts the members. On failure, the message names those that are unfinished. */
   ClusterStateFile run(List<ClusterMember> members) {
     List<ClusterMember> left = new ArrayList<>(members);
     while (!left.isEmpty()) {
       try {
         ClusterMember next = next(left);
-        left.remove(next);
         restart(next);
+        left.remove(next);
       } catch (ClusterException e) {
-        throw left.isEmpty() ? e : new ClusterException(e.getMessage() + "\n" + untouched(left), e);
+        throw new ClusterException(e.getMessage() + "\n" + howToContinue(left), e);
       }
     }
     return state;
   }
 
-  private static String untouched(List<ClusterMember> left) {
-    return "not restarted: " + ClusterMember.names(left);
+  private static String howToContinue(List<ClusterMember> left) {
+    String names = String.join(" ", left.stream().map(ClusterMember::name).toList());
+    return "the restart is unfinished; to continue it, run 'vedette restart " + names + "'";
   }
 
   /** Prefers the node with the fewest masters, so that few masters move twice. */

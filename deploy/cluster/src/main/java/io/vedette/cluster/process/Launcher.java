@@ -146,11 +146,16 @@ public record Launcher(
   public static String tailOf(Path log, long afterBytes) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       boolean isRotated = file.length() < afterBytes;
-      long from = Math.max(isRotated ? 0 : afterBytes, file.length() - LOG_END_BYTES);
+      long start = isRotated ? 0 : afterBytes;
+      long from = Math.max(start, file.length() - LOG_END_BYTES);
       byte[] bytes = new byte[(int) (file.length() - from)];
       file.seek(from);
       file.readFully(bytes);
       String text = new String(bytes, StandardCharsets.UTF_8).strip();
+      if (from > start) {
+        // The first line is probably cut off.
+        text = text.substring(text.indexOf('\n') + 1);
+      }
       return text.isEmpty() ? "(its log is empty)" : text;
     } catch (IOException e) {
       return "(no log: " + e.getMessage() + ")";
