@@ -36,6 +36,9 @@ final class BuddyAllocator {
   private int uncheckedPages;
   private long touchedFreePages;
 
+  /** The part of {@link #touchedFreePages} in blocks that are large enough to be released. */
+  private long releasablePages;
+
   /** The minimum of {@link #touchedFreePages} since {@link #takeUnused} last returned null. */
   private long leastTouchedFreePages;
 
@@ -175,6 +178,7 @@ final class BuddyAllocator {
     }
     heads[list(order, touched)] = slab.firstPage + page;
     touchedFreePages += touched ? 1 << order : 0;
+    releasablePages += touched && order >= MIN_PART_ORDER ? 1 << order : 0;
   }
 
   private void unlink(Slab slab, int page, int order) {
@@ -191,6 +195,7 @@ final class BuddyAllocator {
       other.next[previous - other.firstPage] = next;
     }
     touchedFreePages -= slab.isTouched(page) ? 1 << order : 0;
+    releasablePages -= slab.isTouched(page) && order >= MIN_PART_ORDER ? 1 << order : 0;
     slab.markAllocated(page);
   }
 
@@ -217,20 +222,29 @@ final class BuddyAllocator {
    * until {@link #onDiscarded}.
    */
   synchronized Extent takeUnused(long keptBytes) {
-    if (leastTouchedFreePages * PAGE_BYTES > keptBytes) {
-      for (int order = MAX_ORDER; order >= MIN_PART_ORDER; order--) {
-        int at = heads[list(order, true)];
-        if (at != Slab.NONE) {
-          Slab slab = slab(at);
-          int page = at - slab.firstPage;
+    Extent unused = leastTouchedFreePages * PAGE_BYTES > keptBytes ? takeLargestResident() : null;
+    leastTouchedFreePages =
+        unused == null ? touchedFreePages : leastTouchedFreePages - unused.pages();
+    return unused;
+  }
 
-          unlink(slab, page, order);
-          leastTouchedFreePages -= 1 << order;
-          return new Extent(at, 1 << order, slab.slice(page, 1 << order), true);
-        }
+  /** Like {@link #takeUnused}, but also takes a block that has only just become free. */
+  synchronized Extent takeExcess(long keptBytes) {
+    Extent excess = releasablePages * PAGE_BYTES > keptBytes ? takeLargestResident() : null;
+    leastTouchedFreePages = Math.min(leastTouchedFreePages, touchedFreePages);
+    return excess;
+  }
+
+  private Extent takeLargestResident() {
+    for (int order = MAX_ORDER; order >= MIN_PART_ORDER; order--) {
+      int at = heads[list(order, true)];
+      if (at != Slab.NONE) {
+        Slab slab = slab(at);
+        int page = at - slab.firstPage;
+        unlink(slab, page, order);
+        return new Extent(at, 1 << order, slab.slice(page, 1 << order), true);
       }
     }
-    leastTouchedFreePages = touchedFreePages;
     return null;
   }
 

@@ -12,11 +12,13 @@ final class PageLeakTracker {
   private static final Extent[] NOTHING = {};
 
   private final BuddyAllocator pool;
+  private final Runnable onReleased;
   private final ReferenceQueue<Object> forgotten = new ReferenceQueue<>();
   private Claim first;
 
-  PageLeakTracker(BuddyAllocator pool) {
+  PageLeakTracker(BuddyAllocator pool, Runnable onReleased) {
     this.pool = pool;
+    this.onReleased = onReleased;
   }
 
   /** The pages of one value; changed by its owner only. */
@@ -69,6 +71,7 @@ final class PageLeakTracker {
       for (int i = 0; i < count; i++) {
         pool.deallocate(extents[i]);
       }
+      onReleased.run();
     }
   }
 

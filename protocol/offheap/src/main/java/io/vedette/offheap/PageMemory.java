@@ -1,5 +1,6 @@
 package io.vedette.offheap;
 
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.process.PeriodicTask;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,6 +17,12 @@ public final class PageMemory {
   /** In addition, free memory up to the used size divided by this number is retained. */
   private static final int KEPT_DIVISOR = 16;
 
+  /** The memory limit of the process, or 0 if it has none. */
+  private static final long LIMIT_BYTES = Long.getLong(MemoryBudgets.LIMIT_PROPERTY, 0);
+
+  /** Free memory up to the limit divided by this number waits for the background thread. */
+  private static final int LIMIT_DIVISOR = 32;
+
   /** Growth below this size is not reported for heap sizing. */
   private static final long REPORT_THRESHOLD_BYTES = 4L << 20;
 
@@ -28,7 +35,7 @@ public final class PageMemory {
       new BuddyAllocator(
           SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.run());
   private final OffHeapUsageNotifier heap = new OffHeapUsageNotifier();
-  private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
+  private final PageLeakTracker leakTracker = new PageLeakTracker(pool, this::releaseExcess);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private PageMemory() {}
@@ -63,12 +70,14 @@ public final class PageMemory {
     return leakTracker;
   }
 
-  /** Runs a bulk release on the background thread, within a second. */
+  /** Runs a bulk release on the background thread. */
   public static void releaseLater(Runnable release) {
     ofProcess().tasks.add(release);
+    LockSupport.unpark(ofProcess().thread);
   }
 
   private void runReleaseLoop() {
+    Runnable release = new PeriodicTask("release of large values", () -> tasks.remove().run());
     Runnable look = new PeriodicTask("off-heap memory release", this::look);
     Runnable notifyHeap =
         new PeriodicTask(
@@ -76,6 +85,9 @@ public final class PageMemory {
     long nextCheckNs = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, nextCheckNs - System.nanoTime());
+      while (!tasks.isEmpty()) {
+        release.run();
+      }
       if (System.nanoTime() - nextCheckNs >= 0) {
         nextCheckNs = System.nanoTime() + CHECK_INTERVAL_NS;
         look.run();
@@ -85,19 +97,37 @@ public final class PageMemory {
   }
 
   private void look() {
-    Runnable release = new PeriodicTask("release of large values", () -> tasks.remove().run());
-    while (!tasks.isEmpty()) {
-      release.run();
-    }
     leakTracker.releaseLeaked();
     releaseUnused();
   }
 
   private void releaseUnused() {
-    long kept = KEPT_BYTES + pool.usedBytes() / KEPT_DIVISOR;
+    long kept = keptBytes();
     for (Extent unused = pool.takeUnused(kept); unused != null; unused = pool.takeUnused(kept)) {
-      SystemMemory.discard(unused.memory());
-      pool.onDiscarded(unused);
+      discard(unused);
     }
+  }
+
+  /**
+   * Runs on the thread that freed pages. The background thread would be too late, because the heap
+   * may grow into the same room at once, as when a large argument moves from pages to an array.
+   */
+  private void releaseExcess() {
+    if (LIMIT_BYTES == 0) {
+      return;
+    }
+    long kept = Math.max(keptBytes(), LIMIT_BYTES / LIMIT_DIVISOR);
+    for (Extent excess = pool.takeExcess(kept); excess != null; excess = pool.takeExcess(kept)) {
+      discard(excess);
+    }
+  }
+
+  private long keptBytes() {
+    return KEPT_BYTES + pool.usedBytes() / KEPT_DIVISOR;
+  }
+
+  private void discard(Extent extent) {
+    SystemMemory.discard(extent.memory());
+    pool.onDiscarded(extent);
   }
 }

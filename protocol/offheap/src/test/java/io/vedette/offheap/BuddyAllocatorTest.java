@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,27 @@ class BuddyAllocatorTest {
     assertThat(pool.unusedBytes()).isZero();
     pool.deallocate(other);
     assertThat(pool.unusedBytes()).isEqualTo((long) LARGEST * BuddyAllocator.PAGE_BYTES);
+  }
+
+  @Test
+  void excessIsTakenAtOnceEvenIfAPeriodicCheckIntervenes() {
+    long extentBytes = (long) LARGEST * BuddyAllocator.PAGE_BYTES;
+    Stream.generate(() -> pool.allocate(LARGEST)).limit(3).toList().forEach(pool::deallocate);
+    pool.onDiscarded(pool.takeExcess(extentBytes));
+    assertThat(pool.takeUnused(0)).isNull();
+    pool.onDiscarded(pool.takeExcess(extentBytes));
+    assertThat(pool.takeExcess(extentBytes)).isNull();
+    assertThat(pool.unusedBytes()).isEqualTo(extentBytes);
+  }
+
+  /** Otherwise each freed value would be released, and the next one would need new memory. */
+  @Test
+  void fragmentsDoNotCountAsExcess() {
+    Extent value = pool.allocate(LARGEST);
+    List<Extent> pages = Stream.generate(() -> pool.allocate(1)).limit(100).toList();
+    pages.stream().filter(page -> page.firstPage() % 2 == 0).forEach(pool::deallocate);
+    pool.deallocate(value);
+    assertThat(pool.takeExcess((long) LARGEST * BuddyAllocator.PAGE_BYTES)).isNull();
   }
 
   @Test

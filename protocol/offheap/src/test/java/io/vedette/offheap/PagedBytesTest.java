@@ -69,7 +69,7 @@ class PagedBytesTest {
   @Test
   void leakedPagesAreReclaimedAfterGarbageCollection() {
     BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {}, () -> {});
-    PageLeakTracker claims = new PageLeakTracker(pool);
+    PageLeakTracker claims = new PageLeakTracker(pool, () -> {});
     fillAndForget(claims);
     assertThat(pool.usedBytes()).isPositive();
     for (int i = 0; pool.usedBytes() > 0 && i < 200; i++) {

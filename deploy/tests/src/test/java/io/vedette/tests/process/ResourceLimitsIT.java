@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a server under the limits that a container or a service manager imposes. */
 class ResourceLimitsIT {
@@ -60,10 +62,11 @@ class ResourceLimitsIT {
     }
   }
 
-  /** The free heap of this server is 336 MiB. */
-  @Test
-  void commandsAndTransactionsFitUpToTheirPartOfTheFreeHeap() throws IOException {
-    try (TestServer server = startLimited("large-commands");
+  /** The free heap of this server is 336 MiB. An append-only file copies each command again. */
+  @ParameterizedTest
+  @ValueSource(strings = {"no", "yes"})
+  void commandsAndTransactionsFitUpToTheirPartOfTheFreeHeap(String appendOnly) throws IOException {
+    try (TestServer server = startLimited("large-commands", "--appendonly", appendOnly);
         RespClient client = server.connect()) {
       assertThat(client.call("HSET", "h", "f", "v".repeat(114 * MIB)).text()).startsWith("OOM");
       assertThat(client.call("HSET", "h", "f", "v".repeat(108 * MIB)))
@@ -137,12 +140,11 @@ class ResourceLimitsIT {
     return client.call("EXEC");
   }
 
-  private static TestServer startLimited(String name) {
+  private static TestServer startLimited(String name, String... directives) {
     return TestServer.startIn(
         Launcher.ofCheckout().withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES),
         TestDirectory.of(name),
-        "--save",
-        "");
+        Stream.concat(Stream.of("--save", ""), Stream.of(directives)).toArray(String[]::new));
   }
 
   private static void assertStayedWithinTheLimit(TestServer server) throws IOException {
