@@ -1,4 +1,4 @@
-# docs/INSTALLATION.md describes what `helm upgrade` does when a value changes.
+# docs/KUBERNETES.md describes what `helm upgrade` does when a value changes.
 
 # The name of the new database, which Sentinel clients use as the master's name. It cannot change later.
 database: vedette

@@ -113,7 +113,7 @@
 {{- fail (printf "the installed release has a fixed set of sentinels: upgrade with sentinels.count=%d first, and change the count afterwards" $running) }}
 {{- end }}
 {{- if lt $sentinels $running }}
-{{- fail (printf "the rolling update would lose the majority while the removed sentinels still vote: first run kubectl scale and vedette leave, as Helm upgrades in docs/INSTALLATION.md describes, or keep sentinels.count=%d" $running) }}
+{{- fail (printf "the rolling update would lose the majority while the removed sentinels still vote: first run kubectl scale and vedette leave, as docs/KUBERNETES.md describes, or keep sentinels.count=%d" $running) }}
 {{- end }}
 {{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-nodes" $name) }}

@@ -131,7 +131,7 @@ public final class MessageCodec {
         throw e;
       }
       throw new MalformedMessageException(
-          "the sender's release is too old to run in one cluster with this one; see docs/CHANGELOG.md for upgrades",
+          "the sender's release is too old to run in one cluster with this one; see docs/UPGRADING.md",
           e);
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException(
