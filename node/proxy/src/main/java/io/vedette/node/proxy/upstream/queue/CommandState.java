@@ -2,7 +2,7 @@ package io.vedette.node.proxy.upstream.queue;
 
 import io.vedette.runtime.state.ProtocolState;
 
-/** The lifecycle of a {@link PendingCommand}. {@code ARCHITECTURE.md} has the diagram. */
+/** The lifecycle of a {@link PendingCommand}. {@code DEVELOPMENT.md} has the diagram. */
 enum CommandState implements ProtocolState<CommandState> {
   /** No connection has been chosen. The proxy may answer the command itself. */
   ACCEPTED,
