@@ -33,7 +33,7 @@ public record FeatureLevel(int number) {
   public static final FeatureLevel SUPPORTED = RELEASE_0_9;
 
   /** The highest level that the previous release supports. */
-  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_8;
+  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_9;
 
   public boolean isAtLeast(FeatureLevel other) {
     return number >= other.number;

@@ -151,7 +151,7 @@ class EarlierFilesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b4d55876", "b5e60f3a3", "3c886bd94"})
+  @ValueSource(strings = {"b5e60f3a3", "3c886bd94", "0542b3dfc"})
   void aKilledClusterOfARecentReleaseKeepsItsData(String commit) throws IOException {
     withCluster(
         commit + "/cluster",
@@ -171,7 +171,7 @@ class EarlierFilesIT {
 
   @Tag("release")
   @ParameterizedTest
-  @ValueSource(strings = {"37cd47b2", "2fbe2fe2"})
+  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876"})
   void aKilledClusterOfAnOlderReleaseKeepsItsData(String commit) throws IOException {
     aKilledClusterOfARecentReleaseKeepsItsData(commit);
   }

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Provides the launcher and jars of 0.8, the release from which a rolling upgrade must work. It is
+ * Provides the launcher and jars of 0.9, the release from which a rolling upgrade must work. It is
  * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
 final class EarlierRelease {
-  static final String VERSION = "0.8.0";
+  static final String VERSION = "0.9.0";
 
-  private static final String COMMIT = "3c886bd94e3eaa09d1df4e36ed600d475b5f575d";
+  private static final String COMMIT = "0542b3dfc2e96645e74bcef46400d16e6b690cc0";
 
   /** Another clone may have built the release while this one waited for the lock. */
   private static final String BUILD =

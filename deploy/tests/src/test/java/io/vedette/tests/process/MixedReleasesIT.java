@@ -59,9 +59,9 @@ class MixedReleasesIT {
       replace(sentinel(0), current);
       assertThat(upgrade("hold"))
           .contains(
-              "feature level 3, held until 'vedette upgrade finish'; a rollback to 0.8 is possible");
+              "feature level 4, held until 'vedette upgrade finish'; a rollback to 0.9 is possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":3,\"upgradeHeld\":true,\"rollbackPossible\":true");
+          .contains("\"featureLevel\":4,\"upgradeHeld\":true,\"rollbackPossible\":true");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
@@ -75,11 +75,12 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
-      assertThat(upgrade("finish")).contains("feature level 4;", "not possible");
+      assertThat(upgrade("finish")).contains("feature level 4; a rollback to 0.9 is possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":4,\"upgradeHeld\":false,\"rollbackPossible\":false");
-      assertThat(upgrade("defaults")).contains("redirect-foreign-keys", "Nothing was changed");
-      assertEarlierReleaseIsRefused();
+          .contains("\"featureLevel\":4,\"upgradeHeld\":false,\"rollbackPossible\":true");
+      // Both releases have the same feature level, so a rollback stays possible.
+      List.of(sentinel(2), otherNode(cluster.nodeOfMaster(0)))
+          .forEach(process -> replace(process, earlier));
       writer.interrupt();
       writer.join();
       assertThat(continuous).hasSizeGreaterThan(WRITES);
@@ -111,38 +112,6 @@ class MixedReleasesIT {
     replace(sentinel(2), current);
     replace(cluster.nodeOfMaster(0), current);
     write("everything replaced");
-  }
-
-  /** A sentinel cannot open its journal, and a node gets no topology. Both keep their files. */
-  private void assertEarlierReleaseIsRefused() {
-    Running sentinel = sentinel(2);
-    Running node = otherNode(cluster.nodeOfMaster(0));
-    for (Running process : List.of(sentinel, node)) {
-      stop(process);
-      cluster.restart(process, earlier);
-    }
-    await()
-        .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(sentinel(2).id().isAlive()).isFalse();
-              assertThat(log(sentinel)).content().contains("needs feature level 4");
-              assertThat(log(node)).content().contains("needs feature level 4");
-              assertThat(cluster.view().missing())
-                  .anyMatch(
-                      line ->
-                          line.startsWith(
-                              node.member().name()
-                                  + " runs release "
-                                  + EarlierRelease.VERSION
-                                  + ", which does not support"));
-            });
-    cluster.restart(sentinel, current);
-    replace(node, current);
-  }
-
-  private Path log(Running process) {
-    return process.member().logFile(cluster.cluster().dir());
   }
 
   private String statusJson() {

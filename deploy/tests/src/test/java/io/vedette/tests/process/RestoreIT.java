@@ -173,7 +173,7 @@ class RestoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94"})
+  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94", "0542b3dfc"})
   void restoresABackupOfARecentRelease(String commit) throws Exception {
     restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
@@ -182,7 +182,7 @@ class RestoreIT {
 
   @Test
   void restoresAnArchiveOfThePreviousRelease() throws IOException {
-    assertRestoresArchive("3c886bd94", "2027-01-02T12:35:55Z");
+    assertRestoresArchive("0542b3dfc", "2027-01-04T14:17:56Z");
   }
 
   @Tag("release")
@@ -191,7 +191,8 @@ class RestoreIT {
     "37cd47b2, 2026-12-27T10:14:54Z",
     "2fbe2fe2, 2026-12-29T10:18:42Z",
     "b4d55876, 2026-12-30T21:53:21Z",
-    "b5e60f3a3, 2026-12-31T22:05:17Z"
+    "b5e60f3a3, 2026-12-31T22:05:17Z",
+    "3c886bd94, 2027-01-02T12:35:55Z"
   })
   void restoresAnArchiveOfAnOlderRelease(String commit, String until) throws IOException {
     assertRestoresArchive(commit, until);
