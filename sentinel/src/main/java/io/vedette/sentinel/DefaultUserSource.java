@@ -2,12 +2,12 @@ package io.vedette.sentinel;
 
 import io.vedette.auth.acl.User;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.DataDirectory;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.http.WebUsers;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.api.SentinelPort;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword> password) {
   private static final String HISTORY_SUBJECT = "password-history";
 
-  static DefaultUserSource of(SentinelSettings settings, Path dir) {
+  static DefaultUserSource of(SentinelSettings settings, DataDirectory dir) {
     return new DefaultUserSource(
         new DatabaseDefaultUser(
-            settings.get(SentinelSettings.AUTH_PASS), LwwStore.in(dir.resolve("default-user"))),
+            settings.get(SentinelSettings.AUTH_PASS), LwwStore.in(dir.file("default-user"))),
         Optional.of(settings.get(LoginDirectives.REQUIREPASS))
             .filter(it -> !it.isEmpty())
-            .map(it -> new SentinelPassword(it, LwwStore.in(dir.resolve("shared-password")))));
+            .map(it -> new SentinelPassword(it, LwwStore.in(dir.file("shared-password")))));
   }
 
   /**

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.netty.channel.EventLoop;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.ControlPlane;
+import io.vedette.control.DataDirectory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.message.Announce;
@@ -34,6 +35,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.dashboard.ServiceHistory;
 import io.vedette.sentinel.history.HistoryAdapter;
+import io.vedette.sentinel.journal.DirectorySetup;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.view.StopCheck;
 import io.vedette.transport.Transport;
@@ -231,7 +233,8 @@ final class SentinelGuardian {
   }
 
   private HistoryAdapter startHistory(ActorSystem<?> system) {
-    HistoryAdapter history = new HistoryAdapter(settings.dir());
+    DataDirectory directory = DirectorySetup.of(system);
+    HistoryAdapter history = new HistoryAdapter(directory.path(), directory::restore);
     history.handlers().forEach(wire.queries()::answer);
     history.start(
         () ->
@@ -244,8 +247,11 @@ final class SentinelGuardian {
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
-            "close-history",
-            () -> CompletableFuture.runAsync(history::close).thenApply(_ -> Done.done()));
+            "close-files",
+            () ->
+                CompletableFuture.runAsync(directory::stopChecks)
+                    .thenRun(history::close)
+                    .thenApply(_ -> Done.done()));
     return history;
   }
 

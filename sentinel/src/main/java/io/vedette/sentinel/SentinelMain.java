@@ -10,7 +10,7 @@ import io.vedette.auth.acl.User;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ControlPlane;
-import io.vedette.control.DataDirectoryLock;
+import io.vedette.control.DataDirectory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.wire.ControlTransport;
@@ -23,6 +23,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.http.WebUsers;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
+import io.vedette.runtime.file.OwnedFile;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ProcessSignals;
 import io.vedette.runtime.process.StartupFailure;
@@ -33,14 +34,11 @@ import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.runtime.service.StartupLog;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.journal.DurableDirectory;
+import io.vedette.sentinel.journal.DirectorySetup;
 import io.vedette.sentinel.redis.RedisSentinelMain;
 import io.vedette.transport.Transport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -122,23 +120,21 @@ public final class SentinelMain {
     settings.configureTls();
     StartupLog.write("sentinel", settings.get(SentinelSettings.NAME));
     settings.constrainMaxClients();
-    DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
+    DataDirectory directory = DataDirectory.claim(settings.dir(), settings.owner());
     new RemovalMarker(directory.path()).requireAbsent();
-    SentinelConfig config = settings.core(id(directory.path()), incarnation, pid);
+    SentinelConfig config = settings.core(id(directory.file(ID_FILE)), incarnation, pid);
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
     ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
-    DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory.path());
+    DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory);
     SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
     defaultUser.follow(wire, config.sentinels());
     SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
     wire.awaitDatabaseId();
     wire.listen(settings.get(SentinelSettings.BIND));
-    wire.users()
-        .join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("users")));
-    wire.settings()
-        .join(() -> wire.recipients(sentinels), LwwStore.in(directory.path().resolve("settings")));
+    wire.users().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("users")));
+    wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
         .subscribe(
@@ -160,7 +156,7 @@ public final class SentinelMain {
             ready,
             api,
             transport,
-            directory.path(),
+            directory,
             wire,
             sentinels,
             routes,
@@ -196,7 +192,7 @@ public final class SentinelMain {
       CompletableFuture<LedgerState> ready,
       EventLoop loop,
       Transport transport,
-      Path dir,
+      DataDirectory directory,
       ControlTransport wire,
       SentinelDirectory sentinels,
       WebRoutes routes,
@@ -208,27 +204,28 @@ public final class SentinelMain {
         ControlPlane.SYSTEM_NAME,
         BootstrapAdapter.setup(
                 ControlPlane.config(
-                    SentinelPersistence.config(dir).withFallback(dispatchers.config())),
+                    SentinelPersistence.config(directory.path())
+                        .withFallback(dispatchers.config())),
                 Persistence.class,
                 PersistenceId.class)
-            .and(dispatchers));
+            .and(dispatchers)
+            .and(new DirectorySetup(directory)));
   }
 
   /** Reads the sentinel's id from its directory, or creates it on the first start. */
-  private static String id(Path dir) throws IOException {
-    Path file = dir.resolve(ID_FILE);
-    if (Files.exists(file)) {
-      String id = Files.readString(file).strip();
+  private static String id(OwnedFile file) throws IOException {
+    Optional<byte[]> stored = file.load();
+    if (stored.isPresent()) {
+      String id = new String(stored.get(), StandardCharsets.US_ASCII).strip();
       if (!id.matches("[0-9a-f]{" + 2 * ID_BYTES + "}")) {
-        throw new IOException(file + " does not contain a valid sentinel ID");
+        throw new IOException(file.path() + " does not contain a valid sentinel ID");
       }
       return id;
     }
     byte[] random = new byte[ID_BYTES];
     new SecureRandom().nextBytes(random);
     String id = HexFormat.of().formatHex(random);
-    DurableDirectory.open(dir)
-        .replace(file, ByteBuffer.wrap((id + "\n").getBytes(StandardCharsets.US_ASCII)));
+    file.write((id + "\n").getBytes(StandardCharsets.US_ASCII));
     return id;
   }
 

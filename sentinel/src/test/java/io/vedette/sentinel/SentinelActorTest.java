@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.control.DataDirectory;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.message.RequestVote;
@@ -21,7 +22,9 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.journal.JournalTestKit;
 import io.vedette.sentinel.monitor.Members;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,7 @@ class SentinelActorTest {
   }
 
   @TempDir Path dir;
+  private DataDirectory directory;
   private ActorTestKit kit;
   private RecordingWorld world;
   private volatile ActorRef<SentinelActor.Command> commands;
@@ -126,16 +130,14 @@ class SentinelActorTest {
   }
 
   @BeforeEach
-  void start() {
+  void start() throws IOException {
+    directory = DataDirectory.claim(dir, "sentinel");
     start(List.of(CONTROL));
   }
 
   private void start(List<Endpoint> sentinels) {
     kit =
-        ActorTestKit.create(
-            SentinelPersistence.config(dir)
-                .withFallback(ConfigFactory.parseString("akka.actor.provider = local"))
-                .withFallback(ConfigFactory.load()));
+        JournalTestKit.create(directory, ConfigFactory.parseString("akka.actor.provider = local"));
     world = new RecordingWorld();
     startedMs = SentinelGuardian.monotonicMs();
     sentinel =
@@ -153,6 +155,7 @@ class SentinelActorTest {
   @AfterEach
   void stop() {
     kit.shutdownTestKit();
+    directory.close();
   }
 
   private LedgerState recovered() throws Exception {

@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
  * @param preservation runs the disk tasks that preserve data before it is replaced
  * @param loader reads the data files
  * @param crashRecord outlasts a crash of the process
+ * @param guardsFiles whether the append-only file is locked, and restored if it goes missing
  */
 public record CopyAdapters(
     Optional<ReplicationPort> replication,
@@ -32,17 +33,19 @@ public record CopyAdapters(
     Optional<AofDisk> aofFiles,
     Optional<Executor> preservation,
     Optional<LoadingState.Port> loader,
-    Optional<CrashRecord> crashRecord) {
+    Optional<CrashRecord> crashRecord,
+    boolean guardsFiles) {
   /** Selects the real adapter for everything. */
-  public static final CopyAdapters REAL = real(Optional.empty());
+  public static final CopyAdapters REAL = real(Optional.empty(), true);
 
-  /** Selects the real adapters, but a crash record that does not outlast the process. */
-  public static CopyAdapters withoutCrashRecordFile() {
+  /** Selects the real adapters for a copy whose files and crash record need not last. */
+  public static CopyAdapters ofScratchCopy() {
     return real(
-        Optional.of(new CrashRecord(ByteBuffer.allocateDirect(CrashRecord.BYTES), () -> {})));
+        Optional.of(new CrashRecord(ByteBuffer.allocateDirect(CrashRecord.BYTES), () -> {})),
+        false);
   }
 
-  private static CopyAdapters real(Optional<CrashRecord> crashRecord) {
+  private static CopyAdapters real(Optional<CrashRecord> crashRecord, boolean guardsFiles) {
     return new CopyAdapters(
         Optional.empty(),
         Optional.empty(),
@@ -51,6 +54,7 @@ public record CopyAdapters(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        crashRecord);
+        crashRecord,
+        guardsFiles);
   }
 }

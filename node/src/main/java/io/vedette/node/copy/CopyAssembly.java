@@ -137,7 +137,14 @@ public final class CopyAssembly {
     snapshots = snapshotSubsystem.snapshots();
     RdbSaver saves = snapshotSubsystem.saver();
     AofSubsystem aof =
-        add(new AofSubsystem(copy, descriptor, replication, snapshots, adapters.aofFiles()));
+        add(
+            new AofSubsystem(
+                copy,
+                descriptor,
+                replication,
+                snapshots,
+                adapters.aofFiles(),
+                adapters.guardsFiles()));
     appendOnly = aof.appendOnly();
     PreservationQueue preservation =
         new PreservationQueue(copy, snapshots, adapters.preservation());
@@ -150,6 +157,7 @@ public final class CopyAssembly {
     }
     add(new ReplacedFilesSubsystem(copy, descriptor, replication, saves, aof, preservation));
     recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
+    recovery.setFileLock(aof::lockFiles);
     LoadingState loading = recovery.loading();
 
     // Memory, messages and shutdown.

@@ -14,7 +14,7 @@ import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ComparedSettings;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
-import io.vedette.control.DataDirectoryLock;
+import io.vedette.control.DataDirectory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.SentinelDiscovery;
@@ -60,7 +60,6 @@ import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
 import io.vedette.transport.tls.Tls;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -110,32 +109,27 @@ public final class NodeProcess {
       DrillSubsystem.prepare();
     }
     PeerAuthentication peerAuthentication = NodeDirectives.peerAuthentication(config);
-    DataDirectoryLock directory =
-        DataDirectoryLock.claim(
+    DataDirectory directory =
+        DataDirectory.claim(
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
     SentinelDirectory sentinels =
         new SentinelDiscovery(
-                new JoinQuery(identity.control(), peerAuthentication),
-                Optional.of(directory.path()))
+                new JoinQuery(identity.control(), peerAuthentication), Optional.of(directory::file))
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, peerAuthentication);
     ControlTransport controlTransport =
         ControlTransport.create(identity.control(), identity.incarnation(), peerAuthentication);
     new ConfiguredDefaultUser(false, AccessDirectives.users(config).defaultUser().user().rules())
         .registerQuery(controlTransport.queries());
-    StoredTopology stored =
-        new StoredTopology(identity, LwwStore.in(directory.path().resolve("topology")));
+    StoredTopology stored = new StoredTopology(identity, LwwStore.in(directory.file("topology")));
     controlTransport.setDatabaseId(stored.ownerId());
     controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
     controlTransport
         .users()
-        .join(
-            () -> controlTransport.recipients(sentinels),
-            LwwStore.in(directory.path().resolve("users")));
-    followDatabase(
-        config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
+        .join(() -> controlTransport.recipients(sentinels), LwwStore.in(directory.file("users")));
+    followDatabase(config, controlTransport, sentinels, LwwStore.in(directory.file("settings")));
     List<String> compared = new ArrayList<>(ComparedSettings.OF_NODE);
     proxy.ifPresent(_ -> compared.addAll(ComparedSettings.OF_PROXY));
     ComparedSettings.registerQuery(controlTransport.queries(), config, compared);
@@ -195,7 +189,8 @@ public final class NodeProcess {
         () -> {
           proxy.ifPresent(open -> open.port().close());
           leave(system);
-          ended(loops, directory);
+          loops.shutDown(SHUTDOWN_MS);
+          directory.close();
         });
     Watchdog.ofProcess().watch(threads, config.get(Watchdog.EXIT));
     Systemd.notifyReady(System.getenv(), threads);
@@ -244,16 +239,6 @@ public final class NodeProcess {
   private static Behavior<Void> fail(Terminated node) {
     Runtime.getRuntime().halt(1);
     return Behaviors.stopped();
-  }
-
-  private static void ended(EventLoops loops, DataDirectoryLock directory) {
-    loops.shutDown(SHUTDOWN_MS);
-    try {
-      directory.close();
-    } catch (IOException e) {
-      LoggerFactory.getLogger("Node")
-          .warn("Could not release the lock on the data directory: {}", e.getMessage());
-    }
   }
 
   private static CommandLine commandLine(List<String> arguments) throws ConfigException {

@@ -281,7 +281,7 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
             MemorySubsystem.ofEmbeddedServer(),
             new GracefulShutdown(this),
             new NodeHttpRoutes(),
-            CopyAdapters.withoutCrashRecordFile(),
+            CopyAdapters.ofScratchCopy(),
             copies);
     ShardRunner copy =
         ShardCopyLauncher.start(

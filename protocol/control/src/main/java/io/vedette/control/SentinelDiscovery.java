@@ -8,11 +8,9 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
-import io.vedette.runtime.file.SharedFile;
+import io.vedette.runtime.file.OwnedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +23,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,17 +45,17 @@ public final class SentinelDiscovery {
   private static final long PAUSE_MS = 500;
 
   private final JoinQuery query;
-  private final Optional<Path> file;
+  private final Optional<OwnedFile> file;
   private final LwwStore voters;
 
   /**
-   * @param directory the data directory; empty if the process has none
+   * @param directory returns the state file of a name; empty if the process has no data directory
    */
-  public SentinelDiscovery(JoinQuery query, Optional<Path> directory) {
+  public SentinelDiscovery(JoinQuery query, Optional<Function<String, OwnedFile>> directory) {
     this.query = query;
-    this.file = directory.map(path -> path.resolve(FILE));
+    this.file = directory.map(files -> files.apply(FILE));
     this.voters =
-        directory.map(path -> LwwStore.in(path.resolve("voting-sentinels"))).orElse(LwwStore.NONE);
+        directory.map(files -> LwwStore.in(files.apply("voting-sentinels"))).orElse(LwwStore.NONE);
   }
 
   /**
@@ -131,7 +130,7 @@ public final class SentinelDiscovery {
     while (true) {
       try {
         List<Endpoint> found = ask(all);
-        file.ifPresent(path -> remember(path, found));
+        file.ifPresent(it -> remember(it, found));
         return found;
       } catch (IOException e) {
         if (!remembered.isEmpty()) {
@@ -184,21 +183,22 @@ public final class SentinelDiscovery {
   }
 
   private List<Endpoint> remembered() throws IOException {
-    if (file.isEmpty() || !Files.exists(file.get())) {
+    if (file.isEmpty()) {
       return List.of();
     }
+    String text = new String(file.get().load().orElse(new byte[0]), StandardCharsets.UTF_8);
     try {
-      return Files.readString(file.get()).strip().lines().map(Endpoint::parse).toList();
+      return text.strip().lines().map(Endpoint::parse).toList();
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
+          file.get().path() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
     }
   }
 
-  private static void remember(Path file, List<Endpoint> sentinels) {
+  private static void remember(OwnedFile file, List<Endpoint> sentinels) {
     List<String> lines = sentinels.stream().map(Endpoint::toString).toList();
     try {
-      SharedFile.write(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+      file.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException _) {
       // The process can run without the file. The store retries, and reports the problem.
       LwwStore.in(file).save(lines);

@@ -9,6 +9,8 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.file.DiskStep;
+import io.vedette.runtime.file.OwnedFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -57,7 +59,8 @@ class SentinelDiscoveryTest {
 
   private List<Endpoint> search(String secret, String database) throws Exception {
     return new SentinelDiscovery(
-            new JoinQuery(SELF, admission(secret, database)), Optional.of(directory))
+            new JoinQuery(SELF, admission(secret, database)),
+            Optional.of(name -> new OwnedFile(directory.resolve(name), DiskStep.NONE)))
         .find(List.of(member));
   }
 

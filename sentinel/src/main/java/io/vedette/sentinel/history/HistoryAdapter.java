@@ -2,6 +2,7 @@ package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.wire.FailedSaves;
+import io.vedette.runtime.file.DiskStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,8 +42,10 @@ public final class HistoryAdapter implements AutoCloseable {
   private final AtomicBoolean hasRecentChange = new AtomicBoolean();
   private final Path path;
   private final HistoryFile file;
+  private final DiskStep restoreDirectory;
 
-  public HistoryAdapter(Path directory) {
+  public HistoryAdapter(Path directory, DiskStep restoreDirectory) {
+    this.restoreDirectory = restoreDirectory;
     path = directory.toAbsolutePath().resolve("history");
     file = new HistoryFile(path, history);
   }
@@ -133,6 +136,9 @@ public final class HistoryAdapter implements AutoCloseable {
   private void save(boolean mayCompact) {
     isSaveQueued.set(false);
     try {
+      if (file.isReplaced()) {
+        restoreDirectory.run();
+      }
       file.update();
       if (mayCompact) {
         file.compact();
@@ -152,7 +158,11 @@ public final class HistoryAdapter implements AutoCloseable {
   /** Stores the last records, but does not wait long for a stalled disk. */
   @Override
   public void close() {
-    worker.execute(disk::shutdown);
+    worker.execute(
+        () -> {
+          saveSoon();
+          disk.shutdown();
+        });
     worker.shutdown();
     try {
       if (!disk.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {

@@ -26,14 +26,22 @@ final class HistoryFile {
   private boolean isLoaded;
   private long compactedBytes;
 
+  /** The size that this process has left the file with; 0 if there is no file. */
+  private long knownBytes;
+
   HistoryFile(Path path, ChangeHistory history) {
     this.path = path;
     this.history = history;
   }
 
-  /** Loads the file if that has not succeeded yet, and appends the entries that it lacks. */
+  /** Whether the file has been deleted, renamed or replaced. */
+  boolean isReplaced() {
+    return isLoaded && path.toFile().length() != knownBytes;
+  }
+
+  /** Loads the file unless this process has written it, and appends the entries that it lacks. */
   void update() throws IOException {
-    if (!isLoaded) {
+    if (!isLoaded || isReplaced()) {
       load();
     }
     List<String> lines = history.lines();
@@ -42,6 +50,7 @@ final class HistoryFile {
       Files.write(path, bytes(unsaved), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       saved = Set.copyOf(lines);
     }
+    knownBytes = path.toFile().length();
   }
 
   /** Rewrites a large file without its outdated lines. This is the only step that fsyncs. */
@@ -52,10 +61,12 @@ final class HistoryFile {
       byte[] bytes = bytes(history.lines());
       DurableDirectory.open(path.getParent()).replace(path, ByteBuffer.wrap(bytes));
       compactedBytes = bytes.length;
+      knownBytes = bytes.length;
     }
   }
 
   private void load() throws IOException {
+    saved = Set.of();
     if (Files.exists(path)) {
       try (InputStream in = Files.newInputStream(path)) {
         in.skipNBytes(Math.max(0, Files.size(path) - MAX_READ_BYTES));

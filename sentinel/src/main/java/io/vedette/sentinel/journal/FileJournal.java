@@ -8,6 +8,7 @@ import akka.persistence.journal.japi.AsyncWriteJournal;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
+import io.vedette.control.DataDirectory;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,9 +37,10 @@ import scala.runtime.BoxedUnit;
  * An Akka Persistence journal that keeps {@link JournalFile}s in the directory named by its {@code
  * dir} setting.
  *
- * <p>All file I/O runs on the actor's pinned thread. A failed write is retried until it succeeds,
- * because a sentinel that temporarily cannot vote is still useful. Callers must not rely on a write
- * before it is confirmed.
+ * <p>The I/O runs on the actor's pinned thread, except for the periodic check of the {@link
+ * DataDirectory}, with which it shares a lock. A failed write is retried until it succeeds, because
+ * a sentinel that temporarily cannot vote is still useful. Callers must not rely on a write before
+ * it is confirmed.
  */
 public final class FileJournal extends AsyncWriteJournal {
   private static final Logger LOG = LoggerFactory.getLogger(FileJournal.class);
@@ -57,6 +59,7 @@ public final class FileJournal extends AsyncWriteJournal {
       Promise<Iterable<Optional<Exception>>> promise) {}
 
   private final DurableDirectory directory;
+  private final DataDirectory dataDirectory;
   private final Serialization serialization;
   private final Map<String, JournalFile> files = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
@@ -66,6 +69,7 @@ public final class FileJournal extends AsyncWriteJournal {
   /** Called by Akka with the plugin's section of the configuration. */
   public FileJournal(Config config) throws IOException {
     directory = DurableDirectory.open(Path.of(config.getString("dir")));
+    dataDirectory = DirectorySetup.of(context().system());
     serialization = SerializationExtension.get(context().system());
   }
 
@@ -120,8 +124,9 @@ public final class FileJournal extends AsyncWriteJournal {
   }
 
   /** Writes the events, resuming after those that an earlier attempt persisted. */
-  private void write(Pending write) throws IOException {
+  private synchronized void write(Pending write) throws IOException {
     JournalFile file = file(write.persistenceId());
+    restore(file);
     if (file.hasFailed()) {
       file.repair();
     }
@@ -134,6 +139,16 @@ public final class FileJournal extends AsyncWriteJournal {
       }
     }
     file.force();
+    restore(file);
+  }
+
+  private synchronized void restore(JournalFile file) throws IOException {
+    if (file.isReplaced()) {
+      // A journal is incomplete without its snapshot, so the other files come first.
+      dataDirectory.restore();
+      file.restore();
+      LOG.warn("{} was deleted, renamed or replaced, and is restored from memory.", file.path());
+    }
   }
 
   private void failed(IOException cause) {
@@ -160,8 +175,10 @@ public final class FileJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+  public synchronized Future<Void> doAsyncDeleteMessagesTo(
+      String persistenceId, long toSequenceNr) {
     try {
+      restore(file(persistenceId));
       file(persistenceId).deleteTo(toSequenceNr);
       return Futures.successful(null);
     } catch (IOException e) {
@@ -203,6 +220,7 @@ public final class FileJournal extends AsyncWriteJournal {
           opened.tornBytes());
     }
     files.put(persistenceId, opened);
+    dataDirectory.watch(opened.path(), () -> restore(opened));
     return opened;
   }
 
@@ -231,7 +249,7 @@ public final class FileJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public void postStop() throws Exception {
+  public synchronized void postStop() throws Exception {
     for (JournalFile file : files.values()) {
       file.close();
     }

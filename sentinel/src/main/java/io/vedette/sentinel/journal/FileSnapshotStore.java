@@ -8,8 +8,9 @@ import akka.persistence.snapshot.japi.SnapshotStore;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
+import io.vedette.control.DataDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,11 +25,13 @@ import scala.concurrent.Future;
  */
 public final class FileSnapshotStore extends SnapshotStore {
   private final DurableDirectory directory;
+  private final DataDirectory dataDirectory;
   private final Serialization serialization;
 
   /** Called by Akka with the plugin's section of the configuration. */
   public FileSnapshotStore(Config config) throws IOException {
     directory = DurableDirectory.open(Path.of(config.getString("dir")));
+    dataDirectory = DirectorySetup.of(context().system());
     serialization = SerializationExtension.get(context().system());
   }
 
@@ -40,6 +43,7 @@ public final class FileSnapshotStore extends SnapshotStore {
         SnapshotMetadata metadata = metadata(persistenceId, entry);
         if (criteria.matches(metadata)) {
           StoredPayload stored = StoredPayload.decode(JournalSnapshotFile.read(entry));
+          watch(entry.path());
           Object state = PayloadCodec.decode(serialization, stored);
           return Futures.successful(Optional.of(new SelectedSnapshot(metadata, state)));
         }
@@ -54,12 +58,13 @@ public final class FileSnapshotStore extends SnapshotStore {
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
     try {
       StoredPayload stored = PayloadCodec.encode(serialization, snapshot, "", metadata.timestamp());
-      JournalSnapshotFile.write(
-          directory,
-          metadata.persistenceId(),
-          metadata.sequenceNr(),
-          metadata.timestamp(),
-          stored.encode());
+      watch(
+          JournalSnapshotFile.write(
+              directory,
+              metadata.persistenceId(),
+              metadata.sequenceNr(),
+              metadata.timestamp(),
+              stored.encode()));
       return Futures.successful(null);
     } catch (IOException e) {
       return Futures.failed(e);
@@ -85,7 +90,7 @@ public final class FileSnapshotStore extends SnapshotStore {
     try {
       for (JournalSnapshotFile.Entry entry : JournalSnapshotFile.list(directory, persistenceId)) {
         if (chosen.test(entry)) {
-          Files.deleteIfExists(entry.path());
+          dataDirectory.delete(entry.path().getFileName().toString());
         }
       }
       directory.sync();
@@ -93,6 +98,14 @@ public final class FileSnapshotStore extends SnapshotStore {
     } catch (IOException e) {
       return Futures.failed(e);
     }
+  }
+
+  /** Lets the data directory restore a snapshot, whose events are deleted from the journal. */
+  private void watch(Path snapshot) throws IOException {
+    dataDirectory
+        .file(snapshot.getFileName().toString())
+        .load()
+        .orElseThrow(() -> new NoSuchFileException(snapshot.toString()));
   }
 
   private static SnapshotMetadata metadata(String persistenceId, JournalSnapshotFile.Entry entry) {

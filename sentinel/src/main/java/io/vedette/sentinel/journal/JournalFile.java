@@ -1,16 +1,20 @@
 package io.vedette.sentinel.journal;
 
+import io.vedette.runtime.file.FileKeys;
+import io.vedette.runtime.file.KeptFiles;
 import io.vedette.runtime.file.Preallocation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +24,7 @@ import java.util.function.Consumer;
  *
  * <p>An event is durable once {@link #force} returns or the next event is appended, so at most one
  * event can be torn. After a failed write or force, the content on disk is unknown, and the file
- * rejects writes until {@link #repair} has rewritten it. Confined to one thread.
+ * rejects writes until {@link #repair} has rewritten it. Not thread-safe.
  */
 public final class JournalFile implements Closeable {
   /** How many events of the largest size so far the preallocated space holds. */
@@ -35,6 +39,7 @@ public final class JournalFile implements Closeable {
   private final Path path;
   private final List<JournalRecord> events = new ArrayList<>();
   private FileChannel channel;
+  private Optional<Object> fileKey;
   private long sizeBytes;
   private long highestSequenceNr;
   private long tornBytes;
@@ -89,6 +94,7 @@ public final class JournalFile implements Closeable {
     tornBytes = bytes.length - position;
     sizeBytes = position;
     channel = FileChannel.open(path, StandardOpenOption.WRITE);
+    fileKey = FileKeys.of(path);
     if (tornBytes > 0) {
       channel.truncate(sizeBytes);
       channel.force(true);
@@ -224,6 +230,21 @@ public final class JournalFile implements Closeable {
     failure = null;
   }
 
+  /** Whether the file has been deleted, renamed or replaced. */
+  boolean isReplaced() throws IOException {
+    Optional<Object> present = FileKeys.of(path);
+    return present.isEmpty()
+        || !present.equals(fileKey)
+        || failure == null && Files.size(path) != sizeBytes;
+  }
+
+  /** Writes a file that {@link #isReplaced} again, and keeps the one that has taken its place. */
+  void restore() throws IOException {
+    KeptFiles.setAside(path);
+    failure = new NoSuchFileException(path.toString());
+    repair();
+  }
+
   /** Replays up to {@code max} events in an inclusive range of sequence numbers, in order. */
   public void replay(long from, long to, long max, Consumer<JournalRecord> consumer) {
     long given = 0;
@@ -260,7 +281,12 @@ public final class JournalFile implements Closeable {
       parts.add(RecordFormat.encode(JournalRecord.deletedTo(deletedTo)));
     }
     kept.forEach(event -> parts.add(RecordFormat.encode(event)));
-    directory.replace(path, parts.toArray(ByteBuffer[]::new));
+    try {
+      directory.replace(path, parts.toArray(ByteBuffer[]::new));
+    } finally {
+      // Even a failed replacement may have renamed the new file.
+      fileKey = FileKeys.of(path);
+    }
     channel.close();
     channel = FileChannel.open(path, StandardOpenOption.WRITE);
     sizeBytes = channel.size();

@@ -34,14 +34,15 @@ final class JournalSnapshotFile {
    */
   record Entry(Path path, long sequenceNr, long timestampMs) {}
 
-  static void write(
+  static Path write(
       DurableDirectory directory, String id, long sequenceNr, long timestampMs, byte[] payload)
       throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putInt(VERSION).putLong(sequenceNr).putLong(timestampMs);
     header.putInt(payload.length).putInt(crc(header.array(), payload)).flip();
-    directory.replace(
-        path(directory, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
+    Path path = path(directory, id, sequenceNr, timestampMs);
+    directory.replace(path, header, ByteBuffer.wrap(payload));
+    return path;
   }
 
   private static Path path(

@@ -9,6 +9,7 @@ import io.vedette.control.message.ClusterChange.Explanation;
 import io.vedette.control.message.Outage;
 import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.file.DiskStep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class ChangeHistoryTest {
 
   @Test
   void closingStoresTheLastRecords() {
-    try (HistoryAdapter adapter = new HistoryAdapter(dir)) {
+    try (HistoryAdapter adapter = new HistoryAdapter(dir, DiskStep.NONE)) {
       adapter.record(List.of(entry(1, true).change()), true);
     }
     await().atMost(Duration.ofMinutes(1)).until(() -> reload().size() == 1);
@@ -141,8 +142,8 @@ class ChangeHistoryTest {
 
   @Test
   void fetchesMissedEntriesAlthoughOnePeerFails() {
-    try (HistoryAdapter source = new HistoryAdapter(dir.resolve("missing"));
-        HistoryAdapter returned = new HistoryAdapter(dir.resolve("missing"))) {
+    try (HistoryAdapter source = new HistoryAdapter(dir.resolve("missing"), DiskStep.NONE);
+        HistoryAdapter returned = new HistoryAdapter(dir.resolve("missing"), DiskStep.NONE)) {
       IntStream.range(0, 250).forEach(i -> source.history().add(entry(i, true)));
       HistoryAdapter.Peer old =
           (subject, _) -> CompletableFuture.failedFuture(new IllegalStateException(subject));
@@ -157,7 +158,7 @@ class ChangeHistoryTest {
   @Test
   void anUnusableFileIsAProblemUntilARetrySucceeds() throws IOException {
     Path missing = dir.resolve("missing");
-    try (HistoryAdapter adapter = new HistoryAdapter(missing)) {
+    try (HistoryAdapter adapter = new HistoryAdapter(missing, DiskStep.NONE)) {
       adapter.record(List.of(entry(1, true).change()), true);
       await().atMost(Duration.ofMinutes(1)).until(() -> isReported(missing.resolve("history")));
       Files.createDirectory(missing);
@@ -174,7 +175,7 @@ class ChangeHistoryTest {
 
   @Test
   void recordingContinuesWithAnUnusableFile() {
-    try (HistoryAdapter adapter = new HistoryAdapter(dir.resolve("missing"))) {
+    try (HistoryAdapter adapter = new HistoryAdapter(dir.resolve("missing"), DiskStep.NONE)) {
       adapter.record(List.of(entry(1, true).change()), true);
       adapter.record(List.of(entry(2, true).change()), true);
       await().atMost(Duration.ofMinutes(1)).until(() -> adapter.history().entries().size() == 2);

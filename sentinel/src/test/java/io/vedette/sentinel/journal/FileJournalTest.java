@@ -12,15 +12,22 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import com.typesafe.config.ConfigFactory;
-import io.vedette.sentinel.SentinelPersistence;
+import io.vedette.control.DataDirectory;
+import io.vedette.testkit.FileSlip;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the journal and snapshot plugins with a real event-sourced actor, across restarts of the
@@ -31,7 +38,12 @@ class FileJournalTest {
 
   private static final String ID = "notes";
 
-  @TempDir Path dir;
+  private Path dir;
+
+  @BeforeEach
+  void chooseDirectory(@TempDir Path parent) throws IOException {
+    dir = Files.createDirectory(parent.resolve("sentinel"));
+  }
 
   private record Note(String text, ActorRef<String> replyTo) {}
 
@@ -65,12 +77,16 @@ class FileJournalTest {
     }
   }
 
-  private String run(String... texts) {
+  private String run(String... texts) throws IOException {
+    return run(_ -> {}, texts);
+  }
+
+  /** Stores the texts, and returns all notes. The action runs before the process would exit. */
+  private String run(ThrowingConsumer<Path> atTheEnd, String... texts) throws IOException {
+    DataDirectory directory = DataDirectory.claim(dir, "test");
     ActorTestKit kit =
-        ActorTestKit.create(
-            SentinelPersistence.config(dir)
-                .withFallback(ConfigFactory.parseString("akka.jvm-exit-on-fatal-error = off"))
-                .withFallback(ConfigFactory.load()));
+        JournalTestKit.create(
+            directory, ConfigFactory.parseString("akka.jvm-exit-on-fatal-error = off"));
     try {
       Behavior<Note> behavior = new Notes();
       ActorRef<Note> notes = kit.spawn(behavior);
@@ -80,10 +96,25 @@ class FileJournalTest {
         probe.receiveMessage(TIMEOUT);
       }
       notes.tell(new Note("", probe.getRef()));
-      return probe.receiveMessage(TIMEOUT);
+      String all = probe.receiveMessage(TIMEOUT);
+      atTheEnd.accept(dir);
+      return all;
     } finally {
+      directory.close();
       kit.shutdownTestKit();
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theJournalAndItsSnapshotsSurviveASlip(FileSlip slip, @TempDir Path outside)
+      throws Exception {
+    run("first");
+    Path older = FileSlip.copy(dir, outside.resolve("older"));
+    run(IntStream.range(0, 35).mapToObj(Integer::toString).toArray(String[]::new));
+    String all = run(it -> slip.apply(it, older), "last");
+    assertThat(all).contains("first", "34", "last");
+    assertThat(run()).isEqualTo(all);
   }
 
   @Test

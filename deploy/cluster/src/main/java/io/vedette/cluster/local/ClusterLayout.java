@@ -140,6 +140,15 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return before != 0 && ports.take(before) ? before : ports.block(1);
   }
 
+  /** Whether one cluster directory is a copy of the other. */
+  static boolean haveSameSecret(Path dir, Path other) {
+    try {
+      return Files.mismatch(dir.resolve(SECRET_FILE), other.resolve(SECRET_FILE)) < 0;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** Writes all configuration files, and creates the directories and the secret they refer to. */
   void write(Path dir, Consumer<String> progress) throws IOException {
     Path secret = dir.resolve(SECRET_FILE);

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The {@code cluster.state} file, which describes a running local cluster with one entry per line.
@@ -126,6 +127,14 @@ public record ClusterStateFile(
       }
     }
     return current;
+  }
+
+  /** Returns this state with the given processes marked as not started. */
+  ClusterStateFile withoutIds(Set<ProcessId> foreign) {
+    List<Running> all = new ArrayList<>(processes);
+    all.replaceAll(
+        one -> foreign.contains(one.id()) ? new Running(one.member(), ProcessId.NONE) : one);
+    return new ClusterStateFile(dir, shards, replicas, password, all);
   }
 
   /** Returns a copy with an additional process that has not started yet. */

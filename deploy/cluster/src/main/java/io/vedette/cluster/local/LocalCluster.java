@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,9 +61,13 @@ public final class LocalCluster {
     return dir;
   }
 
-  /** Returns the cluster's state if any of its processes is alive; otherwise empty. */
+  /**
+   * Returns the cluster's state if any of its processes is alive; otherwise empty. In a copied
+   * directory, the state file lists the processes of the original, which do not count.
+   */
   public Optional<ClusterStateFile> running() {
     return ClusterStateFile.load(dir)
+        .map(state -> state.withoutIds(ClusterProcesses.outside(dir).keySet()))
         .map(state -> state.with(ClusterProcesses.of(dir)))
         .filter(state -> state.processes().stream().anyMatch(one -> one.id().isAlive()));
   }
@@ -273,7 +278,8 @@ public final class LocalCluster {
     try (Stream<Path> files = Files.list(dir)) {
       if (!Files.exists(dir.resolve(LOCK_FILE))
           && files.findAny().isPresent()
-          && PreviousCluster.in(dir).isEmpty()) {
+          && PreviousCluster.in(dir).isEmpty()
+          && !hasOnlyRestoredData()) {
         throw new ClusterException(
             dir
                 + " contains unrelated files; --dir must be a new or empty directory, or a"
@@ -282,8 +288,14 @@ public final class LocalCluster {
     }
   }
 
+  /** Whether the directory was deleted under a running cluster, which has restored its data. */
+  private boolean hasOnlyRestoredData() {
+    return Files.exists(dir.resolve("data/sentinel-1/sentinel-id"));
+  }
+
   private ClusterStateFile startAndAwait(
       ClusterOptions options, Timeout timeout, Consumer<String> progress) throws IOException {
+    refuseRunningOriginal();
     stopLeftovers(progress);
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
     former.ifPresent(previous -> previous.requireName(options.database(), dir));
@@ -320,6 +332,29 @@ public final class LocalCluster {
       stopAfter(e, progress);
       throw e;
     }
+  }
+
+  /**
+   * The data names the ports of its cluster's members, and the copy has their secret. Its processes
+   * would therefore join the original.
+   */
+  private void refuseRunningOriginal() {
+    Set<ProcessId> recorded =
+        recordedProcesses().stream().map(Running::id).collect(Collectors.toSet());
+    ClusterProcesses.outside(dir)
+        .forEach(
+            (id, config) -> {
+              Path other = config.getParent();
+              if (other != null
+                  && Files.exists(dir.resolve("data"))
+                  && (recorded.contains(id) || ClusterLayout.haveSameSecret(dir, other))) {
+                throw ClusterException.format(
+                    "%s is a copy of the cluster that is running in %s, and they cannot run at the"
+                        + " same time.\nStop that one with 'vedette down --dir %2$s', or copy its"
+                        + " data to a new cluster with 'vedette backup' and 'vedette restore'",
+                    dir, other);
+              }
+            });
   }
 
   private void stopLeftovers(Consumer<String> progress) {
@@ -381,8 +416,7 @@ public final class LocalCluster {
    */
   public int down(Consumer<String> progress) {
     return end(
-        ClusterShutdown.saving(dir, progress),
-        () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
+        ClusterShutdown.saving(dir, progress), () -> running().ifPresent(SaveOnShutdown::ask));
   }
 
   /**

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Finds a cluster's processes by their command line: {@code --config} with a file in the cluster
@@ -34,20 +36,36 @@ public final class ClusterProcesses {
 
   /** Returns the running processes that are configured in this directory, sorted by name. */
   public static List<Found> of(Path dir) {
-    Path config = real(dir.resolve("config"));
-    Map<String, Found> found = new TreeMap<>();
+    Path own = real(dir.resolve("config"));
+    Map<String, Found> all = new TreeMap<>();
+    scan(
+        (process, config) -> {
+          if (own.equals(config)) {
+            all.put(process.name() + " " + process.id().pid(), process);
+          }
+        });
+    return List.copyOf(all.values());
+  }
+
+  /** Returns the configuration directories of the running processes that are not in this one. */
+  public static Map<ProcessId, Path> outside(Path dir) {
+    Path own = real(dir.resolve("config"));
+    Map<ProcessId, Path> found = new HashMap<>();
+    scan((process, config) -> found.put(process.id(), config));
+    found.values().removeIf(own::equals);
+    return found;
+  }
+
+  private static void scan(BiConsumer<Found, Path> withConfigDirectory) {
     byte[] buffer = new byte[MAX_COMMAND_LINE_BYTES];
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
-        ProcessId.find(pid)
-            .flatMap(id -> look(process, id, config, buffer))
-            .ifPresent(one -> found.put(one.name() + " " + pid, one));
+        ProcessId.find(pid).ifPresent(id -> look(process, id, buffer, withConfigDirectory));
       }
     } catch (IOException e) {
       throw new ClusterException("cannot list the processes: " + e.getMessage(), e);
     }
-    return List.copyOf(found.values());
   }
 
   /** Returns the running processes of one member of the cluster. */
@@ -55,15 +73,16 @@ public final class ClusterProcesses {
     return of(dir).stream().filter(one -> one.name().equals(name)).toList();
   }
 
-  private static Optional<Found> look(Path process, ProcessId id, Path config, byte[] buffer) {
+  private static void look(Path process, ProcessId id, byte[] buffer, BiConsumer<Found, Path> out) {
     try {
-      Optional<Started> started = read(commandLine(process, id, buffer));
-      return started.isPresent() && config.equals(real(directoryOf(process, started.get().file())))
-          ? Optional.of(new Found(started.get().role(), started.get().name(), id))
-          : Optional.empty();
+      Started started = read(commandLine(process, id, buffer)).orElse(null);
+      if (started != null) {
+        out.accept(
+            new Found(started.role(), started.name(), id),
+            real(directoryOf(process, started.file())));
+      }
     } catch (IOException _) {
       // The process has exited or belongs to another user.
-      return Optional.empty();
     }
   }
 

@@ -23,6 +23,7 @@ import io.vedette.drill.Drill;
 import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
+import io.vedette.testkit.FileSlip;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -244,6 +245,17 @@ class LocalClusterIT {
 
   private static Path logOf(String name) {
     return cluster.cluster().dir().resolve("log").resolve(name + ".log");
+  }
+
+  @Test
+  void commandsForACopiedDirectoryLeaveTheOriginalAlone() throws IOException {
+    Path copy = FileSlip.copy(cluster.cluster().dir(), TestDirectory.of("local-cluster-copy"));
+    Servers.call(cluster.proxy(), "SET", "original", "kept");
+    assertThat(vedetteIn(copy, "cli", "flushall").text()).contains("no cluster is running");
+    assertThat(vedetteIn(copy, "down").ofSuccess()).doesNotContain("stopped");
+    assertThat(vedetteIn(copy, "up").text())
+        .contains("is a copy of the cluster that is running in " + cluster.cluster().dir());
+    assertThat(Servers.call(cluster.proxy(), "GET", "original").text()).isEqualTo("kept");
   }
 
   @Test

@@ -88,6 +88,14 @@ public interface Durability {
   /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
   default void requestWrite(long offset) {}
 
+  /** Starts to check the files. If a restart would not find them, nothing is durable any more. */
+  default void requestCheck() {}
+
+  /** Whether a {@link #requestCheck} has not ended yet. */
+  default boolean awaitsCheck() {
+    return false;
+  }
+
   /** Returns a timeout for a wait that spans disk operations, extended while the disk is slow. */
   default long extendTimeoutMs(long timeoutMs) {
     return timeoutMs;

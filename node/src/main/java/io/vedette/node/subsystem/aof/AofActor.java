@@ -27,6 +27,9 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    */
   public record Work(long chain, AofTask task, boolean awaited) implements Message {}
 
+  /** A check, which nothing waits for on the shard's thread. */
+  record Inspect(long chain, AofTask.Check task) implements Message {}
+
   private final TimedAofFiles disk;
   private final Consumer<AofTaskResult> shard;
   private final DiskWait wait;
@@ -64,6 +67,12 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
           run(work);
         } finally {
           wait.onFinished();
+        }
+      }
+      case Inspect(long chain, AofTask.Check task) -> {
+        AofTaskResult result = disk.files().run(chain, task);
+        if (result.isReported()) {
+          shard.accept(result);
         }
       }
     }

@@ -7,7 +7,6 @@ import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.transport.AfterOutput;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -34,7 +33,7 @@ public final class AofAdapter implements AofDisk {
       this.name = name;
     }
 
-    void tell(AofActor.Work work) {
+    void tell(AofActor.Message work) {
       if (actor == null) {
         actor =
             children.spawn(
@@ -58,16 +57,8 @@ public final class AofAdapter implements AofDisk {
   private final Worker writes = new Worker("append-only-file-writes");
   private Future<?> timer = CompletableFuture.completedFuture(null);
 
-  /**
-   * Creates the disk adapter for one AOF directory.
-   *
-   * @param fileName the prefix of all file names
-   */
-  AofAdapter(Path directory, String fileName, ShardRuntime ports, BooleanSupplier feedsReplicas) {
-    this(
-        new TimedAofFiles(new AofFiles(directory, fileName), POLICY_OF_LOOP.get()),
-        ports,
-        feedsReplicas);
+  AofAdapter(AofFiles files, ShardRuntime ports, BooleanSupplier feedsReplicas) {
+    this(new TimedAofFiles(files, POLICY_OF_LOOP.get()), ports, feedsReplicas);
   }
 
   AofAdapter(TimedAofFiles disk, ShardRuntime ports, BooleanSupplier feedsReplicas) {
@@ -85,6 +76,11 @@ public final class AofAdapter implements AofDisk {
     Worker worker = task.syncs() ? syncs : writes;
     worker.wait.onAsyncTask();
     worker.tell(new AofActor.Work(chain, task, false));
+  }
+
+  @Override
+  public void submitCheck(long chain, AofTask.Check check) {
+    syncs.tell(new AofActor.Inspect(chain, check));
   }
 
   @Override

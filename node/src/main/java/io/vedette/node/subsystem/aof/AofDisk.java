@@ -12,6 +12,9 @@ public interface AofDisk {
    */
   void submit(long chain, AofTask task);
 
+  /** Submits a check. Its result goes to {@link AppendOnlyFile#done} if it is to be reported. */
+  void submitCheck(long chain, AofTask.Check check);
+
   /**
    * Submits a task and blocks the shard's thread for at most {@code maxNs}.
    *

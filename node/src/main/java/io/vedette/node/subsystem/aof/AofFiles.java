@@ -4,6 +4,8 @@ import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.LockFile;
+import io.vedette.runtime.file.OwnedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -11,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -27,6 +31,12 @@ final class AofFiles {
   private final Path directory;
   private final String fileName;
   private final SpaceReserve reserve;
+  private final OwnedDirectory location;
+  private final AofInventory inventory;
+
+  /** Empty if the files need no protection, so that they are neither locked nor checked. */
+  private final Optional<AofLock> lock;
+
   private final List<Path> unlisted = new ArrayList<>();
   private final AtomicLong fsyncs = new AtomicLong();
   private final AtomicLong writtenParts = new AtomicLong();
@@ -34,11 +44,27 @@ final class AofFiles {
   private IncrAofFile open;
   private boolean seen;
 
-  AofFiles(Path directory, String fileName) {
-    this(directory, fileName, () -> directory.toFile().getUsableSpace(), SpaceShortages.OF_PROCESS);
+  /** Stays set if a preparation fails, because only an open file can be compared. */
+  private boolean hasForeignFiles;
+
+  AofFiles(Path directory, String fileName, Optional<AofLock> lock) {
+    this(
+        directory,
+        fileName,
+        lock,
+        () -> directory.toFile().getUsableSpace(),
+        SpaceShortages.OF_PROCESS);
   }
 
-  AofFiles(Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
+  AofFiles(
+      Path directory,
+      String fileName,
+      Optional<AofLock> lock,
+      LongSupplier freeBytes,
+      SpaceShortages shortages) {
+    this.location = new OwnedDirectory(directory);
+    this.inventory = new AofInventory(directory, fileName);
+    this.lock = lock;
     this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes, shortages);
     this.directory = directory;
     this.fileName = fileName;
@@ -48,17 +74,25 @@ final class AofFiles {
   AofTaskResult run(long chain, AofTask task) {
     String failure = null;
     boolean syncFailed = false;
+    boolean filesChanged = false;
     try {
       switch (task) {
         case AofTask.Write write -> write(write);
-        case AofTask.Sync _ -> open.sync();
+        case AofTask.Sync _ -> {
+          open.sync();
+          check();
+        }
+        case AofTask.Check _ -> check();
         case AofTask.Increment increment -> begin(increment);
         case AofTask.Reopen reopen -> reopen(reopen);
         case AofTask.Install install -> install(install);
         case AofTask.Close _ -> close();
-        case AofTask.Prepare _ -> prepare();
+        case AofTask.Prepare prepare -> prepare(prepare);
         case AofTask.Reserve _ -> reserve.retry();
       }
+    } catch (FilesChangedException | LockFile.InUseException e) {
+      failure = e.getMessage();
+      filesChanged = !(task instanceof AofTask.Prepare);
     } catch (SyncFailedException e) {
       failure = e.getMessage();
       syncFailed = true;
@@ -73,7 +107,15 @@ final class AofFiles {
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null || !task.syncs() ? 0 : open.takeSyncNs();
     return new AofTaskResult(
-        chain, task, failure, syncFailed, syncNs, fileBytes, found, reserve.shortage());
+        chain,
+        task,
+        failure,
+        syncFailed,
+        filesChanged,
+        syncNs,
+        fileBytes,
+        found,
+        reserve.shortage());
   }
 
   /** See {@link AofDisk#completedFsyncs}. Thread-safe. */
@@ -126,10 +168,49 @@ final class AofFiles {
     reserve.onWritten(open.bytes() - bytesBefore);
     if (write.fsync() == AofTask.Fsync.INLINE) {
       open.sync();
+      // Replies wait for each of these fsyncs, so the periodic check covers the other files.
+      if (lock.isPresent() && !isOpenFileLinked()) {
+        throw new FilesChangedException(open.path());
+      }
     }
   }
 
+  private boolean isOpenFileLinked() {
+    try {
+      return open.isLinked();
+    } catch (IOException _) {
+      return true;
+    }
+  }
+
+  /** Fails unless a restart would find everything that has been written. */
+  private void check() throws FilesChangedException, LockFile.InUseException {
+    if (lock.isEmpty()) {
+      return;
+    }
+    List<Path> changed;
+    try {
+      changed = changedFiles();
+    } catch (IOException _) {
+      // An error such as a lack of file descriptors says nothing about the files.
+      changed = Files.isRegularFile(directory) ? List.of(directory) : List.of();
+    }
+    if (!changed.isEmpty()) {
+      throw new FilesChangedException(Files.exists(directory) ? changed.getFirst() : directory);
+    }
+    lock.get().acquire();
+  }
+
+  private List<Path> changedFiles() throws IOException {
+    List<Path> changed = inventory.changedFiles();
+    if (open != null && (!open.isLinked() || open.isOverwritten())) {
+      changed.add(open.path());
+    }
+    return changed;
+  }
+
   private void begin(AofTask.Increment task) throws IOException {
+    check();
     if (task.listed() && open != null) {
       open.complete();
     }
@@ -154,6 +235,7 @@ final class AofFiles {
 
   private void reopen(AofTask.Reopen task) throws IOException {
     activeManifest = task.manifest();
+    inventory.adopt(closedFiles(activeManifest));
     sweep();
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     use(IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet));
@@ -163,6 +245,7 @@ final class AofFiles {
 
   private void install(AofTask.Install task) throws IOException {
     open.sync();
+    check();
     commitManifest(task.manifest());
     activeManifest = task.manifest().withoutHistory();
     sweep();
@@ -172,27 +255,58 @@ final class AofFiles {
     try {
       if (open != null) {
         open.complete();
+        check();
+        inventory.adopt(activeManifest.toLoad());
       }
     } finally {
       closeOpen();
       reserve.close();
+      lock.ifPresent(AofLock::release);
     }
   }
 
-  private void prepare() throws IOException {
-    closeOpen();
-    reserve.close();
-    Files.createDirectories(directory);
-    activeManifest = read(directory.resolve(AofManifest.fileName(fileName)));
+  private void prepare(AofTask.Prepare task) throws IOException {
+    Path manifest = directory.resolve(AofManifest.fileName(fileName));
+    try {
+      hasForeignFiles |= Files.isDirectory(directory) && findsForeignFiles(manifest, task);
+    } finally {
+      closeOpen();
+      reserve.close();
+    }
+    location.create();
+    if (lock.isPresent()) {
+      lock.get().acquire();
+    }
+    if (hasForeignFiles) {
+      inventory.setAside(managedFiles(false));
+      hasForeignFiles = false;
+    }
+    // The files of a deleted manifest stay until the new ones are complete.
+    if (!Files.notExists(manifest)) {
+      activeManifest = read(manifest);
+    }
+    inventory.adopt(activeManifest.toLoad());
     sweep();
+  }
+
+  private boolean findsForeignFiles(Path manifest, AofTask.Prepare task) throws IOException {
+    if (!seen && !Files.exists(manifest)) {
+      // Only the manifest was deleted. An interrupted first file rarely leaves a complete base.
+      return managedFiles(false).stream()
+          .anyMatch(file -> file.getFileName().toString().contains(".base."));
+    }
+    return (seen || !task.hasReadFiles()) && changedFiles().stream().anyMatch(Files::exists);
+  }
+
+  /** Returns the files of a manifest except for the last one, which is still being written. */
+  private static List<AofFile> closedFiles(AofManifest manifest) {
+    return manifest.toLoad().subList(0, manifest.toLoad().size() - 1);
   }
 
   /** Reads a manifest. An unreadable one must not make its files look obsolete. */
   private static AofManifest read(Path manifest) throws IOException {
     try {
-      return Files.notExists(manifest)
-          ? AofManifest.empty()
-          : AofManifest.parse(Files.readAllBytes(manifest));
+      return AofManifest.parse(Files.readAllBytes(manifest));
     } catch (AofException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -213,12 +327,15 @@ final class AofFiles {
   private void commitManifest(AofManifest manifest) throws IOException {
     String name = AofManifest.fileName(fileName);
     Path temporary = directory.resolve(TEMPORARY + name);
-    DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
+    Map<Path, Long> sizes = inventory.require(closedFiles(manifest));
+    byte[] bytes = manifest.toBytes();
+    DurableFile.write(temporary, ByteBuffer.wrap(bytes));
     fsyncs.incrementAndGet();
     DurableFile.rename(temporary, directory.resolve(name));
     // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
     // both must be kept.
     activeManifest = manifest;
+    inventory.onCommitted(bytes, sizes);
     syncDirectory();
   }
 
@@ -231,13 +348,18 @@ final class AofFiles {
   private void sweep() throws IOException {
     Set<String> listed = new HashSet<>();
     activeManifest.toLoad().stream().map(AofFile::name).forEach(listed::add);
-    try (Stream<Path> files = Files.list(directory)) {
-      files
-          .filter(path -> isManagedFile(path.getFileName().toString(), !seen))
-          .filter(path -> !listed.contains(path.getFileName().toString()))
-          .forEach(unlisted::add);
-    }
+    managedFiles(!seen).stream()
+        .filter(path -> !listed.contains(path.getFileName().toString()))
+        .forEach(unlisted::add);
     seen = true;
+  }
+
+  private List<Path> managedFiles(boolean includesTemporary) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(path -> isManagedFile(path.getFileName().toString(), includesTemporary))
+          .toList();
+    }
   }
 
   private boolean isManagedFile(String name, boolean includesTemporary) {

@@ -14,6 +14,7 @@ import io.vedette.runtime.state.ProtocolState;
  * OFF --appendonly yes--> FRESH --base and incremental file durable--> ON
  * ON, FRESH --fsync failed--> LOST --retry delay--> FRESH
  * ON --replication history replaced--> REPLACED --immediately--> FRESH
+ * ON, FRESH --files deleted, renamed or replaced--> MISSING --immediately--> FRESH
  * ON --appendonly no--> ENDING --all fsynced--> OFF        (others --appendonly no--> OFF)
  * </pre>
  */
@@ -24,13 +25,15 @@ final class AofLifecycle {
     ON,
     LOST,
     REPLACED,
+    MISSING,
     ENDING;
 
     @Override
     public boolean canTransitionTo(State next) {
       return switch (next) {
         case OFF, LOST -> true;
-        case FRESH -> this == OFF || this == LOST || this == REPLACED;
+        case FRESH -> this == OFF || this == LOST || this == REPLACED || this == MISSING;
+        case MISSING -> this == ON || this == FRESH;
         case ON -> this == OFF || this == FRESH;
         case REPLACED -> this != OFF && this != ENDING;
         case ENDING -> this == ON;
@@ -73,6 +76,9 @@ final class AofLifecycle {
 
   /** Whether the data was replaced, and the new file is not complete yet. */
   private boolean isReplacing;
+
+  /** Whether a complete file went missing, and the new one is not complete yet. */
+  private boolean isRestoring;
 
   /** The latest history that the file does not have yet, or null. */
   private AofAnnotation.History unwrittenHistory;
@@ -148,12 +154,12 @@ final class AofLifecycle {
     }
     boolean fresh =
         switch (state) {
-          case OFF, REPLACED -> true;
+          case OFF, REPLACED, MISSING -> true;
           case LOST -> errorState.mayRetry(nowNs);
           case ON, FRESH, ENDING -> false;
         };
     if (fresh && !prepared) {
-      return new AofTask.Prepare();
+      return new AofTask.Prepare(settings.hasReadFiles);
     }
     if (fresh) {
       startNewAof(nowNs);
@@ -266,7 +272,25 @@ final class AofLifecycle {
     abandon();
   }
 
+  /**
+   * Replaces files that a restart would not find. The disk works, so clients get no error. Their
+   * writes are served from memory meanwhile, unless they wait for an fsync.
+   */
+  void filesChanged(String reason) {
+    listener.warn(reason + ". Rewriting the append only file from memory.");
+    storedOffset = log.offset();
+    durableOffset = Durability.NOTHING;
+    transitionTo(State.MISSING);
+    closeChain();
+    listener.onDurable(durableOffset);
+  }
+
   private void abandon() {
+    closeChain();
+    listener.onDurabilityLost();
+  }
+
+  private void closeChain() {
     chainNumber++;
     cancelRewrite();
     writer.close();
@@ -274,7 +298,6 @@ final class AofLifecycle {
     errorState.setSpaceShortage(null);
     unwrittenHistory = null;
     durableOffset = Durability.NOTHING;
-    listener.onDurabilityLost();
   }
 
   private void cancelRewrite() {
@@ -293,7 +316,7 @@ final class AofLifecycle {
       writer.cut(new AofRotationPoint.End(log.offset()));
       return;
     }
-    boolean open = state == State.FRESH || state == State.ON;
+    boolean open = state == State.FRESH || state == State.ON || state == State.MISSING;
     transitionTo(State.OFF);
     if (open) {
       abandon();
@@ -306,7 +329,7 @@ final class AofLifecycle {
     if (state == State.OFF) {
       return;
     }
-    boolean open = writer.isOpen();
+    boolean open = writer.isOpen() || state == State.MISSING;
     transitionTo(state == State.ENDING ? State.OFF : State.REPLACED);
     if (open) {
       abandon();
@@ -444,10 +467,7 @@ final class AofLifecycle {
 
   /** Whether an operator has enabled the AOF and its base has not been started. */
   boolean awaitsFirstBase() {
-    return settings.enabled
-        && started
-        && !holdsRepliesDuringCreation
-        && (state == State.OFF || state == State.REPLACED || state == State.LOST);
+    return settings.enabled && started && !holdsRepliesDuringCreation && !writer.isOpen();
   }
 
   /** Whether the first base file will be started as soon as the directory is prepared. */
@@ -475,7 +495,7 @@ final class AofLifecycle {
   boolean holdsReplies() {
     return switch (state) {
       case ON -> true;
-      case OFF, FRESH -> holdsRepliesDuringCreation;
+      case OFF, FRESH, MISSING -> holdsRepliesDuringCreation || isRestoring;
       case LOST, REPLACED, ENDING -> false;
     };
   }
@@ -499,7 +519,9 @@ final class AofLifecycle {
   private void transitionTo(State next) {
     boolean wasOn = isOn();
     state = state.transitionTo(next);
-    isReplacing = next == State.REPLACED || isReplacing && next == State.FRESH;
+    boolean isCreating = next == State.FRESH || next == State.MISSING;
+    isReplacing = next == State.REPLACED || isReplacing && isCreating;
+    isRestoring = (wasOn || isRestoring) && isCreating;
     if (isOn() != wasOn) {
       // Whatever came before may have been acknowledged from memory.
       storedOffset = isOn() ? log.offset() : storedOffset;

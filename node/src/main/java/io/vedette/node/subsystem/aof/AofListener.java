@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 /** Receives the events of an {@link AppendOnlyFile}. Called on the shard's thread. */
 public interface AofListener {
-  /** Everything up to the offset is durable: {@link AppendOnlyFile#durableOffset} has grown. */
+  /** Called when {@link AppendOnlyFile#durableOffset} has grown, or the files have gone missing. */
   void onDurable(long offset);
 
   /** Called when {@link AppendOnlyFile#storedOffset} has grown, or has begun or ceased to apply. */

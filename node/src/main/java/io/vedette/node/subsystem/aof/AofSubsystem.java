@@ -17,6 +17,7 @@ import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.store.snapshot.SnapshotIdentity;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private final FileSnapshots snapshots;
   private final AofSettings own;
   private final AppendOnlyFile aof;
+  private final Optional<AofLock> lock;
   private FsyncPolicy configured;
   private Runnable storedListener = () -> {};
 
@@ -44,13 +46,15 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
    * Creates the subsystem.
    *
    * @param files replaces the actor that writes the files, if present
+   * @param guardsFiles whether the files are locked and checked
    */
   public AofSubsystem(
       ShardCopyContext copy,
       CopyDescriptor place,
       WriteStream stream,
       FileSnapshots snapshots,
-      Optional<AofDisk> files) {
+      Optional<AofDisk> files,
+      boolean guardsFiles) {
     this.copy = copy;
     this.stream = stream;
     this.snapshots = snapshots;
@@ -59,6 +63,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             place.directory().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
     own.refusesWhileHung = place.isMember();
+    own.hasReadFiles = place.isMember();
+    this.lock =
+        guardsFiles
+            ? Optional.of(new AofLock(own.directory, own.fileName, place.port()))
+            : Optional.empty();
     AofDisk disk = files.orElseGet(this::disk);
     this.aof =
         new AppendOnlyFile(
@@ -79,8 +88,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   private AofDisk disk() {
     return new AofAdapter(
-        own.directory,
-        own.fileName,
+        new AofFiles(own.directory, own.fileName, lock),
         copy.ports(),
         () -> !stream.isReplica() && stream.hasEverHadReplicas());
   }
@@ -141,10 +149,23 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   // ---- subsystem lifecycle
 
+  /** Locks an enabled AOF before it is loaded, because a load can truncate it. Blocks. */
+  public void lockFiles() throws IOException {
+    if (own.enabled && lock.isPresent()) {
+      lock.get().acquire();
+    }
+  }
+
+  @Override
+  public void retire() {
+    lock.ifPresent(AofLock::close);
+  }
+
   /** Continues the loaded AOF if possible, and otherwise replaces it, unless it is damaged. */
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
+    own.hasReadFiles |= read != null;
     if (read != null && read.manifest().lastIncrement().isPresent()) {
       aof.resume(
           read.manifest(),

@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * An I/O operation, which produces one {@link AofTaskResult}. A {@link Write} without an fsync can
- * run beside a {@link Sync} or an {@link Install}; any other task runs alone. Immutable except for
- * the arrays, which must not be modified until the result arrives.
+ * run beside a {@link Sync} or an {@link Install}, and a {@link Check} beside any write; any other
+ * task runs alone. Immutable except for the arrays, which must not be modified until the result
+ * arrives.
  */
 public sealed interface AofTask {
   /** A range of the log's bytes, in a large value or else in an array. */
@@ -96,10 +97,22 @@ public sealed interface AofTask {
   record Close(long offset) implements AofTask {}
 
   /**
-   * Closes any open file without writing to it, creates the directory, and deletes in the
-   * background the files that no manifest lists. The result describes the directory's contents.
+   * Closes any open file without writing to it, creates the directory, moves foreign files away,
+   * and deletes in the background the files that no manifest lists. The result describes the
+   * directory's contents.
+   *
+   * @param hasReadFiles whether the start has read the AOF that it found, or chosen a newer
+   *     snapshot
    */
-  record Prepare() implements AofTask {}
+  record Prepare(boolean hasReadFiles) implements AofTask {}
+
+  /**
+   * Checks that a restart would find the files. It bypasses {@link AofTaskScheduler}, and never
+   * delays a write.
+   *
+   * @param isAwaited whether a success has a result too; otherwise it does not wake an idle copy
+   */
+  record Check(boolean isAwaited) implements AofTask {}
 
   /** Tries to reserve disk space again after the disk was full. */
   record Reserve() implements AofTask {

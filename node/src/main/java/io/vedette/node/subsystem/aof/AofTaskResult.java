@@ -9,6 +9,7 @@ import io.vedette.protocol.aof.AofManifest;
  * @param failure the operating system's error message, or null on success
  * @param syncFailed whether an fsync of the open incremental file failed, which leaves its content
  *     unknown
+ * @param filesChanged whether the failure is that files were deleted, renamed or replaced
  * @param syncNs the time spent in fsyncs of the open incremental file; 0 if there was none
  * @param fileBytes the size of the open incremental file
  * @param activeManifest the manifest on disk after {@link AofTask.Prepare}; otherwise null
@@ -19,6 +20,7 @@ public record AofTaskResult(
     AofTask task,
     String failure,
     boolean syncFailed,
+    boolean filesChanged,
     long syncNs,
     long fileBytes,
     AofManifest activeManifest,
@@ -26,6 +28,11 @@ public record AofTaskResult(
     implements AofMessage {
   boolean succeeded() {
     return failure == null;
+  }
+
+  /** Whether the shard must receive this result. */
+  public boolean isReported() {
+    return filesChanged || !(task instanceof AofTask.Check check) || check.isAwaited();
   }
 
   /** Returns the fsync that the disk thread runs next, or null. */

@@ -10,6 +10,7 @@ final class AofTaskScheduler {
   private final AofDisk disk;
   private final AofListener listener;
   private long submitted;
+  private int awaitedChecks;
 
   /** The number of the task in flight that prevents a write, counted from 1; 0 if there is none. */
   private long writeTask;
@@ -70,6 +71,16 @@ final class AofTaskScheduler {
     return disk.submitAndAwait(lifecycle.chainNumber(), task, maxNs);
   }
 
+  /** Submits a check, which does not count as a task in flight. */
+  void check(boolean isAwaited) {
+    awaitedChecks += isAwaited ? 1 : 0;
+    disk.submitCheck(lifecycle.chainNumber(), new AofTask.Check(isAwaited));
+  }
+
+  boolean awaitsCheck() {
+    return awaitedChecks > 0;
+  }
+
   /** See {@link AofDisk#trySubmitToLoop}. */
   boolean trySubmitToLoop(AofTask.Write write) {
     boolean isSubmitted = disk.trySubmitToLoop(lifecycle.chainNumber(), write);
@@ -124,6 +135,13 @@ final class AofTaskScheduler {
 
   /** Handles the result of a task in flight. */
   void done(AofTaskResult done) {
+    if (done.task() instanceof AofTask.Check(boolean isAwaited)) {
+      awaitedChecks -= isAwaited ? 1 : 0;
+      if (done.filesChanged() && done.chain() == lifecycle.chainNumber() && lifecycle.isOn()) {
+        lifecycle.filesChanged(done.failure());
+      }
+      return;
+    }
     boolean endsSync = done.task().syncs() && done.separateSync() == null;
     writeTask = allowsWrites(done.task()) ? writeTask : 0;
     syncTask = endsSync ? 0 : syncTask;
@@ -138,7 +156,9 @@ final class AofTaskScheduler {
     if (endsSync && !done.succeeded()) {
       writer.fsyncScheduler().syncFailed();
     }
-    if (done.syncFailed()) {
+    if (done.filesChanged() && !lifecycle.isClosing()) {
+      lifecycle.filesChanged(done.failure());
+    } else if (done.syncFailed() || done.filesChanged()) {
       failed(done.failure());
     } else {
       done(done, done.task());
@@ -203,7 +223,7 @@ final class AofTaskScheduler {
         lifecycle.onSynced(reopen.offset());
       }
       case AofTask.Prepare _ -> lifecycle.prepared(done.activeManifest());
-      case AofTask.Reserve _ -> {}
+      case AofTask.Reserve _, AofTask.Check _ -> {}
     }
   }
 

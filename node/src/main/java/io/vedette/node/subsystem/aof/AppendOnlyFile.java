@@ -35,6 +35,8 @@ public final class AppendOnlyFile implements Durability {
    */
   private static final long MAX_AWAITED_BYTES = 1 << 20;
 
+  private static final long CHECK_INTERVAL_NS = 2_000_000_000;
+
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
@@ -55,6 +57,7 @@ public final class AppendOnlyFile implements Durability {
   private final DiskMonitor writeMonitor = new DiskMonitor();
   private final AofWakeUps wakeUps;
   private boolean needsReconcile;
+  private long checkedNs;
 
   /** Creates an append-only file that is off until {@link #start} or {@link #resume} is called. */
   public AppendOnlyFile(
@@ -150,6 +153,10 @@ public final class AppendOnlyFile implements Durability {
     pump();
     if (errorState().lacksSpace() && canSync() && !tasks.isBusy()) {
       tasks.submit(new AofTask.Reserve());
+    }
+    if (lifecycle.isOn() && Math.abs(nowNs - checkedNs) >= CHECK_INTERVAL_NS) {
+      checkedNs = nowNs;
+      tasks.check(false);
     }
     monitorDisk(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
@@ -299,6 +306,18 @@ public final class AppendOnlyFile implements Durability {
     if (!tasks.isBusy() && writer.isOpen()) {
       wakeUps.requestNow();
     }
+  }
+
+  @Override
+  public void requestCheck() {
+    if (lifecycle.isOn()) {
+      tasks.check(true);
+    }
+  }
+
+  @Override
+  public boolean awaitsCheck() {
+    return tasks.awaitsCheck();
   }
 
   @Override

@@ -4,11 +4,13 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofBlock;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.runtime.file.FileKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /**
  * Appends checksummed blocks to the open incremental AOF file. After a failed write, it truncates
@@ -25,6 +27,8 @@ final class IncrAofFile {
   private static final int MAX_LINES_BYTES =
       AofAnnotation.HISTORY_BYTES + AofAnnotation.MAX_BYTES + AofAnnotation.CHECKSUM_BYTES;
 
+  private final Path path;
+  private final Optional<Object> fileKey;
   private final FileChannel channel;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final byte[] line = new byte[AofAnnotation.HISTORY_BYTES];
@@ -40,7 +44,15 @@ final class IncrAofFile {
   /** Whether the file may end with an incomplete block. */
   private boolean mayHaveTornTail;
 
-  private IncrAofFile(FileChannel channel, AofBlock block, Runnable onFsync) {
+  /** The last bytes before {@link #checkedBytes}, as the previous check has read them. */
+  private long checkedTail;
+
+  private long checkedBytes;
+
+  private IncrAofFile(Path path, FileChannel channel, AofBlock block, Runnable onFsync)
+      throws IOException {
+    this.path = path;
+    this.fileKey = FileKeys.of(path);
     this.onFsync = onFsync;
     this.channel = channel;
     this.reserve = new AofPreallocator(channel, onFsync);
@@ -55,6 +67,7 @@ final class IncrAofFile {
     FileChannel channel =
         FileChannel.open(
             path,
+            StandardOpenOption.READ,
             StandardOpenOption.WRITE,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING);
@@ -63,7 +76,7 @@ final class IncrAofFile {
       // before the start offset.
       byte[] select = select(head.database());
       long start = head.streamOffset() - select.length;
-      IncrAofFile file = new IncrAofFile(channel, new AofBlock(start), onFsync);
+      IncrAofFile file = new IncrAofFile(path, channel, new AofBlock(start), onFsync);
       file.annotation(at(head, start));
       file.stream(select, 0, select.length);
       file.end();
@@ -99,14 +112,14 @@ final class IncrAofFile {
    */
   static IncrAofFile reopen(Path path, long bytes, long offset, Runnable onFsync)
       throws IOException {
-    FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
+    FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
       if (channel.size() < bytes) {
         throw new IOException(path + " has shrunk to less than " + bytes + " bytes");
       }
       channel.truncate(bytes);
       channel.position(bytes);
-      return new IncrAofFile(channel, new AofBlock(offset, bytes), onFsync);
+      return new IncrAofFile(path, channel, new AofBlock(offset, bytes), onFsync);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -252,6 +265,38 @@ final class IncrAofFile {
     } else {
       sync();
     }
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** Whether the name still leads to this file. */
+  boolean isLinked() throws IOException {
+    return fileKey.isPresent() && fileKey.equals(FileKeys.of(path));
+  }
+
+  /**
+   * Whether another program has overwritten the file, as {@code cp} does. The size does not show
+   * that, because the next append fills the gap with zeros. Call it only on the fsync thread.
+   */
+  boolean isOverwritten() throws IOException {
+    long bytes = wholeBytes;
+    long tail = tailBefore(bytes);
+    if (tailBefore(checkedBytes) != checkedTail || channel.size() < bytes) {
+      return true;
+    }
+    checkedBytes = bytes;
+    checkedTail = tail;
+    return false;
+  }
+
+  private long tailBefore(long position) throws IOException {
+    ByteBuffer tail = ByteBuffer.allocate(Long.BYTES);
+    if (position >= Long.BYTES) {
+      channel.read(tail, position - Long.BYTES);
+    }
+    return tail.getLong(0);
   }
 
   /** Returns the total size of the complete blocks. */

@@ -21,13 +21,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds the {@link LoadRequest} for a shard copy's data files from its configuration. */
 public final class CopyRecovery {
-  private static final Logger LOG = LoggerFactory.getLogger("Server");
-
   private CopyRecovery() {}
 
   /**
@@ -43,13 +39,6 @@ public final class CopyRecovery {
         isMember
             ? DataFiles.ofMember(rdb, aofLocation(dir, config), appendOnly)
             : new DataFiles(rdb, aof(dir, config), false);
-    if (files.ignoresSnapshot()) {
-      LOG.warn(
-          "{} is not loaded because appendonly is yes and there is no append only file."
-              + " To keep its data, start with 'appendonly no', then run CONFIG SET appendonly"
-              + " yes",
-          rdb);
-    }
     return files.exist() ? Optional.of(request(files, config)) : Optional.empty();
   }
 

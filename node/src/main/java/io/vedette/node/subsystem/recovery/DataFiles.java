@@ -79,11 +79,6 @@ public record DataFiles(
     return aof.isEmpty() || snapshotWithoutAof;
   }
 
-  /** Whether a snapshot exists but is ignored. Accesses the disk. */
-  public boolean ignoresSnapshot() {
-    return !readsSnapshot() && !hasAof() && mayExist(rdb);
-  }
-
   /**
    * Whether a file may exist. An inaccessible file counts as present, so that the load fails and
    * the copy does not start empty.

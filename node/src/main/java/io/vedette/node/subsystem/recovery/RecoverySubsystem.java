@@ -11,6 +11,8 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.file.DiskStep;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,6 +48,7 @@ public final class RecoverySubsystem
   /** Null in a standalone server, and once the copy has started. */
   private Consumer<String> damageHandler;
 
+  private DiskStep fileLock = DiskStep.NONE;
   private long startedAtMs;
   private long droppedFlushedMs;
 
@@ -82,6 +85,11 @@ public final class RecoverySubsystem
     damageHandler = handler;
   }
 
+  /** Sets the step that keeps other processes away from the files. Its failure stops the start. */
+  public void setFileLock(DiskStep lock) {
+    fileLock = lock;
+  }
+
   private void load(LoadRequest request) {
     LoaderActor.start(copy.ports(), request);
   }
@@ -89,6 +97,12 @@ public final class RecoverySubsystem
   @Override
   public void begin() {
     droppedFlushedMs = copy.clock().monotonicMs();
+    try {
+      fileLock.run();
+    } catch (IOException e) {
+      failed(e.getMessage());
+      return;
+    }
     Optional<LoadRequest> request = findFiles();
     if (request.isEmpty()) {
       startSubsystems(Optional.empty());

@@ -68,6 +68,7 @@ public final class CopyShutdown {
   private long offset;
   private long deadlineMs;
   private long rejoinDeadlineMs;
+  private long baseEntries;
 
   /** Numbers the shutdowns, because the save of a canceled one may still complete. */
   private int attempt;
@@ -182,22 +183,34 @@ public final class CopyShutdown {
     if (aof) {
       log.accept("Calling fsync() on the AOF file.");
       disk.requestSync(offset);
+      disk.requestCheck();
     }
   }
 
   private void awaitSync() {
+    if (snapshots.entriesDone() != baseEntries) {
+      // A new AOF takes as long as its base needs.
+      baseEntries = snapshots.entriesDone();
+      deadlineMs = clock.monotonicMs() + disk.extendTimeoutMs(MAX_SYNC_MS);
+    }
+    boolean isLate = clock.monotonicMs() >= deadlineMs;
+    if (disk.awaitsCheck() && !isLate && disk.failure() == null) {
+      return;
+    }
     boolean synced = !disk.isEnabled() || disk.durableOffset() >= offset;
     if (synced || request.force() && disk.failure() != null) {
       save();
-    } else if (disk.failure() != null || clock.monotonicMs() >= deadlineMs) {
-      fail("the append-only file cannot be synced to disk");
+    } else if (disk.failure() != null || isLate) {
+      fail(
+          "the append-only file cannot be synced to disk; repair the disk, or give up the unsaved"
+              + " writes with SHUTDOWN FORCE");
     }
   }
 
   private void save() {
     transitionTo(State.SAVING);
     boolean hasPoints = !saves.saving().points().isNone();
-    if (!request.save() && (!hasPoints || request.noSave())) {
+    if (!request.save() && (!hasPoints || request.noSave()) || saves.sparesFile()) {
       ready();
       return;
     }

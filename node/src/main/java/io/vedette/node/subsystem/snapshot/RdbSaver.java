@@ -4,9 +4,11 @@ import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.snapshot.SnapshotIdentity;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,6 +22,8 @@ public final class RdbSaver implements SnapshotSaver {
       "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in"
           + " order to schedule a BGSAVE whenever possible.";
   private static final String IN_PROGRESS = "ERR Background save already in progress";
+  private static final String NOT_LOADED =
+      "the snapshot file has data that this empty server has not loaded; see the log";
   private static final Refusal MISCONF =
       Refusal.of(
           ErrorCode.MISCONF,
@@ -59,6 +63,8 @@ public final class RdbSaver implements SnapshotSaver {
   private SnapshotIdentity saved;
   private String lastFailure = "";
   private boolean isRecovered;
+  private BooleanSupplier isUnwritten = () -> false;
+  private Path sparedFile;
 
   public RdbSaver(FileSnapshots snapshots, SaveSettings settings, Copy copy) {
     this.snapshots = snapshots;
@@ -75,6 +81,23 @@ public final class RdbSaver implements SnapshotSaver {
     return settings;
   }
 
+  /** Saves nothing over the present file, which was not loaded, until the first write. */
+  public void spareFileWhile(BooleanSupplier isUnwritten) {
+    this.isUnwritten = isUnwritten;
+    sparedFile = settings.path();
+  }
+
+  /** Whether a save would replace a file that was not loaded by an empty one. */
+  public boolean sparesFile() {
+    return isUnwritten.getAsBoolean() && settings.path().equals(sparedFile);
+  }
+
+  private void requireOwnFile() {
+    if (sparesFile()) {
+      throw new CommandError("ERR " + NOT_LOADED);
+    }
+  }
+
   /** Returns the number of changes since the last successful save. */
   public long unsavedChanges() {
     return saving.unsaved(copy.changes.getAsLong());
@@ -89,6 +112,7 @@ public final class RdbSaver implements SnapshotSaver {
    * @throws CommandError if it is impossible now
    */
   public String background(boolean schedule, boolean inTransaction) {
+    requireOwnFile();
     if (saving.isInProgress()) {
       throw new CommandError(IN_PROGRESS);
     }
@@ -132,8 +156,12 @@ public final class RdbSaver implements SnapshotSaver {
     return number;
   }
 
-  /** Refuses SAVE during another save or a snapshot transfer, which may take long. */
-  public void requireNoneInProgress() {
+  /**
+   * Refuses SAVE over a spared file, and during another save or a snapshot transfer, which may take
+   * long.
+   */
+  public void requireCanSave() {
+    requireOwnFile();
     if (saving.isInProgress() || snapshots.isBusyWithReplica()) {
       throw new CommandError(IN_PROGRESS);
     }
@@ -229,7 +257,7 @@ public final class RdbSaver implements SnapshotSaver {
       return;
     }
     long nowMs = copy.monotonicMs.getAsLong();
-    if (snapshots.isOpen()) {
+    if (snapshots.isOpen() || sparesFile()) {
       return;
     }
     // Refused writes cause no changes, so a save point might never end the refusal.

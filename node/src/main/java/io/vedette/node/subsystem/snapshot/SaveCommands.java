@@ -31,7 +31,7 @@ public final class SaveCommands {
   }
 
   private void save(Execution x) {
-    saves.requireNoneInProgress();
+    saves.requireCanSave();
     ServerContext server = x.server();
     Session session = x.session();
     server.block(session);

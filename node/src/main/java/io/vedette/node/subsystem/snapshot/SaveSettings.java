@@ -1,11 +1,12 @@
 package io.vedette.node.subsystem.snapshot;
 
+import io.vedette.runtime.file.OwnedDirectory;
 import java.nio.file.Path;
 
 /** The current settings for RDB saves. Confined to the shard's thread. */
 public final class SaveSettings {
   /** The copy's data directory. */
-  public Path directory = Path.of("");
+  public OwnedDirectory directory = new OwnedDirectory(Path.of(""));
 
   /** {@code dbfilename}. */
   public String fileName = "dump.rdb";
@@ -18,6 +19,6 @@ public final class SaveSettings {
 
   /** Where the next snapshot goes. */
   public Path path() {
-    return directory.resolve(fileName);
+    return directory.path().resolve(fileName);
   }
 }

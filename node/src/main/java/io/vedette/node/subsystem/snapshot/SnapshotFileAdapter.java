@@ -5,6 +5,7 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.protocol.rdb.RdbDraft;
+import io.vedette.runtime.file.DiskStep;
 
 /**
  * Starts a {@link SnapshotFileActor} for each snapshot file and connects it to the shard. Confined
@@ -13,8 +14,10 @@ import io.vedette.protocol.rdb.RdbDraft;
 final class SnapshotFileAdapter implements SnapshotPorts {
   private final ShardRuntime runtime;
   private final BackgroundScheduler.Job job;
+  private final SaveSettings saves;
 
-  SnapshotFileAdapter(ShardRuntime runtime, BackgroundScheduler.Job job) {
+  SnapshotFileAdapter(ShardRuntime runtime, BackgroundScheduler.Job job, SaveSettings saves) {
+    this.saves = saves;
     this.job = job;
     this.runtime = runtime;
   }
@@ -22,7 +25,11 @@ final class SnapshotFileAdapter implements SnapshotPorts {
   @Override
   public SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings) {
     SnapshotFileWriter writer =
-        new SnapshotFileWriter(target, TemporaryFiles.nextSiblingPath(target.path()), settings);
+        new SnapshotFileWriter(
+            target,
+            TemporaryFiles.nextSiblingPath(target.path()),
+            settings,
+            target.aofBase() ? DiskStep.NONE : saves.directory::create);
     ChildActorsAdapter.Child<SnapshotFileActor.Command> actor =
         runtime
             .children()

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.snapshot;
 
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbFinisher;
+import io.vedette.runtime.file.DiskStep;
 import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ final class SnapshotFileWriter {
   private final SnapshotTarget target;
   private final Path temporary;
   private final SnapshotSettings settings;
+  private final DiskStep createDirectory;
   private final RdbFinisher finisher;
   private ByteBuffer buffer;
   private FileChannel channel;
@@ -31,10 +33,12 @@ final class SnapshotFileWriter {
   private long syncedBytes;
 
   SnapshotFileWriter(Path target, Path temporary, SnapshotSettings settings) {
-    this(new SnapshotTarget(target, false), temporary, settings);
+    this(new SnapshotTarget(target, false), temporary, settings, DiskStep.NONE);
   }
 
-  SnapshotFileWriter(SnapshotTarget target, Path temporary, SnapshotSettings settings) {
+  SnapshotFileWriter(
+      SnapshotTarget target, Path temporary, SnapshotSettings settings, DiskStep createDirectory) {
+    this.createDirectory = createDirectory;
     this.target = target;
     this.temporary = temporary;
     this.settings = settings;
@@ -42,6 +46,7 @@ final class SnapshotFileWriter {
   }
 
   void open() throws IOException {
+    createDirectory.run();
     buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     channel =
         FileChannel.open(

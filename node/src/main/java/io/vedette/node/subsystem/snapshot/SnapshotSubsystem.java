@@ -12,6 +12,7 @@ import io.vedette.node.engine.runtime.TickPacer;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.file.OwnedDirectory;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -43,13 +44,13 @@ public final class SnapshotSubsystem implements Subsystem {
       Optional<SnapshotPorts> files) {
     this.copy = copy;
     this.stream = stream;
-    own.directory = descriptor.directory();
+    own.directory = new OwnedDirectory(descriptor.directory());
     BackgroundScheduler.Job job =
         copy.background().newJob(BackgroundScheduler.Kind.SNAPSHOT, () -> snapshots().slice());
     this.snapshots =
         new FileSnapshots(
             source,
-            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), job)),
+            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), job, own)),
             () -> own.file,
             copy.clock()::monotonicNs);
     this.saver =

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -53,10 +54,11 @@ class AofActorTest {
       assertThat(reader.read()).isZero();
       kit.spawn(
               AofActor.create(
-                  new TimedAofFiles(new AofFiles(directory, NAME), new LoopWritePolicy()),
+                  new TimedAofFiles(
+                      new AofFiles(directory, NAME, Optional.empty()), new LoopWritePolicy()),
                   shard.getRef()::tell,
                   new DiskWait()))
-          .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
+          .tell(new AofActor.Work(1, new AofTask.Prepare(true), false));
       assertThat(shard.receiveMessage().failure()).isNull();
       await().atMost(TIMEOUT).until(() -> !Files.exists(old));
       assertThat(reader.readAllBytes()).hasSize(FILE_BYTES - 1);
@@ -71,13 +73,14 @@ class AofActorTest {
     ActorRef<AofActor.Message> actor =
         kit.spawn(
             AofActor.create(
-                new TimedAofFiles(new AofFiles(obstacle, NAME), new LoopWritePolicy()),
+                new TimedAofFiles(
+                    new AofFiles(obstacle, NAME, Optional.empty()), new LoopWritePolicy()),
                 shard.getRef()::tell,
                 new DiskWait()));
-    actor.tell(new AofActor.Work(1, new AofTask.Prepare(), false));
+    actor.tell(new AofActor.Work(1, new AofTask.Prepare(true), false));
     assertThat(shard.receiveMessage().failure()).contains("appendonlydir");
     Files.delete(obstacle);
-    actor.tell(new AofActor.Work(2, new AofTask.Prepare(), false));
+    actor.tell(new AofActor.Work(2, new AofTask.Prepare(true), false));
     assertThat(shard.receiveMessage().failure()).isNull();
   }
 
@@ -94,7 +97,8 @@ class AofActorTest {
     ActorRef<AofActor.Message> actor =
         kit.spawn(
             AofActor.create(
-                new TimedAofFiles(new AofFiles(directory, NAME), new LoopWritePolicy()),
+                new TimedAofFiles(
+                    new AofFiles(directory, NAME, Optional.empty()), new LoopWritePolicy()),
                 failsAfterFirstResult,
                 new DiskWait()));
     AofManifest manifest = AofManifest.empty().withNextIncrement(NAME);
@@ -120,7 +124,7 @@ class AofActorTest {
   void aWriteIsDeferredOnlyIfItsFallbackNeedsNoNewActor() {
     LoopWritePolicy policy = new LoopWritePolicy();
     policy.onWritten(0, 0, 0);
-    TimedAofFiles disk = new TimedAofFiles(new AofFiles(directory, NAME), policy);
+    TimedAofFiles disk = new TimedAofFiles(new AofFiles(directory, NAME, Optional.empty()), policy);
     AofAnnotation.History head =
         new AofAnnotation.History("a".repeat(40), 0, AofAnnotation.NO_ID, -1, 1, 0);
     disk.run(1, new AofTask.Increment(AofManifest.empty().withNextIncrement(NAME), head, true));

@@ -19,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +30,8 @@ class AofFilesTest {
   private static final String NAME = "appendonly.aof";
   private static final String ID = "a".repeat(40);
 
-  @TempDir private Path directory;
+  private Path directory;
+  private AofLock lock;
 
   private final AofChain chain = new AofChain(NAME);
   private AofFiles files;
@@ -37,8 +40,19 @@ class AofFilesTest {
   private final ByteArrayOutputStream stream = new ByteArrayOutputStream();
 
   @BeforeEach
-  void open() {
-    files = new AofFiles(directory, NAME);
+  void open(@TempDir Path parent) throws IOException {
+    directory = Files.createDirectory(parent.resolve("appendonlydir"));
+    lock = new AofLock(directory, NAME, 0);
+    files = restart();
+  }
+
+  @AfterEach
+  void unlock() {
+    lock.close();
+  }
+
+  private AofFiles restart() {
+    return new AofFiles(directory, NAME, Optional.of(lock));
   }
 
   @Test
@@ -53,13 +67,13 @@ class AofFilesTest {
     Path manifest = directory.resolve(AofManifest.fileName(NAME));
     Files.createSymbolicLink(manifest, manifest);
     Files.writeString(directory.resolve(NAME + ".1.incr.aof"), "data");
-    assertThat(files.run(1, new AofTask.Prepare()).failure()).isNotNull();
+    assertThat(files.run(1, new AofTask.Prepare(true)).failure()).isNotNull();
     assertThat(files.takeUnlisted()).isEmpty();
   }
 
   @Test
   void theAofIsLoadableAfterEveryRewriteStep() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     assertThat(loaded()).isEmpty();
     firstChain();
     String base = chain.takeBase().name();
@@ -86,13 +100,13 @@ class AofFilesTest {
 
   @Test
   void findsOrphanedFilesAfterACrash() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     firstChain();
     Files.writeString(directory.resolve(NAME + ".7.incr.aof"), "orphan");
     Files.writeString(directory.resolve("temp-1-1.rdb"), "half a base");
     Files.writeString(directory.resolve("mine.txt"), "not ours");
-    files = new AofFiles(directory, NAME);
-    AofTaskResult seen = run(new AofTask.Prepare());
+    files = restart();
+    AofTaskResult seen = run(new AofTask.Prepare(true));
     assertThat(seen.activeManifest().toLoad()).hasSize(2);
     assertThat(files.takeUnlisted())
         .extracting(path -> path.getFileName().toString())
@@ -101,12 +115,12 @@ class AofFilesTest {
 
   @Test
   void resumesAppendingAfterATornTail() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     long whole = Files.size(increment);
     Files.write(increment, new byte[17], java.nio.file.StandardOpenOption.APPEND);
-    files = new AofFiles(directory, NAME);
+    files = restart();
     AofManifest manifest =
         AofManifest.parse(Files.readAllBytes(directory.resolve(AofManifest.fileName(NAME))));
     run(new AofTask.Reopen(manifest, whole, stream.size()));
@@ -116,7 +130,7 @@ class AofFilesTest {
 
   @Test
   void smallSyncedBlocksAreWrittenIntoPreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS - 1; i++) {
@@ -143,7 +157,7 @@ class AofFilesTest {
 
   @Test
   void largeOrUnsyncedBlocksReleaseThePreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     String large = "v".repeat(AofPreallocation.MAX_BLOCK_BYTES);
@@ -160,7 +174,7 @@ class AofFilesTest {
 
   @Test
   void aFinishedIncrementalFileKeepsNoPreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     firstChain();
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
       write(true, "SET", "a", "1");
@@ -174,15 +188,15 @@ class AofFilesTest {
   @Test
   void reportsWhyAFileCannotBeCreated() throws Exception {
     Path inTheWay = Files.writeString(directory.resolve("file"), "");
-    files = new AofFiles(inTheWay.resolve("sub"), NAME);
-    AofTaskResult done = files.run(1, new AofTask.Prepare());
+    files = new AofFiles(inTheWay.resolve("sub"), NAME, Optional.empty());
+    AofTaskResult done = files.run(1, new AofTask.Prepare(true));
     assertThat(done.failure()).isNotEmpty();
     assertThat(done.syncFailed()).isFalse();
   }
 
   @Test
   void anIncrementalFileStartsWithSelectForANonZeroDatabase() throws Exception {
-    run(new AofTask.Prepare());
+    run(new AofTask.Prepare(true));
     write0(100);
     AofAnnotation.History head =
         new AofAnnotation.History(

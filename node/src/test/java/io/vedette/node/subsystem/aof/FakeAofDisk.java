@@ -55,7 +55,7 @@ final class FakeAofDisk {
     boolean syncs = !(task instanceof AofTask.Write write) || write.fsync() == AofTask.Fsync.INLINE;
     if (fate == Fate.CANNOT_WRITE && writes) {
       return new AofTaskResult(
-          chain, task, "No space left on device", false, 0, size(), activeManifest, null);
+          chain, task, "No space left on device", false, false, 0, size(), activeManifest, null);
     }
     boolean syncFails = fate == Fate.CANNOT_SYNC && syncs && open != null;
     if (syncFails && !(task instanceof AofTask.Prepare)) {
@@ -64,10 +64,11 @@ final class FakeAofDisk {
       }
       open.broken = true;
       return new AofTaskResult(
-          chain, task, "Input/output error", true, 0, size(), activeManifest, null);
+          chain, task, "Input/output error", true, false, 0, size(), activeManifest, null);
     }
     succeed(task);
-    return new AofTaskResult(chain, task, null, false, 0, size(), activeManifest, spaceShortage);
+    return new AofTaskResult(
+        chain, task, null, false, false, 0, size(), activeManifest, spaceShortage);
   }
 
   private long size() {
@@ -104,7 +105,7 @@ final class FakeAofDisk {
         open = null;
       }
       case AofTask.Prepare _ -> open = null;
-      case AofTask.Reserve _ -> {}
+      case AofTask.Reserve _, AofTask.Check _ -> {}
       case AofTask.Reopen _ -> throw new IllegalStateException("nothing is read in here");
     }
   }

@@ -303,6 +303,11 @@ class FullDiskTest {
     }
 
     @Override
+    public void submitCheck(long chain, AofTask.Check check) {
+      // These files never go missing.
+    }
+
+    @Override
     public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
       submit(chain, task);
       return false;

@@ -74,7 +74,7 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
         new SnapshotSubsystem(rig.copy, descriptor, replication, rig.snapshots, Optional.of(this));
     aof =
         new AofSubsystem(
-            rig.copy, descriptor, replication, snapshots.snapshots(), Optional.of(this));
+            rig.copy, descriptor, replication, snapshots.snapshots(), Optional.of(this), false);
     PreservationQueue queue =
         new PreservationQueue(rig.copy, snapshots.snapshots(), Optional.of(preservationTasks::add));
     new LostWritesSubsystem(rig.copy, descriptor, replication, aof, queue)
@@ -187,7 +187,13 @@ class DataReplacementTest implements SnapshotPorts, SnapshotFile, AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    aofResults.add(new AofTaskResult(chain, task, null, false, 0, 0, AofManifest.empty(), null));
+    aofResults.add(
+        new AofTaskResult(chain, task, null, false, false, 0, 0, AofManifest.empty(), null));
+  }
+
+  @Override
+  public void submitCheck(long chain, AofTask.Check check) {
+    // These files never go missing.
   }
 
   @Override

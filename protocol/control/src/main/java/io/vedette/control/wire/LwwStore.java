@@ -1,9 +1,8 @@
 package io.vedette.control.wire;
 
-import io.vedette.runtime.file.SharedFile;
+import io.vedette.runtime.file.OwnedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +36,7 @@ public interface LwwStore {
   /**
    * Returns a store backed by a file in the process's own directory, readable only by its owner.
    */
-  static LwwStore in(Path file) {
+  static LwwStore in(OwnedFile file) {
     return new InFile(file);
   }
 
@@ -48,19 +47,23 @@ public interface LwwStore {
 
     private final ExecutorService disk =
         Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lww-store").factory());
+    private final OwnedFile owned;
     private final Path file;
 
     /** The newest lines that have yet to be written; null if there are none. */
     private final AtomicReference<List<String>> unsaved = new AtomicReference<>();
 
-    private InFile(Path file) {
-      this.file = file;
+    private InFile(OwnedFile owned) {
+      this.owned = owned;
+      this.file = owned.path();
     }
 
     @Override
     public List<String> load() {
       try {
-        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+        return new String(owned.load().orElse(new byte[0]), StandardCharsets.UTF_8)
+            .lines()
+            .toList();
       } catch (IOException e) {
         LOG.warn("Cannot read {}: {}", file, e.getMessage());
         return List.of();
@@ -78,7 +81,7 @@ public interface LwwStore {
       List<String> lines = unsaved.getAndSet(null);
       try {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
-        SharedFile.writeSecret(file, text);
+        owned.write(text);
         if (FailedSaves.ofProcess().remove(file)) {
           LOG.info("Writes to {} resumed", file);
         }

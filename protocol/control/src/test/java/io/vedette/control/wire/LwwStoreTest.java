@@ -2,6 +2,8 @@ package io.vedette.control.wire;
 
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.runtime.file.DiskStep;
+import io.vedette.runtime.file.OwnedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,7 @@ class LwwStoreTest {
   @Test
   void savesTheNewestLinesOnceTheFileCanBeWritten(@TempDir Path parent) throws IOException {
     Path directory = parent.resolve("missing");
-    LwwStore store = LwwStore.in(directory.resolve("users"));
+    LwwStore store = LwwStore.in(new OwnedFile(directory.resolve("users"), DiskStep.NONE));
     store.save(List.of("old"));
     store.save(List.of("new"));
     await().atMost(TIMEOUT).during(Duration.ofMillis(300)).until(() -> store.load().isEmpty());

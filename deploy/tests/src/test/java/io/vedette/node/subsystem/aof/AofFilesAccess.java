@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Gives the cluster simulation access to the package-private {@link AofFiles}. */
@@ -12,7 +13,13 @@ public final class AofFilesAccess {
 
   public AofFilesAccess(
       Path directory, String fileName, LongSupplier freeBytes, SpaceShortages shortages) {
-    this.files = new AofFiles(directory, fileName, freeBytes, shortages);
+    this.files =
+        new AofFiles(
+            directory,
+            fileName,
+            Optional.of(new AofLock(directory, fileName, 0)),
+            freeBytes,
+            shortages);
   }
 
   /** Runs a task and deletes the files that the manifest no longer lists. */

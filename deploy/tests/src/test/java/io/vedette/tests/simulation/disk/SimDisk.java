@@ -43,6 +43,7 @@ public final class SimDisk extends FileSystemProvider {
 
   private long capacityBytes = Long.MAX_VALUE;
   private boolean isFull;
+  private boolean hasLostFiles;
   private long fsyncs;
 
   /** Returns a directory below the root, which is created if necessary. */
@@ -54,6 +55,16 @@ public final class SimDisk extends FileSystemProvider {
 
   public void losePower(RandomGenerator random) {
     files.values().forEach(file -> file.losePower(random));
+  }
+
+  /** Deletes the files and directories whose paths match, as an operator would. */
+  public void deleteAll(String pattern) {
+    hasLostFiles |= files.keySet().removeIf(path -> path.toString().matches(pattern));
+  }
+
+  /** Whether an operation can fail because of a fault that the simulation has injected. */
+  public boolean mayFail() {
+    return isFull() || hasLostFiles;
   }
 
   /** The number of fsyncs so far. */

@@ -10,6 +10,8 @@ enum RecoveryFault {
   /** A node restarts with an empty directory. */
   WIPED_NODE,
   WIPED_SENTINEL,
+  /** The AOF directories or manifests are deleted under one running node, or under all. */
+  DELETED_FILES,
   /** A node restarts with an earlier copy of its directory, like a restored virtual machine. */
   ROLLED_BACK_NODE,
   ROLLED_BACK_SENTINEL,

@@ -55,6 +55,7 @@ final class RecoveryFaultInjector {
       case STOPPED_SENTINEL -> stop(List.of(scheduler.pick(cluster.sentinels())));
       case WIPED_NODE -> wipe(anyNode());
       case WIPED_SENTINEL -> wipe(scheduler.pick(cluster.sentinels()));
+      case DELETED_FILES -> deleteFiles();
       case ROLLED_BACK_NODE -> rollBack(anyNode());
       case ROLLED_BACK_SENTINEL -> rollBack(scheduler.pick(cluster.sentinels()));
       case SLOW_LOADING -> restartSlowly(anyNode());
@@ -99,6 +100,14 @@ final class RecoveryFaultInjector {
     List<Runnable> repairs = stop(List.of(process));
     destroy("wipe", List.of(process), SimStatefulProcess::wipeDirectory);
     return repairs;
+  }
+
+  private List<Runnable> deleteFiles() {
+    List<SimNode> victims =
+        scheduler.random().nextBoolean() ? List.copyOf(cluster.nodes()) : List.of(anyNode());
+    String pattern = scheduler.pick(List.of(".*/appendonlydir(/.*)?", ".*manifest"));
+    destroy("delete " + pattern + " on", victims, node -> node.disk().deleteAll(pattern));
+    return List.of();
   }
 
   void slowDownLoading(SimNode node, long delayMs) {

@@ -69,6 +69,15 @@ final class SimAofDisk implements AofDisk {
         });
   }
 
+  /** The kernel answers from its caches, so a check takes no time on the disk. */
+  @Override
+  public void submitCheck(long chain, AofTask.Check check) {
+    AofTaskResult done = files.run(chain, check);
+    if (done.isReported()) {
+      copy.execute(() -> complete(done, 0));
+    }
+  }
+
   /** Follows {@code AofAdapter}: a master sends a block to its replicas before it writes it. */
   @Override
   public boolean trySubmitToLoop(long chain, AofTask.Write write) {
@@ -125,7 +134,7 @@ final class SimAofDisk implements AofDisk {
 
   /** Reports the result with the virtual duration of the fsync in place of the measured one. */
   private void complete(AofTaskResult done, long syncUs) {
-    if (done.failure() != null && !copy.node().disk().isFull()) {
+    if (done.failure() != null && !copy.node().disk().mayFail()) {
       copy.fail("AOF task failed on a healthy disk: " + done.failure());
     }
     copy.parts()
@@ -136,6 +145,7 @@ final class SimAofDisk implements AofDisk {
                 done.task(),
                 done.failure(),
                 done.syncFailed(),
+                done.filesChanged(),
                 syncUs * 1000,
                 done.fileBytes(),
                 done.activeManifest(),

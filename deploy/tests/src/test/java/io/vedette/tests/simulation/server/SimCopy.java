@@ -114,7 +114,8 @@ final class SimCopy implements ShardClock, CopyHost {
             Optional.of(new SimAofDisk(this, directory)),
             Optional.of(task -> afterDiskAccess(0, task)),
             Optional.of(new SimLoader(this)),
-            Optional.of(node.crashRecord(shard)));
+            Optional.of(node.crashRecord(shard)),
+            false);
     this.parts = new CopyAssembly(copy, environment, adapters);
 
     this.duties = parts.start();

@@ -89,7 +89,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
     }
 
     private void fail(Path temporary, IOException cause) {
-      if (!copy.node().disk().isFull()) {
+      if (!copy.node().disk().mayFail()) {
         copy.fail(cause);
       }
       try {

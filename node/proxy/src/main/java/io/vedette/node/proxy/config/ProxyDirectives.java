@@ -14,6 +14,8 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.file.DiskStep;
+import io.vedette.runtime.file.OwnedFile;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.BindAddress;
@@ -177,7 +179,9 @@ public final class ProxyDirectives {
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
     SentinelDirectory sentinels =
-        new SentinelDiscovery(new JoinQuery(control, peerAuthentication), directory)
+        new SentinelDiscovery(
+                new JoinQuery(control, peerAuthentication),
+                directory.map(path -> name -> new OwnedFile(path.resolve(name), DiskStep.NONE)))
             .sentinels(values, SENTINELS);
     try {
       return new ProxyConfig(

@@ -1,0 +1,72 @@
+package io.vedette.testkit;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** What an operator does by mistake to a file or directory of a running process. */
+public enum FileSlip {
+  DELETE,
+  RENAME,
+  /** Puts an older copy in its place, as {@code rsync} or {@code mv} does. */
+  REPLACE,
+  /** Writes an older copy into the existing files, as {@code cp} does. */
+  OVERWRITE;
+
+  /**
+   * Makes the slip.
+   *
+   * @param older an earlier copy of the target, which need not exist
+   */
+  public void apply(Path target, Path older) throws IOException {
+    if (this == OVERWRITE) {
+      copy(older, target);
+      return;
+    }
+    Path aside = target.resolveSibling("aside-" + UUID.randomUUID());
+    // The process recreates a directory, so a deletion in place would race with it.
+    Path restored = target.resolveSibling("older-" + UUID.randomUUID());
+    boolean isReplaced = this == REPLACE && Files.exists(copy(older, restored));
+    Files.move(target, aside);
+    if (isReplaced) {
+      Files.move(restored, target, StandardCopyOption.REPLACE_EXISTING);
+    }
+    if (this != RENAME) {
+      for (Path file : walk(aside).reversed()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** Copies a file or directory, and returns the target. Skips files that vanish meanwhile. */
+  public static Path copy(Path from, Path to) throws IOException {
+    for (Path file : walk(from)) {
+      Path target = file.equals(from) ? to : to.resolve(from.relativize(file));
+      try {
+        if (Files.isDirectory(file)) {
+          Files.createDirectories(target);
+        } else {
+          Files.write(target, Files.readAllBytes(file));
+        }
+      } catch (NoSuchFileException _) {
+        // A temporary file, or one that a rewrite has made obsolete.
+      }
+    }
+    return to;
+  }
+
+  private static List<Path> walk(Path root) {
+    List<Path> all = new ArrayList<>(List.of(root));
+    for (File child : Objects.requireNonNullElse(root.toFile().listFiles(), new File[0])) {
+      all.addAll(walk(child.toPath()));
+    }
+    return all;
+  }
+}

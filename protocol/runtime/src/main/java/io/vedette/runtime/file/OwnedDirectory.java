@@ -1,0 +1,97 @@
+package io.vedette.runtime.file;
+
+import static io.vedette.runtime.config.FileErrors.reason;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A directory that a process recreates if it is deleted or renamed, with its former permissions. It
+ * is never recreated below a mount point whose file system is gone, because the next mount would
+ * hide the files. The constructor and all methods block. Immutable.
+ */
+public final class OwnedDirectory {
+  private final Path path;
+  private final Optional<Path> mountPoint;
+  private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
+
+  /** Records the file system and the permissions. The directory need not exist yet. */
+  public OwnedDirectory(Path path) {
+    this.path = path;
+    this.mountPoint = findMountPoint();
+    for (Path level = path.toAbsolutePath(); level != null; level = level.getParent()) {
+      try {
+        modes.put(level, Files.getPosixFilePermissions(level));
+      } catch (IOException | UnsupportedOperationException _) {
+        // This level is created with the default permissions.
+      }
+    }
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /**
+   * Creates the directory and its parents durably, unless they exist.
+   *
+   * @throws IOException with the remedy for the operator
+   */
+  public void create() throws IOException {
+    Optional<Path> present = findMountPoint();
+    if (mountPoint.isPresent()
+        && !mountPoint.equals(present)
+        && present.filter(mountPoint.get()::startsWith).isPresent()) {
+      throw new IOException(
+          path + " is no longer on the file system of " + mountPoint.get() + "; mount it again");
+    }
+    try {
+      create(path.toAbsolutePath());
+    } catch (FileSystemException e) {
+      String reason = e instanceof FileAlreadyExistsException ? "Not a directory" : reason(e);
+      throw new IOException(
+          "cannot create " + e.getFile() + " (" + reason + "); create it as a writable directory",
+          e);
+    }
+  }
+
+  private void create(Path level) throws IOException {
+    if (level.getParent() == null || Files.isDirectory(level)) {
+      return;
+    }
+    create(level.getParent());
+    // Unlike createDirectory, this accepts that another thread was faster.
+    Files.createDirectories(level);
+    if (modes.containsKey(level)) {
+      Files.setPosixFilePermissions(level, modes.get(level));
+    }
+    DurableFile.syncDirectory(level.getParent());
+  }
+
+  /** Returns the root of the file system that has, or would get, the directory. */
+  private Optional<Path> findMountPoint() {
+    Path level = path.toAbsolutePath();
+    while (level.getParent() != null && !Files.exists(level)) {
+      level = level.getParent();
+    }
+    try {
+      level = level.toRealPath();
+      Object device = Files.getAttribute(level, "unix:dev");
+      while (level.getParent() != null
+          && device.equals(Files.getAttribute(level.getParent(), "unix:dev"))) {
+        level = level.getParent();
+      }
+      return Optional.of(level);
+    } catch (IOException | UnsupportedOperationException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.vedette.runtime.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A small state file that only its process writes. It remembers the content, so that it can restore
+ * the file and never overwrites a foreign one. All methods block and are thread-safe.
+ */
+public final class OwnedFile {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final Path path;
+  private final DiskStep prepareDirectory;
+
+  /** What was last read or written; null if there is no file to restore. */
+  private byte[] stored;
+
+  /** The content of the last write, which may be in the file although the write failed. */
+  private byte[] attempted;
+
+  /**
+   * @param prepareDirectory runs before each write
+   */
+  public OwnedFile(Path path, DiskStep prepareDirectory) {
+    this.path = path;
+    this.prepareDirectory = prepareDirectory;
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /** Reads the file, which this process then owns; empty if it does not exist. */
+  public synchronized Optional<byte[]> load() throws IOException {
+    stored = read();
+    return Optional.ofNullable(stored);
+  }
+
+  private byte[] read() throws IOException {
+    try {
+      return Files.readAllBytes(path);
+    } catch (NoSuchFileException _) {
+      return null;
+    }
+  }
+
+  /** Replaces the file durably. Only its owner can read it. */
+  public synchronized void write(byte[] content) throws IOException {
+    prepareDirectory.run();
+    if (Files.isRegularFile(path) && !(Files.isReadable(path) && isOwn(read()))) {
+      KeptFiles.setAside(path);
+    }
+    attempted = content;
+    SharedFile.writeSecret(path, content);
+    stored = content;
+  }
+
+  private boolean isOwn(byte[] content) {
+    return content != null && (Arrays.equals(content, stored) || Arrays.equals(content, attempted));
+  }
+
+  /** Writes the file again if it has been deleted, renamed or replaced. */
+  public synchronized void restore() throws IOException {
+    try {
+      if (stored == null || isOwn(read())) {
+        return;
+      }
+    } catch (IOException _) {
+      // An error such as a lack of file descriptors says nothing about the file.
+      return;
+    }
+    write(stored);
+    LOG.warn("{} was deleted, renamed or replaced, and is restored from memory.", path);
+  }
+
+  /** Deletes the file, which is then no longer restored. */
+  public synchronized void delete() throws IOException {
+    stored = null;
+    Files.deleteIfExists(path);
+  }
+}
