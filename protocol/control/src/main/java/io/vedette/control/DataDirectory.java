@@ -1,9 +1,9 @@
 package io.vedette.control;
 
 import io.vedette.control.wire.FailedSaves;
-import io.vedette.runtime.config.FileErrors;
 import io.vedette.runtime.file.DiskStep;
 import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
 import io.vedette.runtime.file.OwnedFile;

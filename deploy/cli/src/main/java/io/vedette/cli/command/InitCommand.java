@@ -7,7 +7,7 @@ import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.certificate.LoadBalancerNames;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.runtime.config.FileErrors;
+import io.vedette.runtime.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -14,7 +14,7 @@ import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;
-import io.vedette.runtime.config.FileErrors;
+import io.vedette.runtime.file.FileErrors;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;

@@ -336,7 +336,7 @@ public final class LocalCluster {
 
   /**
    * The data names the ports of its cluster's members, and the copy has their secret. Its processes
-   * would therefore join the original.
+   * would therefore join the original. After a rename, only the state file shows the original.
    */
   private void refuseRunningOriginal() {
     Set<ProcessId> recorded =
@@ -347,7 +347,8 @@ public final class LocalCluster {
               Path other = config.getParent();
               if (other != null
                   && Files.exists(dir.resolve("data"))
-                  && (recorded.contains(id) || ClusterLayout.haveSameSecret(dir, other))) {
+                  && (ClusterLayout.haveSameSecret(dir, other)
+                      || recorded.contains(id) && !Files.exists(config))) {
                 throw ClusterException.format(
                     "%s is a copy of the cluster that is running in %s, and they cannot run at the"
                         + " same time.\nStop that one with 'vedette down --dir %2$s', or copy its"

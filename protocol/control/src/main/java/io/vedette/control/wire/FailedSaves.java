@@ -3,7 +3,7 @@ package io.vedette.control.wire;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
-import io.vedette.runtime.config.FileErrors;
+import io.vedette.runtime.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.vedette.control.wire;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.MemberSecrets.Secret;
 import io.vedette.runtime.config.ConfigException;
-import io.vedette.runtime.config.FileErrors;
+import io.vedette.runtime.file.FileErrors;
 import io.vedette.transport.BindAddress;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.vedette.runtime.config;
 
+import io.vedette.runtime.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

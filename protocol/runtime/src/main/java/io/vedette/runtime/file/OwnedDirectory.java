@@ -1,7 +1,5 @@
 package io.vedette.runtime.file;
 
-import static io.vedette.runtime.config.FileErrors.reason;
-
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -56,7 +54,8 @@ public final class OwnedDirectory {
     try {
       create(path.toAbsolutePath());
     } catch (FileSystemException e) {
-      String reason = e instanceof FileAlreadyExistsException ? "Not a directory" : reason(e);
+      String reason =
+          e instanceof FileAlreadyExistsException ? "Not a directory" : FileErrors.reason(e);
       throw new IOException(
           "cannot create " + e.getFile() + " (" + reason + "); create it as a writable directory",
           e);

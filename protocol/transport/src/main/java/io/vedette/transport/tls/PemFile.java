@@ -1,6 +1,6 @@
 package io.vedette.transport.tls;
 
-import io.vedette.runtime.config.FileErrors;
+import io.vedette.runtime.file.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

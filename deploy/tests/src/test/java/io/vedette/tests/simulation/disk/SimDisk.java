@@ -242,6 +242,9 @@ public final class SimDisk extends FileSystemProvider {
   @Override
   public <A extends BasicFileAttributes> A readAttributes(
       Path path, Class<A> type, LinkOption... options) throws IOException {
+    if (type != BasicFileAttributes.class) {
+      throw new UnsupportedOperationException();
+    }
     return type.cast(find(path));
   }
 

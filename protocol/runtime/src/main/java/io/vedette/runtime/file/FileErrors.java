@@ -1,4 +1,4 @@
-package io.vedette.runtime.config;
+package io.vedette.runtime.file;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
