@@ -71,9 +71,17 @@ public final class NodeProblems {
               shard + ": the master is out of memory",
               "add memory, or set an eviction policy"));
     }
-    return master.number("writes_paused") != 0
+    if (master.number("writes_paused") != 0) {
+      return Optional.of(
+          ProblemCode.WRITES_PAUSED.of(shard, shard + ": CLIENT PAUSE holds the writes"));
+    }
+    return master.number("confirm_from_memory") != 0
         ? Optional.of(
-            ProblemCode.WRITES_PAUSED.of(shard, shard + ": CLIENT PAUSE holds the writes"))
+            ProblemCode.AOF_INCOMPLETE.of(
+                shard,
+                shard
+                    + ": a crash can lose writes, because copies that are still creating their"
+                    + " append-only file confirm them"))
         : Optional.empty();
   }
 }

@@ -104,6 +104,17 @@ class CopyMetricsTest {
   }
 
   @Test
+  void aMasterThatConfirmsFromMemoryReportsTheRisk() {
+    CopyStatsSnapshot master = copy("shard-0", "master");
+    master.flag("confirm_from_memory", true);
+
+    assertThat(NodeProblems.of("node-1", List.of(master)))
+        .singleElement()
+        .matches(it -> it.code() == ProblemCode.AOF_INCOMPLETE)
+        .matches(it -> it.cause().startsWith("shard-0: a crash can lose writes"));
+  }
+
+  @Test
   void aLongScriptExplainsWhyItsMasterIsSilent() {
     CopyStatsSnapshot master = copy("shard-0", "master").text("long_script", "function f");
 

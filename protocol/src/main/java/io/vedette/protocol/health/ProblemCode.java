@@ -54,6 +54,9 @@ public enum ProblemCode {
       "reduce the other load on the disk, or use a faster one; after a repair, wait 30 s"),
   REPLICA_EXCLUDED(Severity.WARNING, "start the replica's node, or repair its disk or network"),
   REPLICA_SYNCING(Severity.WARNING, "wait until the replica has caught up"),
+  AOF_INCOMPLETE(
+      Severity.WARNING,
+      "wait until the files are complete, and start any stopped nodes and sentinels"),
   REPLICA_MISSING(Severity.WARNING, "start or add nodes; if they run, read the replica's log"),
   SENTINEL_JOINING(Severity.WARNING, "open the control ports"),
   SENTINEL_TILT(Severity.WARNING, "check the load and the clock of the host"),

@@ -221,7 +221,10 @@ public final class ReplicaFailureDetector {
             .map(CopyCondition::inSync)
             .orElse(InSyncReport.NONE);
     return report.minCopies() > 0
-        && report.caughtUp().stream().filter(shard.voters()::contains).count()
+        && report.caughtUp().stream()
+                .filter(
+                    node -> shard.voters().contains(node) && !report.creatingAof().contains(node))
+                .count()
             < shard.voters().nodes().size() / 2;
   }
 

@@ -59,7 +59,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           : shard.withVoters(voters.changingTo(Set.of()));
     }
     InSyncReport inSync = master.condition().inSync();
-    Set<String> available = available(shard);
+    Set<String> available = available(shard, inSync);
     if (inSync.minCopies() > 0
         && available.size() >= inSync.minCopies()
         && available.size() < voters.nodes().size()
@@ -86,14 +86,16 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
 
   /**
    * Returns the voters that are not to be excluded. A failed voter is excluded only after a delay,
-   * unless its failure is certain and blocks writes.
+   * unless its failure is certain and blocks writes. A voter that is creating its AOF is excluded
+   * only if it blocks writes.
    */
-  private Set<String> available(Shard shard) {
+  private Set<String> available(Shard shard, InSyncReport inSync) {
     ReplicaFailureDetector detector = copies.monitor().replicas();
     Set<String> available = new TreeSet<>(shard.voters().nodes());
     available.removeIf(
         node -> detector.hasFailedFor(shard, node, ReplicaFailureDetector.CONFIRM_MS));
     Set<String> running = new TreeSet<>(available);
+    inSync.creatingAof().forEach(running::remove);
     for (CopyLocation replica : shard.replicas()) {
       switch (detector.failure(shard, replica.node(), copies.nowMs())) {
         case DOWN, DISK -> running.remove(replica.node());
@@ -122,6 +124,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
 
   private boolean isAcknowledging(Shard shard, HealthReport master, String node) {
     return master.condition().receivesAcksFrom(node)
+        && !master.condition().inSync().creatingAof().contains(node)
         && (isUsable(shard, node) || isAsFullAsMaster(shard, master, node));
   }
 

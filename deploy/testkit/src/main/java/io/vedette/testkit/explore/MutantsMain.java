@@ -24,11 +24,15 @@ import java.util.function.Function;
  * mutants. Exits with 1 if a harmful mutant is not found.
  */
 final class MutantsMain {
-  /** Scripted scenarios are left out, because they guard only the rules that are known. */
+  /**
+   * Scripted scenarios guard only known rules, so one is listed only if no random fault reaches its
+   * state.
+   */
   private static final List<String> SIMULATIONS =
       List.of(
           "ClusterSimTest#guaranteesHoldUnderAimedFaults",
           "ClusterSimTest#guaranteesHoldUnderRandomFaults",
+          "IncompleteAofSimTest#crashesLoseNoWriteWhileAVoterCreatesItsAof",
           "HealingSimTest#theClusterHealsItselfAndKeepsItsReplicas",
           "RecoverySimTest#recoveryKeepsTheWritesThatStillExist",
           "PlacementSimTest#changingTheRulesLosesNoKey",

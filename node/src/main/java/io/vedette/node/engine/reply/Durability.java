@@ -85,6 +85,11 @@ public interface Durability {
     return Long.MAX_VALUE;
   }
 
+  /** Whether the append-only file is not complete yet, and clients may write all the same. */
+  default boolean isCreatingUnderWrites() {
+    return false;
+  }
+
   /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
   default void requestWrite(long offset) {}
 

@@ -69,6 +69,10 @@ final class AofLifecycle {
 
   private long durableOffset = Durability.NOTHING;
   private long storedOffset;
+
+  /** The end of the last write. Below {@link #storedOffset} only just after a file's creation. */
+  private long kernelOffset;
+
   private String storedId;
 
   /** The offset whose fsync an automatic rewrite waits for. */
@@ -118,6 +122,7 @@ final class AofLifecycle {
     started = true;
     chain.recovered(read, baseBytes, incrementBytes, validBytes);
     chainNumber++;
+    kernelOffset = log.offset();
     writer.open();
     storedId = context.history().replicationId();
     transitionTo(State.ON);
@@ -367,6 +372,7 @@ final class AofLifecycle {
         unwrittenHistory = null;
       }
     }
+    kernelOffset = state == State.FRESH ? offset : Math.max(kernelOffset, offset);
     if (state == State.ON || state == State.ENDING) {
       storedOffset = Math.max(storedOffset, offset);
       listener.onStored();
@@ -443,13 +449,13 @@ final class AofLifecycle {
   }
 
   /**
-   * Like {@link #storedOffset}, but short of an unwritten epoch, because an acknowledgment also
-   * promises the epoch.
+   * Like {@link #storedOffset}, but without what a new file still lacks, and short of an unwritten
+   * epoch, because an acknowledgment also promises the epoch.
    */
   long confirmableOffset() {
     return unwrittenHistory == null
-        ? storedOffset
-        : Math.clamp(unwrittenHistoryOffset - 1, 0, storedOffset);
+        ? kernelOffset
+        : Math.clamp(unwrittenHistoryOffset - 1, 0, kernelOffset);
   }
 
   /** Returns the replication ID that the files have at {@link #storedOffset}. */

@@ -376,6 +376,14 @@ public final class AppendOnlyFile implements Durability {
     return lifecycle.isOn() ? lifecycle.confirmableOffset() : Long.MAX_VALUE;
   }
 
+  @Override
+  public boolean isCreatingUnderWrites() {
+    return !lifecycle.isOn()
+        && settings.enabled
+        && !lifecycle.holdsFirstWrites()
+        && writeRefusal() == null;
+  }
+
   /** Like {@link #storedOffset}, but it never falls while the file is in use. */
   public long writtenOffset() {
     return lifecycle.isOn() ? lifecycle.storedOffset() : Long.MAX_VALUE;

@@ -37,6 +37,8 @@ public final class ConditionReporter implements Subsystem {
       disk_failed vedette_disk_failed 1 Whether the copy's disk hangs or its last write failed
       confirm_master_alone vedette_confirm_master_alone 1 \
       Whether this master confirms writes alone, because all its replicas are out of sync
+      confirm_from_memory vedette_confirm_from_memory 1 \
+      Whether copies that are still creating their AOF confirm this master's writes
       replica_lease vedette_replica_lease 1 \
       Whether this master serves on a lease from its replicas, because the sentinels renew none
       """;
@@ -83,6 +85,10 @@ public final class ConditionReporter implements Subsystem {
     this.saver = saver;
     this.savesAtShutdown = savesAtShutdown;
     this.overdueScript = overdueScript;
+    replication
+        .quorum()
+        .incompleteVoters()
+        .limitExclusion(confirm::minInSyncCopies, () -> hasOnlyReplicaLease.getAsBoolean());
   }
 
   void setReplicaLease(BooleanSupplier isOnlyLease) {
@@ -232,6 +238,10 @@ public final class ConditionReporter implements Subsystem {
       }
     } else if (section == InfoSection.CLIENTS) {
       out.flag("confirm_master_alone", inSync != null && shard.voters().isMasterAlone());
+      out.flag(
+          "confirm_from_memory",
+          inSync != null
+              && replication.quorum().incompleteVoters().areCounted(confirm.writePolicy(null)));
     } else if (section == InfoSection.REPLICATION) {
       out.flag("replica_lease", hasOnlyReplicaLease.getAsBoolean());
     }

@@ -100,7 +100,8 @@ final class InSyncTracker {
             confirm.minInSyncCopies(),
             nodes(ReplicaLagDetector::isLagging),
             nodes(ReplicaLagDetector::isCaughtUp),
-            tickedMs < waitingUntilMs);
+            tickedMs < waitingUntilMs,
+            replication.quorum().incompleteVoters().blockingNodes());
   }
 
   private List<String> nodes(Predicate<ReplicaLagDetector> test) {

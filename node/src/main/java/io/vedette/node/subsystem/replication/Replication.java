@@ -166,6 +166,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     tickedAtMs = nowMs;
     replicas.tick(replicaRole.streamDatabase(), !isReplica(), nowMs);
     guards.countGoodReplicas(nowMs);
+    quorum.incompleteVoters().tick(nowMs);
     waits.tick(nowMs);
     failover.tick(nowMs);
     released.tick();
@@ -349,6 +350,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
       return;
     }
     guards.countGoodReplicas(nowMs);
+    quorum.incompleteVoters().onAck(replicas.progress(ack.sessionId()));
     waits.onAck(ack.offset(), nowMs);
     if (isFirst) {
       waits.onReplicaOnline();

@@ -98,7 +98,7 @@ public record CopyCondition(
     return !overdueScript.isEmpty();
   }
 
-  CopyCondition withWriteWaiting(boolean isWaiting) {
+  CopyCondition withInSync(InSyncReport newInSync) {
     return new CopyCondition(
         retention,
         disk,
@@ -108,7 +108,7 @@ public record CopyCondition(
         followers,
         soloOffset,
         writtenOffset,
-        inSync.withWriteWaiting(isWaiting),
+        newInSync,
         policy,
         activity,
         overdueScript,

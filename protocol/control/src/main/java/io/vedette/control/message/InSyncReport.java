@@ -11,21 +11,40 @@ import java.util.List;
  * @param lagging the nodes whose replicas owe an acknowledgment and have stopped making progress
  * @param caughtUp the nodes whose replicas are connected and acknowledge in time
  * @param isWriteWaiting whether a write waits for the voters, or was just refused for lack of them.
- *     It ends the encoding of a {@link HealthReport}, and is true if a process of release 0.6 omits
- *     it
+ *     It is true if a process of release 0.6 omits it
+ * @param creatingAof the nodes whose replicas hold up a write, because they do not count until
+ *     their AOF is complete. The last two fields end the encoding of a {@link HealthReport}
  */
 public record InSyncReport(
-    int minCopies, List<String> lagging, List<String> caughtUp, boolean isWriteWaiting) {
+    int minCopies,
+    List<String> lagging,
+    List<String> caughtUp,
+    boolean isWriteWaiting,
+    List<String> creatingAof) {
   /** The report of a replica, and of a master that does not use the policy. */
-  public static final InSyncReport NONE = new InSyncReport(0, List.of(), List.of(), false);
+  public static final InSyncReport NONE =
+      new InSyncReport(0, List.of(), List.of(), false, List.of());
 
   public InSyncReport {
     lagging = List.copyOf(lagging);
     caughtUp = List.copyOf(caughtUp);
+    creatingAof = List.copyOf(creatingAof);
   }
 
-  InSyncReport withWriteWaiting(boolean isWaiting) {
-    return new InSyncReport(minCopies, lagging, caughtUp, isWaiting);
+  void writeTrailingFields(WireWriter out) {
+    out.writeBoolean(isWriteWaiting);
+    if (!creatingAof.isEmpty()) {
+      out.writeList(creatingAof, WireWriter::writeString);
+    }
+  }
+
+  InSyncReport readTrailingFields(WireReader in) {
+    return new InSyncReport(
+        minCopies,
+        lagging,
+        caughtUp,
+        !in.hasMore() || in.readBoolean(),
+        in.hasMore() ? in.readList(WireReader::readString) : List.of());
   }
 
   void write(WireWriter out) {
@@ -39,6 +58,7 @@ public record InSyncReport(
         in.readInt(),
         in.readList(WireReader::readString),
         in.readList(WireReader::readString),
-        true);
+        true,
+        List.of());
   }
 }

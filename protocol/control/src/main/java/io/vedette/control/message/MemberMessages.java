@@ -124,7 +124,7 @@ final class MemberMessages {
     out.writeLong(m.progress().syncedEpoch());
     CopyCondition.write(out, m.condition());
     out.writeLong(m.progress().predecessor());
-    out.writeBoolean(m.condition().inSync().isWriteWaiting());
+    m.condition().inSync().writeTrailingFields(out);
   }
 
   static HealthReport readHealthReport(Endpoint from, WireReader in) {
@@ -150,7 +150,7 @@ final class MemberMessages {
     long syncedEpoch = in.readLong();
     CopyCondition condition = CopyCondition.read(in);
     long predecessor = in.readLong();
-    more = more.with(condition.withWriteWaiting(!in.hasMore() || in.readBoolean()));
+    more = more.with(condition.withInSync(condition.inSync().readTrailingFields(in)));
     return new HealthReport(
         from,
         shard,

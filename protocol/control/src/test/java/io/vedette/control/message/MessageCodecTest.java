@@ -91,7 +91,7 @@ class MessageCodecTest {
         out.writeLong(m.notices().release().featureLevel().number());
         out.writeBoolean(m.notices().isTakingOver());
       }
-      case HealthReport m -> out.writeBoolean(m.condition().inSync().isWriteWaiting());
+      case HealthReport m -> m.condition().inSync().writeTrailingFields(out);
       case Fence m -> {
         out.writeBoolean(m.source().isPresent());
         m.source()

@@ -220,7 +220,11 @@ final class Samples {
         number(),
         number(),
         new InSyncReport(
-            random.nextInt(3), List.of(text()), List.of(text(), text()), random.nextBoolean()),
+            random.nextInt(3),
+            List.of(text()),
+            List.of(text(), text()),
+            random.nextBoolean(),
+            List.of("node-2")),
         ConfirmPolicy.values()[random.nextInt(6)],
         CopyActivity.values()[random.nextInt(3)],
         random.nextBoolean() ? text() : "",

@@ -8,6 +8,8 @@ import io.vedette.node.subsystem.aof.LoopWritePolicyAccess;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.tests.simulation.world.ProtocolEvent;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Runs the tasks of the real append-only file on the simulated disk, with latency. */
 final class SimAofDisk implements AofDisk {
@@ -17,6 +19,10 @@ final class SimAofDisk implements AofDisk {
   private final AofFilesAccess files;
   private final LoopWritePolicyAccess policy;
   private int runningTasks;
+
+  /** The checks that wait for the files to be opened again; null while none has to. */
+  private List<Runnable> queuedChecks;
+
   private long timers;
   private long completedFsyncs;
 
@@ -39,6 +45,9 @@ final class SimAofDisk implements AofDisk {
     long dueUs = copy.node().scheduler().nowUs() + WRITE_US + syncUs;
     long loopBusyUs = copy.node().totalBusyUs();
     runningTasks++;
+    if (task instanceof AofTask.Reopen) {
+      queuedChecks = new ArrayList<>();
+    }
     if (isSynced) {
       copy.node()
           .network()
@@ -57,6 +66,11 @@ final class SimAofDisk implements AofDisk {
           }
           long fsyncsBefore = files.completedFsyncs();
           AofTaskResult done = files.run(chain, task);
+          if (task instanceof AofTask.Reopen) {
+            List<Runnable> checks = queuedChecks;
+            queuedChecks = null;
+            checks.forEach(Runnable::run);
+          }
           if (done.separateSync() != null) {
             submit(chain, done.separateSync());
           }
@@ -72,6 +86,10 @@ final class SimAofDisk implements AofDisk {
   /** The kernel answers from its caches, so a check takes no time on the disk. */
   @Override
   public void submitCheck(long chain, AofTask.Check check) {
+    if (queuedChecks != null) {
+      queuedChecks.add(() -> submitCheck(chain, check));
+      return;
+    }
     AofTaskResult done = files.run(chain, check);
     if (done.isReported()) {
       copy.execute(() -> complete(done, 0));

@@ -93,7 +93,7 @@ public final class SimNode extends SimStatefulProcess {
   private long slowFsyncsEndMs;
   private boolean isDiskHung;
   private boolean mayBlockLoop;
-  private boolean sendsPersistenceReports;
+  private boolean sendsPersistenceReports = Boolean.getBoolean("sim.reports");
   private long diskChangedMs;
   private boolean isTicking = true;
   private long loadDelayMs;

@@ -43,6 +43,7 @@ public final class InfoMerge {
           "client_recent_max_output_buffer",
           "confirm_fallback_active",
           "confirm_master_alone",
+          "confirm_from_memory",
           "loading_start_time",
           "loading_eta_seconds",
           "aof_rewrites_consecutive_failures",

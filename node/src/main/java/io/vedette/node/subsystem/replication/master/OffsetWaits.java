@@ -203,7 +203,7 @@ public final class OffsetWaits implements Waits {
       requests.tick(nowMs);
     }
     for (AwaitOffset request : pending) {
-      progress.onUnmet(request.condition());
+      progress.onUnmet(request.condition(), request.offset());
     }
     onTimer(nowMs);
   }

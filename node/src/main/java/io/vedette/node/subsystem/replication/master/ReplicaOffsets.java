@@ -89,12 +89,33 @@ public final class ReplicaOffsets {
 
   /** Returns the number of online replicas that have acknowledged recently. */
   public int goodReplicaCount(long nowMs) {
+    return countGood(_ -> true, settings.minReplicasMaxLagMs, nowMs);
+  }
+
+  int countGood(Predicate<ReplicaProgress> isSelected, long maxLagMs, long nowMs) {
     int count = 0;
     for (ConnectedReplica member : members) {
-      if (member.progress.isGood(settings.minReplicasMaxLagMs, nowMs)) {
+      if (member.progress.isGood(maxLagMs, nowMs) && isSelected.test(member.progress)) {
         count++;
       }
     }
     return count;
+  }
+
+  boolean hasIncompleteAof() {
+    return hasAny(ReplicaProgress::hasIncompleteAof);
+  }
+
+  boolean hasJointAofCreation() {
+    return hasAny(ReplicaProgress::isInJointAofCreation);
+  }
+
+  private boolean hasAny(Predicate<ReplicaProgress> test) {
+    for (ConnectedReplica member : members) {
+      if (test.test(member.progress)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -79,6 +79,19 @@ public final class ReplicaProgress {
     SYNC
   }
 
+  /** Whether the replica's AOF has everything that the replica has acknowledged. */
+  private enum AofState implements ProtocolState<AofState> {
+    COMPLETE_OR_OFF,
+    INCOMPLETE,
+    /** Incomplete, and begun together with the other copies' files. */
+    INCOMPLETE_JOINTLY;
+
+    @Override
+    public boolean canTransitionTo(AofState next) {
+      return next != INCOMPLETE || this == COMPLETE_OR_OFF;
+    }
+  }
+
   /** The value of an offset that has not been reported. */
   public static final long UNKNOWN = -1;
 
@@ -110,6 +123,7 @@ public final class ReplicaProgress {
   private boolean acknowledged;
   private LogReader reader;
   private PersistenceReport persistence;
+  private AofState aofState = AofState.COMPLETE_OR_OFF;
 
   public ReplicaProgress(long sessionId, String remoteHost, long nowMs) {
     this.sessionId = sessionId;
@@ -227,7 +241,32 @@ public final class ReplicaProgress {
     acknowledged = true;
     appliedOffset = Math.max(appliedOffset, Math.min(ack.offset(), logOffset));
     fsyncedOffset = Math.min(ack.fsyncedOffset(), logOffset);
+    boolean hadNoAof = persistence != null && persistence.mode() != PersistenceReport.Mode.AOF;
     persistence = ack.persistence().orElse(persistence);
+    if (isRebuildingAof() && !hasIncompleteAof()) {
+      // CONFIG SET enables the AOF on all copies, but not at the same instant.
+      setAofState(hadNoAof ? AofState.INCOMPLETE_JOINTLY : AofState.INCOMPLETE);
+    } else if (hasIncompleteAof() && !isRebuildingAof() && ack.offset() >= appliedOffset) {
+      // A new file can lack the last writes that the replica acknowledged from memory.
+      setAofState(AofState.COMPLETE_OR_OFF);
+    }
+  }
+
+  /** Whether a crash of the replica would lose writes that it has acknowledged to this master. */
+  boolean hasIncompleteAof() {
+    return aofState != AofState.COMPLETE_OR_OFF;
+  }
+
+  boolean isInJointAofCreation() {
+    return aofState == AofState.INCOMPLETE_JOINTLY;
+  }
+
+  void markJointAofCreation() {
+    setAofState(AofState.INCOMPLETE_JOINTLY);
+  }
+
+  private void setAofState(AofState next) {
+    aofState = aofState.transitionTo(next);
   }
 
   /** Whether no snapshot data has been sent yet, as when the peer needs the length first. */

@@ -26,8 +26,14 @@ public final class ReplicaQuorum implements Quorum {
    * One set of voters.
    *
    * @param size the number of voters, including the master; 0 outside a cluster
+   * @param isCompleteVoter like {@code isVoter}, without the replicas that are creating their AOF
    */
-  private record Group(int size, Predicate<ReplicaProgress> isVoter) {
+  private record Group(
+      int size, Predicate<ReplicaProgress> isVoter, Predicate<ReplicaProgress> isCompleteVoter) {
+    Group(int size, Predicate<ReplicaProgress> isVoter) {
+      this(size, isVoter, isVoter.and(replica -> !replica.hasIncompleteAof()));
+    }
+
     /**
      * Creates the group of these nodes. If the master is the only voter, any replica counts for the
      * policy {@code replica}.
@@ -41,6 +47,7 @@ public final class ReplicaQuorum implements Quorum {
   private final ReplicationState state;
   private final ConnectedReplicas replicas;
   private final AckGate gate;
+  private final IncompleteVoters incompleteVoters;
   private Group current = new Group(0, _ -> true);
 
   /** The voters after the change in progress; the same as {@link #current} if there is none. */
@@ -56,6 +63,11 @@ public final class ReplicaQuorum implements Quorum {
     this.state = state;
     this.replicas = replicas;
     this.gate = gate;
+    this.incompleteVoters = new IncompleteVoters(state, replicas, this);
+  }
+
+  public IncompleteVoters incompleteVoters() {
+    return incompleteVoters;
   }
 
   /** Sets the voters to count. */
@@ -69,14 +81,16 @@ public final class ReplicaQuorum implements Quorum {
    * Returns whether the policy waits for the master's own fsync. Under {@code in-sync}, the disk
    * replaces the missing replicas, so that a crash of the master does not lose the write. This
    * applies as soon as a pending change of voters would leave the master as the only voter, because
-   * the sentinels can finish that change at any time.
+   * the sentinels can finish that change at any time. Writes do not wait for the creation of an
+   * AOF.
    */
   @Override
   public boolean needsOwnDisk(ConfirmPolicy policy) {
     return policy.wantsDisk()
         || policy == ConfirmPolicy.IN_SYNC
             && (current.size == 1 || next.size == 1)
-            && state.disk().isEnabled();
+            && state.disk().isEnabled()
+            && !state.disk().isCreatingUnderWrites();
   }
 
   private Group widest(ConfirmPolicy policy) {
@@ -143,7 +157,47 @@ public final class ReplicaQuorum implements Quorum {
   @Override
   public long confirmedOffset(ConfirmPolicy policy) {
     long local = needsOwnDisk(policy) ? state.disk().durableOffset() : state.storedOffset();
-    return gate.tryPass() ? Math.min(local, heldOffset(policy)) : Durability.NOTHING;
+    long held = incompleteVoters.areIgnored(policy) ? offsetInFiles(policy) : heldOffset(policy);
+    return gate.tryPass() ? Math.min(local, held) : Durability.NOTHING;
+  }
+
+  /** Like {@link #heldOffset(ConfirmPolicy)}, without the copies that are creating their AOF. */
+  long offsetInFiles(ConfirmPolicy policy) {
+    return Math.min(
+        offsetInFiles(widest(policy), policy),
+        Math.min(offsetInFiles(current, policy), offsetInFiles(next, policy)));
+  }
+
+  private long offsetInFiles(Group group, ConfirmPolicy policy) {
+    int needed = neededFiles(group, policy);
+    return needed == 0
+        ? Long.MAX_VALUE
+        : replicas.offsets().offsetHeldBy(needed, false, group.isCompleteVoter);
+  }
+
+  /** One more replica replaces a master that is creating its AOF. */
+  private int neededFiles(Group group, ConfirmPolicy policy) {
+    return policy.replicas(group.size) + (state.disk().isCreatingUnderWrites() ? 1 : 0);
+  }
+
+  /** Returns whether enough replicas respond for {@link #offsetInFiles} to advance. */
+  boolean hasEnoughFiles(ConfirmPolicy policy, long nowMs) {
+    return hasEnoughFiles(widest(policy), policy, nowMs)
+        && hasEnoughFiles(current, policy, nowMs)
+        && hasEnoughFiles(next, policy, nowMs);
+  }
+
+  private boolean hasEnoughFiles(Group group, ConfirmPolicy policy, long nowMs) {
+    return replicasWithFiles(group, nowMs) >= neededFiles(group, policy);
+  }
+
+  /** Returns the number of voting replicas that respond and are not creating their AOF. */
+  int replicasWithFiles(long nowMs) {
+    return replicasWithFiles(current, nowMs);
+  }
+
+  private int replicasWithFiles(Group group, long nowMs) {
+    return replicas.offsets().countGood(group.isCompleteVoter, MAX_SILENCE_MS, nowMs);
   }
 
   /**

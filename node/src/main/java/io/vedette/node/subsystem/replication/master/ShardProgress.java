@@ -97,7 +97,7 @@ public final class ShardProgress {
       }
       case MajorityDurable() -> requestLocalFsync(state.disk().isEnabled(), offset);
       case Persisted(long snapshotOffset, _, _) -> {
-        onUnmet(condition);
+        onUnmet(condition, offset);
         if (snapshotOffset >= 0) {
           persistence.requestSnapshot(snapshotOffset);
         }
@@ -107,7 +107,10 @@ public final class ShardProgress {
   }
 
   /** Called while work waits for the condition. */
-  void onUnmet(OffsetCondition condition) {
+  void onUnmet(OffsetCondition condition, long offset) {
+    if (condition instanceof Confirmed(ConfirmPolicy policy, _)) {
+      quorum.incompleteVoters().onUnconfirmed(policy, offset);
+    }
     boolean needsVoters =
         switch (condition) {
           case Applied _, Fsynced _ -> false;
