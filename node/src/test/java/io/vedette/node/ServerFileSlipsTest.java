@@ -242,6 +242,28 @@ class ServerFileSlipsTest {
   }
 
   @Test
+  void anAofThatALoadedSnapshotSupersedesIsNotKept() {
+    for (int start = 0; start < 2; start++) {
+      try (Vedette server = options(dir, "no").with("save", "3600", "1").start();
+          Jedis client = client(server)) {
+        client.configSet("appendonly", "yes");
+        client.rpush("list", "1");
+      }
+    }
+    assertThat(dir.resolve(AOF + ".kept-1")).doesNotExist();
+  }
+
+  @Test
+  void theTargetOfASymbolicLinkIsRestored() throws IOException {
+    Path link = Files.createSymbolicLink(parent.resolve("link"), dir);
+    try (Vedette server = options(link, "yes").start();
+        Jedis client = client(server)) {
+      writeAndSlip(client, "", FileSlip.DELETE);
+    }
+    assertThat(load(link, "yes")).containsExactly("1", "2", "3");
+  }
+
+  @Test
   void anEmptySnapshotIsNotKept() {
     for (int start = 0; start < 2; start++) {
       options(dir, "yes").with("save", "3600", "1").start().close();

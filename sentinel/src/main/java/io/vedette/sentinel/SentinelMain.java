@@ -122,7 +122,8 @@ public final class SentinelMain {
     settings.constrainMaxClients();
     DataDirectory directory = DataDirectory.claim(settings.dir(), settings.owner());
     new RemovalMarker(directory.path()).requireAbsent();
-    SentinelConfig config = settings.core(id(directory.file(ID_FILE)), incarnation, pid);
+    SentinelConfig config =
+        settings.core(id(directory.file(ID_FILE).withoutSecrets()), incarnation, pid);
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();

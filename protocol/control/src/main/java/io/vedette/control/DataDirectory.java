@@ -2,7 +2,6 @@ package io.vedette.control;
 
 import io.vedette.control.wire.FailedSaves;
 import io.vedette.runtime.file.DiskStep;
-import io.vedette.runtime.file.DurableFile;
 import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
@@ -72,10 +71,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private void identify(String owner) throws IOException {
-    OwnedFile file = file(IDENTITY_FILE);
+    OwnedFile file = file(IDENTITY_FILE).withoutSecrets();
     if (!Files.exists(file.path())) {
-      Path temporary = path().resolve(IDENTITY_FILE + ".tmp");
-      DurableFile.replace(file.path(), temporary, StandardCharsets.UTF_8.encode(owner + "\n"));
+      file.write((owner + "\n").getBytes(StandardCharsets.UTF_8));
     }
     String found = new String(file.load().orElseThrow(), StandardCharsets.UTF_8).strip();
     if (!found.equals(owner)) {

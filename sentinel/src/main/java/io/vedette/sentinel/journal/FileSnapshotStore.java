@@ -104,6 +104,7 @@ public final class FileSnapshotStore extends SnapshotStore {
   private void watch(Path snapshot) throws IOException {
     dataDirectory
         .file(snapshot.getFileName().toString())
+        .withoutSecrets()
         .load()
         .orElseThrow(() -> new NoSuchFileException(snapshot.toString()));
   }

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -335,27 +334,35 @@ public final class LocalCluster {
   }
 
   /**
-   * The data names the ports of its cluster's members, and the copy has their secret. Its processes
-   * would therefore join the original. After a rename, only the state file shows the original.
+   * The data names the ports of its cluster's members, and a copy has their secret. Its processes
+   * would therefore join the original.
    */
   private void refuseRunningOriginal() {
-    Set<ProcessId> recorded =
-        recordedProcesses().stream().map(Running::id).collect(Collectors.toSet());
-    ClusterProcesses.outside(dir)
-        .forEach(
-            (id, config) -> {
-              Path other = config.getParent();
-              if (other != null
-                  && Files.exists(dir.resolve("data"))
-                  && (ClusterLayout.haveSameSecret(dir, other)
-                      || recorded.contains(id) && !Files.exists(config))) {
-                throw ClusterException.format(
-                    "%s is a copy of the cluster that is running in %s, and they cannot run at the"
-                        + " same time.\nStop that one with 'vedette down --dir %2$s', or copy its"
-                        + " data to a new cluster with 'vedette backup' and 'vedette restore'",
-                    dir, other);
-              }
-            });
+    refuseRenamed();
+    for (Path config : ClusterProcesses.outside(dir).values()) {
+      Path other = config.resolve("..").normalize();
+      if (Files.exists(dir.resolve("data")) && ClusterLayout.haveSameSecret(dir, other)) {
+        throw ClusterException.format(
+            "%s is a copy of the cluster that is running in %s, and they cannot run at the same"
+                + " time.\nStop that one with 'vedette down --dir %2$s', or copy its data to a new"
+                + " cluster with 'vedette backup' and 'vedette restore'",
+            dir, other);
+      }
+    }
+  }
+
+  /** The processes of a renamed directory keep their data up to date at the old path. */
+  private void refuseRenamed() {
+    Map<ProcessId, Path> outside = ClusterProcesses.outside(dir);
+    for (Running recorded : recordedProcesses()) {
+      Path config = outside.get(recorded.id());
+      if (config != null && !Files.exists(config)) {
+        throw ClusterException.format(
+            "%s was renamed while its cluster was running, and the cluster still writes to %s.\nRun"
+                + " 'vedette down --dir %2$s', and then replace %1$s/data by %2$s/data",
+            dir, config.getParent());
+      }
+    }
   }
 
   private void stopLeftovers(Consumer<String> progress) {
@@ -447,6 +454,7 @@ public final class LocalCluster {
   }
 
   private int end(ClusterShutdown shutdown, Runnable preparation) {
+    refuseRenamed();
     try (ShutdownMarker _ = new ShutdownMarker(dir)) {
       preparation.run();
       List<Found> found = ClusterProcesses.of(dir);

@@ -203,6 +203,8 @@ class SaveIT {
       Path away = dump.getParent().resolveSibling("save-fails-away");
       Directories.delete(away);
       Files.move(dump.getParent(), away);
+      // The server would create a missing directory again.
+      Files.createFile(dump.getParent());
       assertThat(client.call("SHUTDOWN").text())
           .isEqualTo("ERR Errors trying to SHUTDOWN. Check logs.");
       assertThat(client.call("SET", "k", "v").text()).as("who asked knows").isEqualTo("OK");
@@ -215,6 +217,7 @@ class SaveIT {
                       .startsWith("MISCONF Redis is configured to save RDB snapshots"));
       assertThat(client.call("PING").text()).startsWith("MISCONF");
       assertThat(client.call("GET", "key:1").text()).startsWith("value:1");
+      Files.delete(dump.getParent());
       Files.move(away, dump.getParent());
       assertThat(client.call("SAVE").text()).isEqualTo("OK");
       assertThat(client.call("SET", "k", "v").text()).isEqualTo("OK");

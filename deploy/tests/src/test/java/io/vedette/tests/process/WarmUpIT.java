@@ -35,7 +35,8 @@ class WarmUpIT {
       assertThat(client.call("INFO", "everything").text())
           .contains("keyspace_misses:200\r", "keyspace_hits:0\r", "rdb_changes_since_last_save:0\r")
           .doesNotContain("cmdstat_set", "cmdstat_auth", "db0:");
-      assertThat(server.directory().toFile().list()).containsOnly("server.log", "appendonlydir");
+      assertThat(server.directory().toFile().list())
+          .containsOnly("server.log", "appendonlydir", "appendonlydir.appendonly.aof.lock");
       assertThat(server.log().lines().map(line -> line.replaceFirst(".*? [*#] ", "")))
           .doesNotHaveDuplicates()
           .noneMatch(line -> line.contains("The warm-up") || line.contains("temp-warm-up"));

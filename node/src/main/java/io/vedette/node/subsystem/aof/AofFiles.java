@@ -8,6 +8,7 @@ import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -178,8 +179,8 @@ final class AofFiles {
   private boolean isOpenFileLinked() {
     try {
       return open.isLinked();
-    } catch (IOException _) {
-      return true;
+    } catch (IOException e) {
+      return !(e instanceof AccessDeniedException) && Files.isDirectory(directory);
     }
   }
 
@@ -188,23 +189,21 @@ final class AofFiles {
     if (lock.isEmpty()) {
       return;
     }
-    List<Path> changed;
-    try {
-      changed = changedFiles();
-    } catch (IOException _) {
-      // An error such as a lack of file descriptors says nothing about the files.
-      changed = Files.isRegularFile(directory) ? List.of(directory) : List.of();
-    }
+    List<Path> changed = changedFiles();
     if (!changed.isEmpty()) {
       throw new FilesChangedException(Files.exists(directory) ? changed.getFirst() : directory);
     }
     lock.get().acquire();
   }
 
-  private List<Path> changedFiles() throws IOException {
+  private List<Path> changedFiles() {
     List<Path> changed = inventory.changedFiles();
-    if (open != null && (!open.isLinked() || open.isOverwritten())) {
-      changed.add(open.path());
+    if (open != null) {
+      // A rewrite that failed after its manifest was renamed has recorded this file as closed.
+      changed.remove(open.path());
+      if (!isOpenFileLinked() || open.isOverwritten()) {
+        changed.add(open.path());
+      }
     }
     return changed;
   }
@@ -261,7 +260,6 @@ final class AofFiles {
     } finally {
       closeOpen();
       reserve.close();
-      lock.ifPresent(AofLock::release);
     }
   }
 
@@ -278,7 +276,10 @@ final class AofFiles {
       lock.get().acquire();
     }
     if (hasForeignFiles) {
-      inventory.setAside(managedFiles(false));
+      List<Path> files = new ArrayList<>(managedFiles(false));
+      // An AOF from before Redis 7 keeps its name as the base.
+      files.add(directory.resolve(fileName));
+      inventory.setAside(files);
       hasForeignFiles = false;
     }
     // The files of a deleted manifest stay until the new ones are complete.

@@ -3,8 +3,10 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.KeptFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,6 +34,9 @@ final class AofInventory {
   private byte[] manifestBytes;
 
   private Map<Path, Long> closedSizes = Map.of();
+
+  /** Where a failed {@link #setAside} continues; otherwise null. */
+  private Path kept;
 
   AofInventory(Path directory, String fileName) {
     this.directory = directory;
@@ -81,34 +86,50 @@ final class AofInventory {
   }
 
   /** Returns the recorded files that are missing or different, and a manifest that has appeared. */
-  List<Path> changedFiles() throws IOException {
+  List<Path> changedFiles() {
     List<Path> changed = new ArrayList<>();
-    if (!Arrays.equals(readManifest(), manifestBytes)) {
-      changed.add(manifest);
-    }
-    for (Map.Entry<Path, Long> file : closedSizes.entrySet()) {
-      try {
-        if (Files.size(file.getKey()) != file.getValue()) {
-          changed.add(file.getKey());
-        }
-      } catch (NoSuchFileException _) {
-        changed.add(file.getKey());
+    for (Path file : Stream.concat(Stream.of(manifest), closedSizes.keySet().stream()).toList()) {
+      if (hasChanged(file)) {
+        changed.add(file);
       }
     }
     return changed;
   }
 
+  private boolean hasChanged(Path file) {
+    try {
+      return file.equals(manifest)
+          ? !Arrays.equals(readManifest(), manifestBytes)
+          : Files.size(file) != closedSizes.get(file);
+    } catch (NoSuchFileException | AccessDeniedException _) {
+      return true;
+    } catch (IOException _) {
+      // An error such as a lack of file descriptors says nothing about the file.
+      return false;
+    }
+  }
+
   /** Moves the manifest and these files to a new directory, where a server can load them. */
   void setAside(List<Path> files) throws IOException {
-    if (files.isEmpty() && !Files.exists(manifest)) {
+    // The manifest goes first, so that a partly moved set of files does not fail the next start.
+    List<Path> present =
+        Stream.concat(Stream.of(manifest), files.stream()).filter(Files::exists).toList();
+    if (present.isEmpty()) {
       return;
     }
-    Path kept = Files.createDirectories(KeptFiles.nextName(directory));
-    // Without its manifest, a partly moved set of files does not fail the next start.
-    for (Path file : Stream.concat(Stream.of(manifest), files.stream()).toList()) {
-      if (Files.exists(file)) {
+    kept = Files.createDirectories(kept == null ? KeptFiles.nextName(directory) : kept);
+    try {
+      for (Path file : present) {
         Files.move(file, kept.resolve(file.getFileName()));
       }
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot move the foreign files in "
+              + directory
+              + " ("
+              + FileErrors.reason(e)
+              + "); rename that directory",
+          e);
     }
     DurableFile.syncDirectory(kept);
     DurableFile.syncDirectory(kept.getParent());
@@ -119,5 +140,6 @@ final class AofInventory {
         directory,
         kept,
         directory.getFileName());
+    kept = null;
   }
 }

@@ -165,7 +165,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
-    own.hasReadFiles |= read != null;
+    own.hasReadFiles =
+        own.hasReadFiles || read != null || data.filter(this::supersedesAof).isPresent();
     if (read != null && read.manifest().lastIncrement().isPresent()) {
       aof.resume(
           read.manifest(),
@@ -178,9 +179,19 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     }
   }
 
+  /** Whether a loaded snapshot has data and is newer than the AOF, which need not be kept then. */
+  private boolean supersedesAof(RecoveredState snapshot) {
+    return snapshot.entries() > 0
+        && !new AofLocation(own.directory, own.fileName, false)
+            .isNewerThan(own.directory.getFileSystem().getPath(snapshot.source()));
+  }
+
   @Override
   public void tick() {
     aof.tick();
+    if (!own.enabled && aof.isIdle()) {
+      lock.ifPresent(AofLock::release);
+    }
   }
 
   @Override

@@ -280,14 +280,18 @@ final class IncrAofFile {
    * Whether another program has overwritten the file, as {@code cp} does. The size does not show
    * that, because the next append fills the gap with zeros. Call it only on the fsync thread.
    */
-  boolean isOverwritten() throws IOException {
+  boolean isOverwritten() {
     long bytes = wholeBytes;
-    long tail = tailBefore(bytes);
-    if (tailBefore(checkedBytes) != checkedTail || channel.size() < bytes) {
-      return true;
+    try {
+      long tail = tailBefore(bytes);
+      if (tailBefore(checkedBytes) != checkedTail || channel.size() < bytes) {
+        return true;
+      }
+      checkedBytes = bytes;
+      checkedTail = tail;
+    } catch (IOException _) {
+      // A disk that fails shows in the next write or fsync.
     }
-    checkedBytes = bytes;
-    checkedTail = tail;
     return false;
   }
 

@@ -2,12 +2,9 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The data files of a shard copy and the rules for which of them to load at startup.
@@ -31,28 +28,9 @@ public record DataFiles(
    * changed since they were written, and an old file must not restore stale data.
    */
   public static DataFiles ofMember(Path rdb, AofLocation aof, boolean appendOnly) {
-    boolean shouldReadAof = appendOnly || isNewer(aof, rdb);
+    boolean shouldReadAof = appendOnly || aof.isNewerThan(rdb);
     return new DataFiles(
         rdb, shouldReadAof ? Optional.of(aof) : Optional.empty(), true, appendOnly);
-  }
-
-  /** Compares modification times. Stream positions decide once both files have been read. */
-  private static boolean isNewer(AofLocation aof, Path rdb) {
-    if (!Files.exists(aof.manifest()) || !Files.exists(rdb)) {
-      return Files.exists(aof.manifest());
-    }
-    try (Stream<Path> files = Files.list(aof.directory())) {
-      FileTime saved = Files.getLastModifiedTime(rdb);
-      for (Path file : files.toList()) {
-        if (Files.getLastModifiedTime(file).compareTo(saved) > 0) {
-          return true;
-        }
-      }
-      return false;
-    } catch (IOException _) {
-      // The load reports the error.
-      return true;
-    }
   }
 
   /** Returns the files of a copy that has only a snapshot. */

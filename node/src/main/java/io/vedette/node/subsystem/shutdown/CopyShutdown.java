@@ -193,12 +193,16 @@ public final class CopyShutdown {
       baseEntries = snapshots.entriesDone();
       deadlineMs = clock.monotonicMs() + disk.extendTimeoutMs(MAX_SYNC_MS);
     }
+    if (disk.isEnabled() && disk.durableOffset() == Durability.NOTHING) {
+      // A snapshot for a replica would keep the base of a new AOF from starting.
+      replication.replicas().abortTransfer();
+    }
     boolean isLate = clock.monotonicMs() >= deadlineMs;
     if (disk.awaitsCheck() && !isLate && disk.failure() == null) {
       return;
     }
     boolean synced = !disk.isEnabled() || disk.durableOffset() >= offset;
-    if (synced || request.force() && disk.failure() != null) {
+    if (synced || request.force() && (disk.failure() != null || isLate)) {
       save();
     } else if (disk.failure() != null || isLate) {
       fail(

@@ -10,9 +10,11 @@ import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.KeptFiles;
 import io.vedette.store.keyspace.Keyspace;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +69,7 @@ final class IgnoredSnapshot {
 
   private static Path link(Path snapshot) throws IOException {
     for (Path earlier : KeptFiles.names(snapshot).takeWhile(Files::exists).toList()) {
-      if (Files.isSameFile(earlier, snapshot)) {
+      if (Files.mismatch(earlier, snapshot) < 0) {
         return earlier;
       }
     }
@@ -75,10 +77,21 @@ final class IgnoredSnapshot {
     try {
       Files.createLink(kept, snapshot);
     } catch (FileSystemException | UnsupportedOperationException _) {
-      // Unlike a copy, a rename needs neither space nor time.
-      Files.move(snapshot, kept);
+      // Linux also refuses a link to a file that another user has copied in.
+      copyOrRename(snapshot, kept);
     }
     DurableFile.syncDirectory(kept.getParent());
     return kept;
+  }
+
+  private static void copyOrRename(Path snapshot, Path kept) throws IOException {
+    try {
+      Files.copy(snapshot, kept);
+      try (FileChannel copy = FileChannel.open(kept)) {
+        copy.force(true);
+      }
+    } catch (IOException _) {
+      Files.move(snapshot, kept, StandardCopyOption.REPLACE_EXISTING);
+    }
   }
 }

@@ -52,7 +52,7 @@ public final class OwnedDirectory {
           path + " is no longer on the file system of " + mountPoint.get() + "; mount it again");
     }
     try {
-      create(path.toAbsolutePath());
+      create(target());
     } catch (FileSystemException e) {
       String reason =
           e instanceof FileAlreadyExistsException ? "Not a directory" : FileErrors.reason(e);
@@ -75,13 +75,26 @@ public final class OwnedDirectory {
     DurableFile.syncDirectory(level.getParent());
   }
 
+  /** Returns the path behind a symbolic link whose target is missing. */
+  private Path target() throws IOException {
+    Path absolute = path.toAbsolutePath();
+    for (Path level = absolute; level != null && !Files.exists(level); level = level.getParent()) {
+      if (Files.isSymbolicLink(level)) {
+        return level
+            .resolveSibling(Files.readSymbolicLink(level))
+            .resolve(level.relativize(absolute));
+      }
+    }
+    return absolute;
+  }
+
   /** Returns the root of the file system that has, or would get, the directory. */
   private Optional<Path> findMountPoint() {
-    Path level = path.toAbsolutePath();
-    while (level.getParent() != null && !Files.exists(level)) {
-      level = level.getParent();
-    }
     try {
+      Path level = target();
+      while (level.getParent() != null && !Files.exists(level)) {
+        level = level.getParent();
+      }
       level = level.toRealPath();
       Object device = Files.getAttribute(level, "unix:dev");
       while (level.getParent() != null

@@ -1,6 +1,8 @@
 package io.vedette.runtime.file;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ public final class OwnedFile {
 
   private final Path path;
   private final DiskStep prepareDirectory;
+  private boolean isSecret = true;
 
   /** What was last read or written; null if there is no file to restore. */
   private byte[] stored;
@@ -31,6 +34,12 @@ public final class OwnedFile {
   public OwnedFile(Path path, DiskStep prepareDirectory) {
     this.path = path;
     this.prepareDirectory = prepareDirectory;
+  }
+
+  /** Gives the file the default mode, so that it stays readable if the process's user changes. */
+  public synchronized OwnedFile withoutSecrets() {
+    isSecret = false;
+    return this;
   }
 
   public Path path() {
@@ -51,14 +60,19 @@ public final class OwnedFile {
     }
   }
 
-  /** Replaces the file durably. Only its owner can read it. */
+  /** Replaces the file durably. By default, only its owner can read it. */
   public synchronized void write(byte[] content) throws IOException {
     prepareDirectory.run();
     if (Files.isRegularFile(path) && !(Files.isReadable(path) && isOwn(read()))) {
       KeptFiles.setAside(path);
     }
     attempted = content;
-    SharedFile.writeSecret(path, content);
+    if (isSecret) {
+      SharedFile.writeSecret(path, content);
+    } else {
+      Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+      DurableFile.replace(path, temporary, ByteBuffer.wrap(content));
+    }
     stored = content;
   }
 
@@ -72,6 +86,8 @@ public final class OwnedFile {
       if (stored == null || isOwn(read())) {
         return;
       }
+    } catch (AccessDeniedException _) {
+      // Another user has replaced the file.
     } catch (IOException _) {
       // An error such as a lack of file descriptors says nothing about the file.
       return;
