@@ -90,6 +90,9 @@ public final class ShardRig {
 
   public long nowMs = 1_700_000_000_000L;
 
+  /** The time that seems to pass between two timed calls of a script. */
+  public long scriptCallMs;
+
   /** Refuses other shards' keys. */
   public SlotGuard slots = SlotGuard.NONE;
 
@@ -551,10 +554,12 @@ public final class ShardRig {
   /** Advances on every read, so that a script's time slice ends in tests too. */
   private final class AutoAdvancingClock implements ShardClock {
     private long looks;
+    private long passedMs;
 
     @Override
     public long wallMs() {
-      return nowMs;
+      passedMs += scriptCallMs;
+      return nowMs + passedMs;
     }
 
     @Override

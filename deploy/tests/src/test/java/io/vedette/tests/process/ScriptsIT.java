@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 @BorrowsCluster(ClusterKind.CONTAINER)
 class ScriptsIT {
   private static final String[] DEBUG = {"--enable-debug-command", "yes"};
+  private static final String ENDLESS_PUSH =
+      "local value = string.rep('x', 10000) while true do redis.call('rpush', KEYS[1], value) end";
   private static final String LIBRARY =
       """
       #!lua name=counters
@@ -127,6 +129,55 @@ class ScriptsIT {
       assertThat(running.read().text()).startsWith("ERR Script killed by user with SCRIPT KILL");
     }
     assertThat(call(at, "PING").text()).isEqualTo("PONG");
+  }
+
+  @Test
+  void aLoopOverASlowCommandCanBeKilled() throws IOException {
+    Address at = vedette.address();
+    call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
+    call(at, "EVAL", "for i = 1, 1e5 do redis.call('rpush', 'jobs', i) end", "0");
+    try (RespClient running = connect(at)) {
+      running.send("EVAL", "while #redis.call('lrange', 'jobs', 0, -1) > 0 do end", "0");
+      running.flush();
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
+      assertThat(call(at, "SCRIPT", "KILL").text()).isEqualTo("OK");
+      assertThat(running.read().text()).startsWith("ERR Script killed by user with SCRIPT KILL");
+    }
+    call(at, "DEL", "jobs");
+  }
+
+  @Test
+  void aServerOutlivesScriptsThatFillItsMemory() throws IOException {
+    try (TestServer server = TestServer.start("scripts-memory", "--maxmemory", "50mb");
+        RespClient running = connect(server.address())) {
+      Address at = server.address();
+      call(at, "SETRANGE", "large", "200000", "x");
+      String hoard = "local t = {} while true do t[#t + 1] = redis.call('get', 'large') end";
+      assertThat(running.call("EVAL", hoard, "0").text()).contains("not enough memory");
+
+      running.send("EVAL", ENDLESS_PUSH, "1", "list");
+      running.flush();
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
+      assertThat(call(at, "SCRIPT", "KILL").text()).startsWith("UNKILLABLE ");
+    }
+  }
+
+  @Test
+  void aMasterWhoseScriptFillsItsMemoryHandsOverAndKeepsRunning() throws IOException {
+    try (TestDeployment cluster =
+            TestDeployment.startSmall("scripts-handover", 1, "maxmemory=50mb");
+        RespClient client = cluster.connect()) {
+      client.require("RPUSH", "list", "kept");
+      cluster.awaitReady();
+      Address first = cluster.masterOf(0);
+
+      assertThat(client.call("EVAL", ENDLESS_PUSH, "1", "list").text()).startsWith("UNKNOWN ");
+
+      // Readiness needs the old master's process, and its resync.
+      cluster.awaitReady();
+      assertThat(cluster.masterOf(0)).isNotEqualTo(first);
+      assertThat(client.call("RPUSH", "list", "later")).isEqualTo(new Reply.Number(2));
+    }
   }
 
   @Test

@@ -4,6 +4,9 @@ package io.vedette.lua.runtime;
 public final class Concatenation {
   private static final LuaString CONCAT = LuaString.of("__concat");
 
+  /** Copying this many bytes takes much longer than reading the clock. */
+  private static final int SLOW_BYTES = 16 << 10;
+
   private Concatenation() {}
 
   public static Object concat(Object a, Object b) {
@@ -52,6 +55,9 @@ public final class Concatenation {
   }
 
   private static byte[] room(long length) {
+    if (length >= SLOW_BYTES) {
+      ResourceMeter.checkTime();
+    }
     ScriptMemoryLimit.checkLarge(length);
     return new byte[(int) length];
   }

@@ -11,18 +11,33 @@ public final class JavaFunction extends LuaFunction {
     Object call(Object[] args);
   }
 
+  /** Reading the clock takes longer than most library functions. */
+  private static final int LIBRARY_CALLS_PER_CHECK = 128;
+
+  /** A command takes longer than reading the clock, and some take seconds. */
+  private static final int COMMANDS_PER_CHECK = 16;
+
   private final Body body;
   private final LuaFunction unusedResults;
+  private final int callsPerCheck;
+  private int uncheckedCalls;
 
   public JavaFunction(Body body) {
-    this.body = body;
-    this.unusedResults = this;
+    this(body, null, LIBRARY_CALLS_PER_CHECK);
   }
 
-  /** Creates a function that has another implementation for calls that are statements. */
+  /**
+   * Creates a function that runs commands, with another implementation for calls that are
+   * statements.
+   */
   public JavaFunction(Body body, Body withUnusedResults) {
+    this(body, new JavaFunction(withUnusedResults, null, COMMANDS_PER_CHECK), COMMANDS_PER_CHECK);
+  }
+
+  private JavaFunction(Body body, LuaFunction unusedResults, int callsPerCheck) {
     this.body = body;
-    this.unusedResults = new JavaFunction(withUnusedResults);
+    this.unusedResults = unusedResults == null ? this : unusedResults;
+    this.callsPerCheck = callsPerCheck;
   }
 
   @Override
@@ -32,6 +47,9 @@ public final class JavaFunction extends LuaFunction {
 
   @Override
   public Object call(Object[] args) {
+    if (++uncheckedCalls >= callsPerCheck) {
+      uncheckedCalls = ResourceMeter.checkTime() ? 0 : callsPerCheck;
+    }
     return body.call(args);
   }
 }

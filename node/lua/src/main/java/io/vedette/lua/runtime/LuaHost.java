@@ -5,12 +5,29 @@ package io.vedette.lua.runtime;
  * methods are called on the script's thread.
  */
 public interface LuaHost {
+  /** The result of {@link #checkPace}. */
+  enum Pace {
+    /** The host has only just started to measure the time. */
+    UNKNOWN,
+    FAST,
+    INTERVAL_DUE
+  }
+
   /**
-   * Called about every 100,000 steps of a script. It may pause the script by yielding a
-   * continuation, which no frame of this package pins. It may abort the script with any exception
-   * other than {@link LuaError}; {@code pcall} does not catch those.
+   * Called about every 100,000 steps of a script, and when {@link #checkPace} asks for it. It may
+   * pause the script by yielding a continuation, which no frame of this package pins. It may abort
+   * the script with any exception other than {@link LuaError}; {@code pcall} does not catch those.
    */
   void onInterval();
+
+  /**
+   * Returns whether {@link #onInterval} is due because of the time that has passed. A step can take
+   * any time, so this is called after some calls of Java functions, and before large
+   * concatenations.
+   */
+  default Pace checkPace() {
+    return Pace.FAST;
+  }
 
   /**
    * Returns the live memory above which a script fails with "not enough memory". Called at most

@@ -141,6 +141,22 @@ public final class ResourceMeter {
     }
   }
 
+  /**
+   * Calls the host if the running script has used up its time, however few steps it has made. It
+   * measures no memory, because the limit for Lua values would also count the data that the script
+   * has written.
+   *
+   * @return whether the next check can wait
+   */
+  static boolean checkTime() {
+    ResourceMeter running = running();
+    LuaHost.Pace pace = running == null ? LuaHost.Pace.FAST : running.host.checkPace();
+    if (pace == LuaHost.Pace.INTERVAL_DUE) {
+      running.host.onInterval();
+    }
+    return pace == LuaHost.Pace.FAST;
+  }
+
   private void interval() {
     steps = INTERVAL_STEPS;
     memory.check(0);

@@ -17,7 +17,13 @@ public interface RunningScripts {
   /** Returns whether the running script has exceeded {@code busy-reply-threshold}. */
   boolean isBusy();
 
-  /** Describes the script if it has exceeded {@code script-timeout-ms} and cannot be killed. */
+  /** Returns whether the running script waits for memory, and so has nothing to do when resumed. */
+  boolean isSuspended();
+
+  /**
+   * Describes the script if it has exceeded {@code script-timeout-ms} or its memory, and cannot be
+   * killed.
+   */
   Optional<String> overdueScript();
 
   /** Describes the script if it has been running for seconds. */

@@ -30,6 +30,9 @@ public final class ScriptScheduler {
   /** How long a script runs before other clients are served. */
   private static final long SLICE_NS = 10_000_000;
 
+  /** How often a suspended script checks whether memory has been freed. */
+  private static final long SUSPENDED_RETRY_MS = 100;
+
   /** A sample command, used to obtain the BUSY error that any ordinary command would get. */
   private static final CommandBatch PING = InternalCommands.parse(CommandText.of("PING"));
 
@@ -109,7 +112,7 @@ public final class ScriptScheduler {
   }
 
   private void yieldIfDue() {
-    if (running && !isAborting() && clock.monotonicNs() >= yieldAtNs) {
+    if (running && !isAborting() && (clock.monotonicNs() >= yieldAtNs || scripts.isSuspended())) {
       PausableTask.pause();
     }
     if (isAborting()) {
@@ -117,7 +120,10 @@ public final class ScriptScheduler {
     }
   }
 
-  /** Describes the paused script if it has exceeded its time limit and cannot be killed. */
+  /**
+   * Describes the paused script if it has exceeded its time limit or its memory, and cannot be
+   * killed.
+   */
   public Optional<String> overdueScript() {
     return isPaused() && busy ? scripts.overdueScript() : Optional.empty();
   }
@@ -165,7 +171,8 @@ public final class ScriptScheduler {
       }
       resumeAll.run();
     }
-    runtime.schedule(0, ShardMessage.ResumeScript.INSTANCE);
+    runtime.schedule(
+        scripts.isSuspended() ? SUSPENDED_RETRY_MS : 0, ShardMessage.ResumeScript.INSTANCE);
   }
 
   /** Handles {@link ShardMessage.ResumeScript}. */

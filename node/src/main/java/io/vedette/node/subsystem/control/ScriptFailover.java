@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Discards an overdue script and the data in memory, once the sentinels have appointed another
- * master. A script is overdue if it has written and then exceeded {@code script-timeout-ms}.
+ * master. A script is overdue if it has written and then exceeded {@code script-timeout-ms} or its
+ * memory.
  *
  * <p>The new master refuses that script until the old master has resynced. A copy cannot resync
  * during a script, so an application's retries would otherwise use up all successors. Confined to

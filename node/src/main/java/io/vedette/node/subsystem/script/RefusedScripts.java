@@ -20,8 +20,8 @@ record RefusedScripts(CommandTable table, Set<String> names) implements ScriptGa
   private static final Refusal REFUSAL =
       Refusal.of(
           ErrorCode.BUSY,
-          "This script has exceeded script-timeout-ms on the previous master, and is refused until"
-              + " that copy has resynced. Check it for an endless loop.");
+          "This script has exceeded script-timeout-ms or its memory on the previous master, and is"
+              + " refused until that copy has resynced. Check it for an endless loop.");
 
   @Override
   public Refusal refusal(CommandSpec spec, CommandBatch batch, int command) {

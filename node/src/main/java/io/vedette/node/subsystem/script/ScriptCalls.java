@@ -35,6 +35,10 @@ import java.nio.charset.StandardCharsets;
 /** Implements {@code redis.call} and {@code redis.pcall}. */
 final class ScriptCalls {
   private static final int KEEP_BYTES = 64 * 1024;
+
+  /** Smaller replies cannot fill the memory between two intervals of the watchdog. */
+  private static final int UNCOUNTED_REPLY_BYTES = 128;
+
   private static final Refusal FOREIGN_KEY = Refusal.of(ErrorCode.ERR, ProxyCommands.FOREIGN_KEY);
   private static final LuaString ERR = LuaString.of("err");
 
@@ -45,6 +49,7 @@ final class ScriptCalls {
   private final SpeculativeExecution speculation;
 
   private final ScriptRun run;
+  private final ScriptWatchdog watch;
   private final Execution execution;
   private final ReplyBuffer reply;
   private final Session session = new Session(0, "lua", "", 0, NullSocket.INSTANCE);
@@ -63,6 +68,7 @@ final class ScriptCalls {
       ScriptPort port,
       SpeculativeExecution speculation,
       ScriptRun run,
+      ScriptWatchdog watch,
       Execution execution) {
     this.commands = commands;
     this.copy = copy;
@@ -71,6 +77,7 @@ final class ScriptCalls {
     this.speculation = speculation;
 
     this.run = run;
+    this.watch = watch;
     this.execution = execution;
     this.reply = execution.reply();
     execution.mayBlock(false);
@@ -141,6 +148,9 @@ final class ScriptCalls {
       throw new ScriptKilled(FOREIGN_KEY.reply());
     }
 
+    if (spec.mayReplicate()) {
+      watch.beforeWrite(words.commandBytes(0));
+    }
     if (spec.isWrite()) {
       run.hasWritten = true;
     }
@@ -179,6 +189,9 @@ final class ScriptCalls {
       if (spec.name().equals("time")) {
         run.host.onTimeRead();
       }
+    }
+    if (reply.size() > UNCOUNTED_REPLY_BYTES) {
+      watch.onReply(reply.size());
     }
     byte[] bytes = reply.bytes();
     // A large array would otherwise stay on the heap, uncounted, until the next script.

@@ -11,6 +11,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -70,8 +71,14 @@ public final class ScriptEngine implements RunningScripts {
       Consumer<ReplyBuffer> proxies) {
     SpeculativeExecution speculation = isolation.speculation();
     ScriptRun run = new ScriptRun();
-    ScriptWatchdog watch = new ScriptWatchdog(run, speculation, clock);
-    ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
+    ScriptMemoryGuard memory =
+        new ScriptMemoryGuard(
+            MemoryLedger.ofProcess(),
+            ScriptMemoryGuard.Heap.OF_THIS_PROCESS,
+            execution.keyspace()::memoryBytes);
+    ScriptWatchdog watch = new ScriptWatchdog(run, speculation, clock, memory);
+    ScriptCalls calls =
+        new ScriptCalls(commands, copy, access, port, speculation, run, watch, execution);
     ScriptRunner runner =
         new ScriptRunner(copy, port, speculation, isolation.scripts(), run, calls, watch);
     RedisLibrary redis = new RedisLibrary(calls, run, commands::reportedVersion);
@@ -122,7 +129,7 @@ public final class ScriptEngine implements RunningScripts {
 
   @Override
   public Optional<String> overdueScript() {
-    return watch.isOverdue() ? Optional.of(watch.describeTimeout()) : Optional.empty();
+    return watch.isOverdue() ? Optional.of(watch.describeOverdue()) : Optional.empty();
   }
 
   @Override
@@ -151,6 +158,11 @@ public final class ScriptEngine implements RunningScripts {
   @Override
   public boolean isBusy() {
     return watch.isBusy();
+  }
+
+  @Override
+  public boolean isSuspended() {
+    return watch.isSuspended();
   }
 
   @Override

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs periodically during a long script. It lets the shard serve other clients, detects when
  * {@code busy-reply-threshold} is exceeded, and aborts a script that is killed or exceeds {@code
- * script-timeout-ms}, and a library load that times out.
+ * script-timeout-ms}, and a library load that times out. It suspends a script that has written and
+ * has used up its memory.
  */
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -25,6 +26,18 @@ final class ScriptWatchdog implements LuaHost {
   /** A longer time between two intervals is either a slow command or a pause of the process. */
   private static final long MAX_INTERVAL_MS = 1_000;
 
+  /** The longest time between two intervals, unless single calls take longer. */
+  private static final long INTERVAL_MS = 10;
+
+  /**
+   * A cross-shard script also spends its time waiting for other shards, which blocks no client
+   * here.
+   */
+  private static final long CROSS_SHARD_INTERVAL_MS = 200;
+
+  /** How long a suspended script waits for memory to be freed before it is overdue. */
+  private static final long MAX_SUSPENDED_MS = 2_000;
+
   private static final long LONG_RUN_MS = 2_000;
   private static final long LOADING_MS = 500;
   private static final long NEVER = Long.MAX_VALUE;
@@ -32,11 +45,19 @@ final class ScriptWatchdog implements LuaHost {
   private final ScriptRun run;
   private final SpeculativeExecution speculation;
   private final ShardClock clock;
+  private final ScriptMemoryGuard memory;
   private Runnable onInterval = () -> {};
   private long busyAfterMs = 5000;
   private long timeoutMs;
   private long startedMs;
   private long loadingEndsMs = NEVER;
+
+  /**
+   * The wall time at which the script last continued; a jump of that clock costs one more interval.
+   */
+  private long continuedAtMs = NEVER;
+
+  private long suspendedAtMs = NEVER;
   private boolean warned;
 
   /** The time that counts toward the limit, as of the last interval. */
@@ -48,7 +69,9 @@ final class ScriptWatchdog implements LuaHost {
   /** The script's client as its proxy has described it; null until then. */
   private String proxiedClient;
 
-  ScriptWatchdog(ScriptRun run, SpeculativeExecution speculation, ShardClock clock) {
+  ScriptWatchdog(
+      ScriptRun run, SpeculativeExecution speculation, ShardClock clock, ScriptMemoryGuard memory) {
+    this.memory = memory;
     this.run = run;
     this.speculation = speculation;
     this.clock = clock;
@@ -69,14 +92,19 @@ final class ScriptWatchdog implements LuaHost {
   /** Called for each script call. The clock is read only if the script runs long. */
   void onCallStarted() {
     startedMs = NEVER;
+    continuedAtMs = NEVER;
     warned = false;
+    memory.reset();
   }
 
   /** Returns the action that restores the state of the running script after others have run. */
   Runnable suspend() {
     long savedStartedMs = startedMs;
+    long savedContinuedMs = continuedAtMs;
     boolean savedWarned = warned;
     return () -> {
+      continuedAtMs = savedContinuedMs;
+      memory.reset();
       startedMs = savedStartedMs;
       warned = savedWarned;
     };
@@ -93,12 +121,73 @@ final class ScriptWatchdog implements LuaHost {
 
   @Override
   public long memoryLimitBytes() {
-    boolean isReplayed = run.isRunning() && run.caller().session().kind() == ClientKind.MASTER;
-    return isReplayed ? LuaHost.super.memoryLimitBytes() : MemoryLedger.ofProcess().scriptBytes();
+    return isReplayed() ? LuaHost.super.memoryLimitBytes() : MemoryLedger.ofProcess().scriptBytes();
+  }
+
+  private boolean isReplayed() {
+    return run.isRunning() && run.caller().session().kind() == ClientKind.MASTER;
+  }
+
+  @Override
+  public Pace checkPace() {
+    if (!run.isRunning()) {
+      return Pace.FAST;
+    }
+    if (continuedAtMs == NEVER) {
+      continuedAtMs = clock.wallMs();
+      return Pace.UNKNOWN;
+    }
+    long intervalMs = run.host == null ? INTERVAL_MS : CROSS_SHARD_INTERVAL_MS;
+    return Math.abs(clock.wallMs() - continuedAtMs) >= intervalMs ? Pace.INTERVAL_DUE : Pace.FAST;
   }
 
   @Override
   public void onInterval() {
+    yieldAndCheckTime();
+    if (run.isRunning()) {
+      checkMemory(0);
+      continuedAtMs = clock.wallMs();
+    }
+  }
+
+  /** Called before the script runs a write or publishes a message of this size. */
+  void beforeWrite(int bytes) {
+    if (memory.addWrite(bytes)) {
+      checkMemory(bytes);
+    }
+  }
+
+  void onReply(int bytes) {
+    if (memory.addReply(bytes)) {
+      checkMemory(0);
+    }
+  }
+
+  /** Running out of memory in the middle of a write would stop the process. */
+  private void checkMemory(long neededBytes) {
+    if (isReplayed() || !memory.checkExceeded(neededBytes)) {
+      return;
+    }
+    if (isKillable()) {
+      throw kill(describeShortage(), "ERR Script killed: not enough memory.");
+    }
+    LOG.warn("Suspending a script: {}", describeShortage());
+    suspendedAtMs = clock.monotonicMs();
+    try {
+      do {
+        yieldAndCheckTime();
+      } while (!memory.checkFreed(neededBytes));
+    } finally {
+      suspendedAtMs = NEVER;
+    }
+  }
+
+  /** Whether the script waits for memory. */
+  boolean isSuspended() {
+    return suspendedAtMs != NEVER;
+  }
+
+  private void yieldAndCheckTime() {
     long currentMs = clock.monotonicMs();
     if (currentMs >= loadingEndsMs) {
       throw new ScriptKilled("ERR FUNCTION LOAD timeout");
@@ -125,12 +214,16 @@ final class ScriptWatchdog implements LuaHost {
       throw new ScriptKilled("ERR Script killed by user with SCRIPT KILL...");
     }
     if (isKillable() && hasTimedOut()) {
-      LOG.warn("Killing a script: {}", describeTimeout());
-      if (run.host != null) {
-        run.host.kill();
-      }
-      throw new ScriptKilled("ERR Script killed because it exceeded script-timeout-ms.");
+      throw kill(describeOverdue(), "ERR Script killed because it exceeded script-timeout-ms.");
     }
+  }
+
+  private ScriptKilled kill(String reason, String error) {
+    LOG.warn("Killing a script: {}", reason);
+    if (run.host != null) {
+      run.host.kill();
+    }
+    return new ScriptKilled(error);
   }
 
   /** Omits the pauses of the process, in which its thread uses no CPU time. */
@@ -157,12 +250,15 @@ final class ScriptWatchdog implements LuaHost {
     return timeoutMs > 0
         && startedMs != NEVER
         && (run.host == null ? runMs : elapsedMs()) >= timeoutMs
-        && run.caller().session().kind() != ClientKind.MASTER;
+        && !isReplayed();
   }
 
-  /** Whether the script has exceeded its time limit and cannot be killed. */
+  /** Whether the script has exceeded its time limit or its memory, and cannot be killed. */
   boolean isOverdue() {
-    return run.isRunning() && !isKillable() && hasTimedOut();
+    return run.isRunning()
+        && !isKillable()
+        && (hasTimedOut()
+            || isSuspended() && clock.monotonicMs() - suspendedAtMs >= MAX_SUSPENDED_MS);
   }
 
   /** Handles {@link ProxyCommands#CALLER}, unless the proxy's script has ended meanwhile. */
@@ -201,8 +297,14 @@ final class ScriptWatchdog implements LuaHost {
         : Optional.empty();
   }
 
-  String describeTimeout() {
-    return describe() + " has exceeded script-timeout-ms (" + timeoutMs + ")";
+  String describeOverdue() {
+    return isSuspended()
+        ? describeShortage()
+        : describe() + " has exceeded script-timeout-ms (" + timeoutMs + ")";
+  }
+
+  private String describeShortage() {
+    return describe() + " has used up the memory that it may take";
   }
 
   /** Milliseconds since the script began to run long. */

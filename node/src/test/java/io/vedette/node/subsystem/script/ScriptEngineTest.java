@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests scripts on a shard copy: their effect on data, what is replicated, and their replies. */
 class ScriptEngineTest {
@@ -166,6 +168,25 @@ class ScriptEngineTest {
         .startsWith("-ERR Script killed by user with SCRIPT KILL... script: ")
         .contains(", on @user_script:");
     assertThat(other.send("GET k")).isEqualTo("$-1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "redis.call('lrange', 'list', 0, -1)",
+        "cjson.encode({})",
+        "local _ = large .. 'x'"
+      })
+  void aLoopOfFewButSlowStepsYieldsAndCanBeKilled(String step) {
+    String script =
+        "local large = string.rep('x', 20000) for i = 1, 900 do " + step + " end return 1";
+    assertThat(eval(script)).isEqualTo(":1");
+    rig.scriptCallMs = 20;
+    assertThat(eval(script)).isEmpty();
+
+    assertThat(rig.connect().send("SCRIPT KILL")).isEqualTo("+OK");
+    finishScripts();
+    assertThat(client.take()).startsWith("-ERR Script killed by user");
   }
 
   private void finishScripts() {

@@ -1,0 +1,137 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryLedger;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides whether the running script has used up the memory that it may take. It measures the heap,
+ * because no count covers the script's unreplicated writes, its rollback copies and the replies
+ * that it keeps. Confined to the shard's thread.
+ */
+final class ScriptMemoryGuard {
+  /** The heap of the process. */
+  interface Heap {
+    Heap OF_THIS_PROCESS =
+        new Heap() {
+          @Override
+          public long usedBytes() {
+            Runtime runtime = Runtime.getRuntime();
+            return runtime.totalMemory() - runtime.freeMemory();
+          }
+
+          @Override
+          public long maxBytes() {
+            return Runtime.getRuntime().maxMemory();
+          }
+
+          @Override
+          public void collectGarbage() {
+            System.gc();
+          }
+        };
+
+    /** Includes garbage. */
+    long usedBytes();
+
+    long maxBytes();
+
+    void collectGarbage();
+  }
+
+  private static final long CHECK_EVERY_BYTES = 1 << 20;
+  private static final long UNKNOWN = -1;
+
+  private final MemoryLedger ledger;
+  private final Heap heap;
+  private final LongSupplier dataBytes;
+
+  private long uncheckedBytes;
+  private long dataAtStartBytes;
+  private long dataAtCheckBytes;
+
+  /** The heap after the first and the last collection that this script has caused. */
+  private long firstLiveBytes;
+
+  private long lastLiveBytes;
+
+  /**
+   * @param dataBytes the size of the shard copy's data, including values outside the heap
+   */
+  ScriptMemoryGuard(MemoryLedger ledger, Heap heap, LongSupplier dataBytes) {
+    this.ledger = ledger;
+    this.heap = heap;
+    this.dataBytes = dataBytes;
+  }
+
+  void reset() {
+    uncheckedBytes = 0;
+    dataAtStartBytes = UNKNOWN;
+    firstLiveBytes = UNKNOWN;
+  }
+
+  /** Counts a reply that the script may keep, and returns whether {@link #checkExceeded} is due. */
+  boolean addReply(int bytes) {
+    uncheckedBytes += bytes;
+    return uncheckedBytes >= CHECK_EVERY_BYTES;
+  }
+
+  /** Like {@link #addReply}, for a write that is about to run. */
+  boolean addWrite(int bytes) {
+    uncheckedBytes += bytes;
+    long currentBytes = dataBytes.getAsLong();
+    if (dataAtStartBytes == UNKNOWN) {
+      dataAtStartBytes = currentBytes;
+      dataAtCheckBytes = currentBytes;
+    }
+    return uncheckedBytes + Math.max(0, currentBytes - dataAtCheckBytes) >= CHECK_EVERY_BYTES;
+  }
+
+  /**
+   * Returns whether the script must not allocate so many bytes more. Only a script under which the
+   * memory has grown is blamed, so that a full process still runs other scripts.
+   */
+  boolean checkExceeded(long bytes) {
+    uncheckedBytes = 0;
+    dataAtCheckBytes = dataBytes.getAsLong();
+    if (checkDataExceeded(bytes)) {
+      return true;
+    }
+    long neededBytes = heap.usedBytes() + bytes;
+    if (neededBytes <= limitBytes()
+        || firstLiveBytes != UNKNOWN && neededBytes < lastLiveBytes + stepBytes()) {
+      return false;
+    }
+    heap.collectGarbage();
+    lastLiveBytes = heap.usedBytes();
+    firstLiveBytes = firstLiveBytes == UNKNOWN ? lastLiveBytes : firstLiveBytes;
+    neededBytes = lastLiveBytes + bytes;
+    return neededBytes > limitBytes() && neededBytes - firstLiveBytes >= stepBytes();
+  }
+
+  /** Returns whether a script that {@link #checkExceeded} has stopped may continue. */
+  boolean checkFreed(long bytes) {
+    return heap.usedBytes() + bytes <= limitBytes() && !checkDataExceeded(bytes);
+  }
+
+  /** Large values lie outside the heap, where only the process's memory limit would stop them. */
+  private boolean checkDataExceeded(long bytes) {
+    long grownBytes = dataAtStartBytes == UNKNOWN ? 0 : dataBytes.getAsLong() - dataAtStartBytes;
+    return grownBytes / 2 > limitBytes()
+        || grownBytes >= stepBytes() && !ledger.checkLimit(bytes + CHECK_EVERY_BYTES);
+  }
+
+  /**
+   * Returns a little more than the heap's budget, because a script that has written cannot fail.
+   * The garbage collector and the other copies need the last part of the maximum heap size.
+   */
+  private long limitBytes() {
+    HeapCapacity budget = ledger.budgets().heap();
+    return Math.min(
+        (budget.heapBytes() + budget.reserveBytes()) / 8 * 9, heap.maxBytes() / 16 * 15);
+  }
+
+  private long stepBytes() {
+    return limitBytes() / 64;
+  }
+}
