@@ -3,6 +3,8 @@ package io.vedette.node.subsystem.confirm;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.store.command.Session;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Resolves the write confirmation policy of a client: the connection's own if set, otherwise its
@@ -54,6 +56,14 @@ final class ConfirmPolicyResolver {
     return policy == defaultPolicy
         || choosing[policy.ordinal()] > 0
         || ofUsers.containsValue(policy);
+  }
+
+  /** Whether the effective policy of any client passes the test. */
+  boolean anyEffectivePolicy(Predicate<ConfirmPolicy> test) {
+    return Stream.of(ConfirmPolicy.values())
+        .filter(this::isWanted)
+        .map(fallbacks::effectivePolicy)
+        .anyMatch(test);
   }
 
   /** Returns the database's configured policy, ignoring fallbacks. */

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -254,6 +255,11 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   public boolean hasWaitingReplies() {
     return held.unconfirmed() > 0;
+  }
+
+  /** Whether the effective policy of any client passes the test. */
+  public boolean usesPolicy(Predicate<ConfirmPolicy> test) {
+    return policyResolver.anyEffectivePolicy(test);
   }
 
   /** Returns whether a client without a policy of its own waits for a replica. */

@@ -241,7 +241,7 @@ public final class ConditionReporter implements Subsystem {
       out.flag(
           "confirm_from_memory",
           inSync != null
-              && replication.quorum().incompleteVoters().areCounted(confirm.writePolicy(null)));
+              && confirm.usesPolicy(replication.quorum().incompleteVoters()::areCounted));
     } else if (section == InfoSection.REPLICATION) {
       out.flag("replica_lease", hasOnlyReplicaLease.getAsBoolean());
     }

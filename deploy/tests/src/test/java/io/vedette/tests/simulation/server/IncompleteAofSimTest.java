@@ -139,6 +139,39 @@ class IncompleteAofSimTest {
   }
 
   @Test
+  void writesDoNotWaitForAnExclusionThatAFrozenReplicaMakesImpossible() {
+    start(Seeds.one(1), "yes");
+    cluster.nodes().forEach(node -> node.configure("min-in-sync-copies", "2"));
+    resyncWith(SLOW_FSYNC_MS);
+    other.freeze();
+    awaitWrites();
+    assertThat(longestPauseMs).isLessThan(600);
+  }
+
+  @Test
+  void aVoterKeepsCountingWhileTheOtherReplicaLags() {
+    start(Seeds.one(1), "yes");
+    cluster.nodes().forEach(node -> node.configure("confirm-writes", "majority"));
+    resyncWith(SLOW_FSYNC_MS);
+    network.delay(master, other, 500);
+    await(() -> confirmsFromMemory(ConfirmPolicy.MAJORITY));
+    assertThat(scheduler.stepUntil(() -> !confirmsFromMemory(ConfirmPolicy.MAJORITY), 2_000))
+        .isFalse();
+  }
+
+  @Test
+  void theWarningCoversAClientsOwnPolicy() {
+    start(Seeds.one(1), "yes");
+    cluster.nodes().forEach(node -> node.configure("confirm-writes", "no"));
+    resyncWith(SLOW_FSYNC_MS);
+    other.kill();
+    SimRespConnection client = connectToMaster();
+    call(client, "CLIENT CONFIRM majority");
+    call(client, "SET key 1");
+    assertThat(call(client, "INFO clients").text()).contains("confirm_from_memory:1");
+  }
+
+  @Test
   void aVoterCountsWhileTheSentinelsAreAbsent() {
     start(Seeds.one(1), "yes");
     resyncWith(SLOW_FSYNC_MS);

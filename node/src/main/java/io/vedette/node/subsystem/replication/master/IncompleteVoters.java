@@ -100,7 +100,9 @@ public final class IncompleteVoters {
         && !state.disk().isCreatingUnderWrites()
         && !areSentinelsAbsent.getAsBoolean()
         && !replicas.offsets().hasJointAofCreation()
-        && 1 + quorum.replicasWithFiles(tickedMs) >= minimum;
+        && 1 + quorum.replicasWithFiles(tickedMs) >= minimum
+        // A replica that still responds, but lacks the waiting write, cannot remain a voter either.
+        && quorum.offsetInFilesOf(minimum - 1) >= stalls[policy.ordinal()].offset;
   }
 
   /**
@@ -145,6 +147,10 @@ public final class IncompleteVoters {
           && !state.isReplica()
           && quorum.offsetInFiles(stall.policy) < stall.offset) {
         stall.waitedMs += passedMs;
+        if (mustCount(stall.policy)) {
+          // The files must also catch up on the writes that have been confirmed meanwhile.
+          stall.offset = Math.max(stall.offset, quorum.heldOffset(stall.policy));
+        }
       } else {
         stall.offset = Stall.NONE;
         stall.waitedMs = 0;

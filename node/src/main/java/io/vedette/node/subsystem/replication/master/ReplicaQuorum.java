@@ -175,6 +175,13 @@ public final class ReplicaQuorum implements Quorum {
         : replicas.offsets().offsetHeldBy(needed, false, group.isCompleteVoter);
   }
 
+  /** Returns the offset that this many voting replicas have in their files. */
+  long offsetInFilesOf(int count) {
+    return count == 0
+        ? Long.MAX_VALUE
+        : replicas.offsets().offsetHeldBy(count, false, current.isCompleteVoter);
+  }
+
   /** One more replica replaces a master that is creating its AOF. */
   private int neededFiles(Group group, ConfirmPolicy policy) {
     return policy.replicas(group.size) + (state.disk().isCreatingUnderWrites() ? 1 : 0);
