@@ -53,17 +53,19 @@ archive_classes() (
   VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
-# Sets memory_limit to the memory that this process may use, as a JVM size such as 512m, or to 0 if there is no limit.
+# Sets memory_limit to the bytes that this process may use, or to 0 if there is no limit. Fails if the user sizes the heap.
 # The arguments replace /proc and /sys/fs/cgroup in tests.
 find_memory_limit() {
-  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0
+  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0 bits=0
   memory_limit=0
-  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
+  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-} ${_JAVA_OPTIONS:-}; do
     case $word in
       -Dvedette.max-ram=* | -XX:MaxRAM=*) memory_limit=${word#*=} ;;
-      -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return ;;
+      -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return 1 ;;
     esac
   done
+  case $memory_limit in *[kK]) bits=10 ;; *[mM]) bits=20 ;; *[gG]) bits=30 ;; *[tT]) bits=40 ;; esac
+  memory_limit=$((10#0${memory_limit//[!0-9]/} << bits))
   [ "$memory_limit" = 0 ] && [ "${VEDETTE_CGROUP:-}" != shared ] && [ -r "$proc/self/cgroup" ] || return 0
   while IFS=: read -r _ controllers path; do
     case ,$controllers, in
@@ -78,38 +80,28 @@ find_memory_limit() {
   if [[ $bytes =~ ^[0-9]+$ ]] && [ $((bytes >> 10)) -lt "$total_kb" ]; then memory_limit=$bytes; fi
 }
 
-# Adds the JVM options that HeapOptions derives from the memory limit and maxmemory. That takes a short run of a JVM,
-# which is skipped if neither can be set.
+# Sets the maximum heap size of a server or node. It is only a ceiling: the process keeps to a budget below it (MemoryPlan).
 size_heap() {
-  local input= file= options memory_limit
-  find_memory_limit
-  [ "${1:-}" != --config ] || shift
-  [ ! -f "${1:-}" ] || file=$1
-  if [ "${1:-}" = - ] || [ "${*: -1}" = - ]; then
-    # Standard input can be read only once, so the process gets a copy.
-    input=$(cat)
-    exec <<<"$input"
+  local memory_limit heap min_heap=$((64 << 20))
+  find_memory_limit || return 0
+  if [ "$memory_limit" = 0 ]; then
+    jvm+=(-XX:MaxRAMPercentage=100 -Dvedette.memory.host=true)
+    # Under such a ceiling, ZGC puts arrays of 256 kB to 4 MB on pages of 32 MB, and a few of those overrun a small budget.
+    # This flag makes it cut pages of 4 MB from free memory instead.
+    jvm+=(-XX:+ZStressFastMediumPageAllocation)
+  else
+    # The collector's tables take up to a sixteenth. Code, class metadata, stacks and socket buffers take 112 MiB.
+    heap=$((memory_limit - memory_limit / 16 - (112 << 20)))
+    jvm+=("-Xmx$((heap > min_heap ? heap : min_heap))" "-Dvedette.memory.limit=$memory_limit")
   fi
-  [ "$memory_limit" != 0 ] || grep -qsiE 'maxmemory|include' -- - ${file:+"$file"} <<<"$* $input" || return
-  options=$(
-    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    "$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable -cp "$class_path" \
-      io.vedette.node.process.HeapOptions "$memory_limit" "$@" <<<"$input"
-  ) || {
-    # A JVM that cannot start explains that on its standard output.
-    say "cannot compute the heap size; using the JVM's default${options:+: $options}"
-    return
-  }
-  # shellcheck disable=SC2206
-  jvm+=($options)
+  # The JVM's warning about vm.max_map_count assumes that the heap reaches the ceiling. MappingLimit checks the budget.
+  jvm+=(-Xlog:gc=error)
 }
 
 # Gives a proxy with a memory limit 3/8 of it as heap. The rest is for its buffers and the JVM.
 size_proxy() {
-  local memory_limit bits=0
-  find_memory_limit
-  case $memory_limit in 0) return ;; *[kK]) bits=10 ;; *[mM]) bits=20 ;; *[gG]) bits=30 ;; *[tT]) bits=40 ;; esac
-  memory_limit=$((10#0${memory_limit//[!0-9]/} << bits))
+  local memory_limit
+  find_memory_limit && [ "$memory_limit" != 0 ] || return 0
   jvm+=("-Dvedette.memory.limit=$memory_limit")
   case ${VEDETTE_JVM_OPTS:-} in
     *-XX:MaxRAM=*) jvm+=(-XX:MaxRAMPercentage=37.5) ;;
@@ -193,16 +185,16 @@ run() {
       fi
       # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
       # stored data, so it is promoted early.
-      jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
+      jvm+=(-XX:+UseZGC -Xms8m -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
       # By default ZGC waits until a tenth of the heap is used. A proxy stores no data, so frequent collections are cheap.
       if [ "$role" = proxy ]; then
-        jvm+=(-XX:ZCollectionIntervalMinor=5)
+        jvm+=(-XX:ZCollectionIntervalMinor=5 -XX:ZUncommitDelay=3)
         # Its buffers may exceed its heap. MemoryBudgets keeps them far below this limit.
         jvm+=(-Dvedette.memory.proxy=true -XX:MaxDirectMemorySize=16g)
         size_proxy
       else
-        jvm+=(-XX:ZCollectionIntervalMinor=30)
-        size_heap "${@:2}"
+        jvm+=(-XX:ZCollectionIntervalMinor=30 -XX:ZUncommitDelay=1)
+        size_heap
       fi
       ;;
     # Scheduled backups need the C2 compiler, because only its code uses the CPU's AES and SHA instructions.

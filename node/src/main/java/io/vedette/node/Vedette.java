@@ -76,7 +76,7 @@ public final class Vedette implements AutoCloseable {
                   loops,
                   config,
                   Optional.empty(),
-                  MemorySubsystem.ofEmbeddedServer(),
+                  MemorySubsystem.ofEmbeddedServer(config),
                   end,
                   new NodeHttpRoutes(),
                   CopyAdapters.REAL,

@@ -49,4 +49,12 @@ public interface SnapshotMemory {
    * memory available to it.
    */
   Room reserve(long bytes);
+
+  /**
+   * Like {@link #reserve}, for a snapshot that must replace the copy's data. The process raises its
+   * budget until a snapshot of the expected size fits alone, if it has that much memory.
+   */
+  default Room reserveReplacement(long bytes, long expectedBytes) {
+    return reserve(bytes);
+  }
 }

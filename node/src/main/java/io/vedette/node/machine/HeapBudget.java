@@ -1,18 +1,14 @@
 package io.vedette.node.machine;
 
-import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.Supplier;
 
 /**
- * Keeps the heap and the off-heap values together within the maximum heap size. Either may take
- * most of it, but gives unused memory back only after a second or two. Writes must wait for that
- * when the data shifts from one to the other. Thread-safe.
+ * Keeps the heap and the off-heap values together within one size. Either may take most of it, but
+ * gives unused memory back only after a second or two. Writes must wait for that when the data
+ * shifts from one to the other. Thread-safe.
  */
 public final class HeapBudget {
-  /** The system property with which the launcher says that it has sized the heap. */
-  public static final String PROPERTY = "vedette.memory.budget";
-
   /**
    * By how much unused heap may exceed the budget, because holding writes until it is released
    * takes a long time.
@@ -24,6 +20,9 @@ public final class HeapBudget {
    * tolerated.
    */
   public static final long MAX_HOLD_MS = 3_000;
+
+  /** A size that is never exceeded. */
+  public static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -37,9 +36,9 @@ public final class HeapBudget {
     static final Usage NEGLIGIBLE = new Usage(0, 0, 0);
   }
 
-  private final long budgetBytes;
   private final Supplier<Usage> meter;
   private final Runnable collectGarbage;
+  private long budgetBytes;
   private long exceededSinceMs = NEVER;
   private long toleratedBytes;
 
@@ -51,17 +50,12 @@ public final class HeapBudget {
 
   /** Returns a budget that is never exceeded. */
   public static HeapBudget none() {
-    return new HeapBudget(0, () -> Usage.NEGLIGIBLE, () -> {});
+    return new HeapBudget(UNLIMITED_BYTES, () -> Usage.NEGLIGIBLE, () -> {});
   }
 
-  /** Returns the budget of this process; none unless the operator has limited its memory. */
+  /** Returns the budget of this process, which has no size until {@link #resize}. */
   public static HeapBudget ofThisProcess(SoftHeapLimit heap) {
-    return Boolean.getBoolean(PROPERTY)
-        ? new HeapBudget(
-            HeapCapacity.OF_THIS_PROCESS.heapBytes(),
-            new Meter(heap),
-            heap::requestUrgentCollection)
-        : none();
+    return new HeapBudget(UNLIMITED_BYTES, new Meter(heap), heap::requestUrgentCollection);
   }
 
   /** Leaves out the pages of arriving commands, which holding writes would only keep longer. */
@@ -95,12 +89,25 @@ public final class HeapBudget {
     }
   }
 
+  /** Changes the size. Writes do not wait for memory that only the new size forbids. */
+  public synchronized void resize(long bytes) {
+    long lessBytes = budgetBytes - bytes;
+    budgetBytes = bytes;
+    long maxBytes = Math.max(0, excessBytes(meter.get()) + SLACK_BYTES);
+    toleratedBytes = Math.clamp(toleratedBytes + lessBytes, 0, maxBytes);
+  }
+
+  private long excessBytes(Usage usage) {
+    return Math.max(usage.heapUsedBytes, usage.heapBytes - SLACK_BYTES)
+        + usage.offHeapBytes
+        - budgetBytes;
+  }
+
   /** Measures the memory use, and returns whether writes must wait. */
   public synchronized boolean check(long nowMs) {
-    Usage usage = meter.get();
+    Usage usage = budgetBytes == UNLIMITED_BYTES ? Usage.NEGLIGIBLE : meter.get();
     long usedExcessBytes = usage.heapUsedBytes + usage.offHeapBytes - budgetBytes;
-    long excessBytes =
-        Math.max(usedExcessBytes, usage.heapBytes + usage.offHeapBytes - budgetBytes - SLACK_BYTES);
+    long excessBytes = excessBytes(usage);
     if (exceededSinceMs != NEVER && nowMs - exceededSinceMs >= MAX_HOLD_MS) {
       toleratedBytes = excessBytes + SLACK_BYTES;
     }

@@ -32,6 +32,7 @@ public final class LiveMemoryEstimate {
   private final AtomicLong peakCountedBytes = new AtomicLong();
 
   private volatile long uncountedBytes;
+  private volatile long loadingBytes;
   private volatile boolean isMeasurementWanted;
   private int loadingCopies;
 
@@ -53,11 +54,24 @@ public final class LiveMemoryEstimate {
    */
   public synchronized void onLoading(boolean isLoading) {
     loadingCopies += isLoading ? 1 : -1;
+    loadingBytes = 0;
+  }
+
+  /** Returns the data that copies are loading from their files, as of the last collection. */
+  public long loadingBytes() {
+    return loadingBytes;
+  }
+
+  private void measureLoad(long usedBytes) {
+    if (loadingCopies > 0) {
+      loadingBytes = Math.max(0, usedBytes - countedBytes.get() - PROGRAM_BYTES);
+    }
   }
 
   /** Records the memory in use after any collection. It includes garbage, so it is only a bound. */
   public synchronized void onCollection(long usedBytes) {
     lowerTo(usedBytes - countedBytes.get());
+    measureLoad(usedBytes);
   }
 
   private void lowerTo(long bytes) {
@@ -82,6 +96,7 @@ public final class LiveMemoryEstimate {
 
   /** Records the memory that has survived a full collection. */
   public synchronized void onFullCollection(long liveBytes, long durationMs, long nowMs) {
+    measureLoad(liveBytes);
     long peakBytes = peakCountedBytes.getAndSet(countedBytes.get());
     if (loadingCopies == 0) {
       onMeasured(Math.max(0, liveBytes - peakBytes), nowMs);

@@ -2,32 +2,25 @@ package io.vedette.node.machine;
 
 import io.vedette.offheap.PageMemory;
 import io.vedette.runtime.memory.MemoryLedger;
-import java.util.function.LongConsumer;
 
 /**
  * The measurements and limits of a process's actual memory use, which apply to all its shard
  * copies.
- *
- * @param dataChanges receives each change in the bytes of data that a copy holds
  */
 public record ProcessMemory(
-    LiveMemoryEstimate estimate,
-    HeapBudget budget,
-    ProcessMemoryLimit limit,
-    LongConsumer dataChanges) {
+    LiveMemoryEstimate estimate, HeapBudget budget, ProcessMemoryLimit limit, ManagedHeap heap) {
   /** Starts to measure this process and to manage its heap. */
   public static ProcessMemory start() {
     SoftHeapLimit heap = SoftHeapLimit.begin();
     ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
     PageMemory.setGrowthCheck(limit::onOffHeapGrown);
     MemoryLedger.ofProcess().setLimit(limit::checkGrowth);
-    return new ProcessMemory(
-        heap.estimate(), HeapBudget.ofThisProcess(heap), limit, heap::dataChanged);
+    return new ProcessMemory(heap.estimate(), HeapBudget.ofThisProcess(heap), limit, heap);
   }
 
   /** Measures nothing. For an embedded server, whose application shares and manages the heap. */
   public static ProcessMemory unmeasured() {
     return new ProcessMemory(
-        new LiveMemoryEstimate(), HeapBudget.none(), ProcessMemoryLimit.none(), _ -> {});
+        new LiveMemoryEstimate(), HeapBudget.none(), ProcessMemoryLimit.none(), ManagedHeap.NONE);
   }
 }

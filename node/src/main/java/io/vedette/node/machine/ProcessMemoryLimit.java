@@ -23,11 +23,6 @@ public final class ProcessMemoryLimit {
    */
   private static final long IN_FLIGHT_BYTES = 16L << 20;
 
-  /**
-   * The longest stall in {@link #checkHeap}. It is well below the default failure detection time.
-   */
-  private static final int MAX_STALL_MS = 100;
-
   /** With at least this much shared memory, the process has its heap there, as under ZGC. */
   private static final long MIN_SHARED_HEAP_BYTES = 2L << 20;
 
@@ -59,9 +54,7 @@ public final class ProcessMemoryLimit {
   /** Returns the limit that the launcher has found for this process. */
   public static ProcessMemoryLimit ofThisProcess(SoftHeapLimit heap) {
     return new ProcessMemoryLimit(
-        Long.getLong(MemoryBudgets.LIMIT_PROPERTY, 0),
-        ProcessMemoryLimit::measure,
-        heap::requestCollection);
+        MemoryBudgets.LIMIT_BYTES, ProcessMemoryLimit::measure, heap::requestCollection);
   }
 
   /** Returns whether the last measurement was so near the limit that writes must be refused. */
@@ -81,7 +74,7 @@ public final class ProcessMemoryLimit {
    * beyond the limit. The JVM does the same only at the maximum heap size.
    */
   public void checkHeap() {
-    for (int ms = 0; limitBytes > 0 && ms < MAX_STALL_MS; ms++) {
+    for (int ms = 0; limitBytes > 0 && ms < AllocationStall.MAX_STALL_MS; ms++) {
       Footprint current = update();
       if (current.heapUsedBytes + current.otherBytes + RESERVED_BYTES + IN_FLIGHT_BYTES
           <= limitBytes) {

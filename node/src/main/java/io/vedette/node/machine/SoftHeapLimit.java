@@ -9,6 +9,7 @@ import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.store.keyspace.layout.HeapLayout;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
@@ -28,7 +29,7 @@ import javax.management.openmbean.CompositeData;
  * <p>It is the only class that sets the JVM's {@code SoftMaxHeapSize}, which the heap may exceed
  * when necessary. It is not used for an embedded server.
  */
-public final class SoftHeapLimit {
+public final class SoftHeapLimit implements ManagedHeap {
   /** The minimum headroom for garbage. With only 32 MB, ZGC collects continuously. */
   private static final long MIN_HEADROOM_BYTES = 96L << 20;
 
@@ -46,11 +47,14 @@ public final class SoftHeapLimit {
 
   /**
    * Monitoring the collector costs 50 ms of CPU time, so it starts only when the heap reaches this
-   * size or half of its maximum.
+   * size or half of its budget.
    */
   private static final long FROM_BYTES = 128L << 20;
 
   private static final long CHECK_INTERVAL_NS = 1_000_000_000;
+
+  /** Measuring the heap takes a lock of the JVM, so most calls of {@link #awaitRoom} skip it. */
+  private static final long STALL_CHECK_INTERVAL_NS = 1_000_000;
 
   private static final long ANY = Long.MAX_VALUE / 2;
 
@@ -70,6 +74,12 @@ public final class SoftHeapLimit {
   private final LiveMemoryEstimate estimate = new LiveMemoryEstimate();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("vedette-heap").unstarted(this::pollForever);
+  private final AllocationStall stall =
+      new AllocationStall(SoftHeapLimit::heapUsedBytes, this::requestUrgentCollection);
+
+  private volatile HeapCapacity budget = HeapCapacity.OF_THIS_PROCESS;
+  private volatile long nextStallCheckNs = System.nanoTime();
+  private volatile boolean mayStall = true;
   private volatile boolean isCollectionRequested;
   private boolean follows;
 
@@ -102,9 +112,27 @@ public final class SoftHeapLimit {
     return goal;
   }
 
-  /** Records a positive or negative change of the data size. Thread-safe. */
+  @Override
   public void dataChanged(long moreBytes) {
     dataBytes.addAndGet(moreBytes);
+  }
+
+  @Override
+  public void setBudget(HeapCapacity next) {
+    budget = next;
+    LockSupport.unpark(thread);
+  }
+
+  @Override
+  public void awaitRoom() {
+    if (mayStall && System.nanoTime() - nextStallCheckNs >= 0) {
+      // Once the process is larger than its budget, garbage no longer gets the reserve.
+      HeapCapacity current = budget;
+      long maxBytes = current.heapBytes() + current.reserveBytes();
+      long excessBytes = Runtime.getRuntime().totalMemory() + pageBytes - maxBytes;
+      stall.awaitRoom(maxBytes - Math.clamp(excessBytes, 0, current.reserveBytes()));
+      nextStallCheckNs = System.nanoTime() + STALL_CHECK_INTERVAL_NS;
+    }
   }
 
   /** Returns the estimate that this class compares with the result of each collection. */
@@ -136,6 +164,7 @@ public final class SoftHeapLimit {
           nextCheckNs = System.nanoTime() + CHECK_INTERVAL_NS;
           look();
         }
+        aim();
         if (isCollectionRequested) {
           collect();
         }
@@ -162,12 +191,10 @@ public final class SoftHeapLimit {
     long allAllocatedBytes = threads.getTotalThreadAllocatedBytes();
     rateBytes = Math.max(rateBytes / 2, allAllocatedBytes - allocatedBytes);
     allocatedBytes = allAllocatedBytes;
-    Runtime heap = Runtime.getRuntime();
-    if (!follows && heap.totalMemory() + pageBytes >= Math.min(FROM_BYTES, heap.maxMemory() / 2)) {
+    long sizeBytes = Runtime.getRuntime().totalMemory() + pageBytes;
+    if (!follows && sizeBytes >= Math.min(FROM_BYTES, budget.heapBytes() / 2)) {
       follows = true;
       follow();
-    } else if (follows) {
-      aim();
     }
     if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
         || estimate.isMeasurementDue(monotonicMs())) {
@@ -179,6 +206,10 @@ public final class SoftHeapLimit {
     long data = dataBytes.get();
     if (isConcurrentCollector()) {
       System.gc();
+      stall.onFullCollection(oldGenerationBytes());
+    } else {
+      // Any other collector frees garbage only while the program allocates.
+      mayStall = false;
     }
     // This collection also answers the requests that were made while it ran.
     isCollectionRequested = false;
@@ -198,7 +229,18 @@ public final class SoftHeapLimit {
 
   /** Includes off-heap pages, because a collection also finds those that were never released. */
   private synchronized long usedBytes() {
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + pageBytes;
+    return heapUsedBytes() + pageBytes;
+  }
+
+  private static long oldGenerationBytes() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getName().equals(OLD_GENERATION))
+        .mapToLong(pool -> pool.getUsage().getUsed())
+        .sum();
+  }
+
+  private static long heapUsedBytes() {
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
   private void follow() {
@@ -259,8 +301,16 @@ public final class SoftHeapLimit {
   }
 
   private synchronized void aim() {
+    long ceilingBytes = Runtime.getRuntime().maxMemory();
+    // ZGC keeps one medium page of the soft limit free, and a higher ceiling makes that page
+    // larger.
+    long unusableBytes =
+        HeapLayout.mediumPageBytes(ceilingBytes)
+            - HeapLayout.mediumPageBytes(budget.heapBytes() + budget.reserveBytes());
     long wanted =
-        of(aliveBytes, rateBytes, fullGcMs, pageBytes, HeapCapacity.OF_THIS_PROCESS.heapBytes());
+        Math.min(
+            ceilingBytes,
+            of(aliveBytes, rateBytes, fullGcMs, pageBytes, budget.heapBytes()) + unusableBytes);
     if (Math.abs(wanted - goalBytes) > Math.min(goalBytes / 16, MIN_HEADROOM_BYTES / 4)) {
       goalBytes = wanted;
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
@@ -275,7 +325,7 @@ public final class SoftHeapLimit {
    * @param rateBytes the allocation per second
    * @param fullGcMs the duration of the last full collection
    * @param outsideBytes the off-heap memory, for which the heap leaves room
-   * @param limitBytes the maximum heap size
+   * @param limitBytes the heap's budget
    */
   static long of(
       long aliveBytes, long rateBytes, long fullGcMs, long outsideBytes, long limitBytes) {

@@ -2,10 +2,11 @@ package io.vedette.node.process;
 
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryLedger;
 
 /**
- * Computes how much data a node can hold, from its heap and the machine's available memory,
- * regardless of {@code maxmemory}.
+ * Computes how much data a node can hold, from its heap's budget and the machine's available
+ * memory.
  */
 final class NodeCapacity {
   /**
@@ -30,6 +31,7 @@ final class NodeCapacity {
     Runtime heap = Runtime.getRuntime();
     long machineBytes = heap.totalMemory() + JvmProcessInfo.availableMemoryBytes();
     return Math.min(
-        HeapCapacity.OF_THIS_PROCESS.dataBytes(), new HeapCapacity(machineBytes).dataBytes());
+        MemoryLedger.ofProcess().budgets().heap().dataBytes(),
+        new HeapCapacity(machineBytes).dataBytes());
   }
 }

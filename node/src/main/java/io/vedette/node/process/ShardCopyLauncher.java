@@ -67,7 +67,7 @@ public final class ShardCopyLauncher {
           loops,
           config,
           file,
-          MemorySubsystem.ofThisProcess(),
+          MemorySubsystem.ofThisProcess(config),
           gracefulShutdown,
           web,
           CopyAdapters.REAL,

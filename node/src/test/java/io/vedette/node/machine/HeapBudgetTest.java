@@ -34,6 +34,15 @@ class HeapBudgetTest {
   }
 
   @Test
+  void aSmallerSizeHoldsWritesOnlyIfTheProcessGrows() {
+    assertThat(holdsAt(100, 90, 280, 0)).isFalse();
+    budget.resize(200 * MIB);
+    assertThat(holdsAt(100, 90, 280, 1)).isFalse();
+    assertThat(holdsAt(100, 90, 100, 2)).isFalse();
+    assertThat(holdsAt(100, 90, 280, 3)).isTrue();
+  }
+
+  @Test
   void aHeapThatDoesNotShrinkHoldsWritesOnlyOnce() {
     assertThat(holdsAt(390, 100, 100, 0)).isTrue();
     assertThat(holdsAt(390, 100, 100, HeapBudget.MAX_HOLD_MS)).isFalse();

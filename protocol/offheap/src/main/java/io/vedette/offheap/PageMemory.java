@@ -17,10 +17,7 @@ public final class PageMemory {
   /** In addition, free memory up to the used size divided by this number is retained. */
   private static final int KEPT_DIVISOR = 16;
 
-  /** The memory limit of the process, or 0 if it has none. */
-  private static final long LIMIT_BYTES = Long.getLong(MemoryBudgets.LIMIT_PROPERTY, 0);
-
-  /** Free memory up to the limit divided by this number waits for the background thread. */
+  /** Free memory up to the memory limit divided by this number waits for the background thread. */
   private static final int LIMIT_DIVISOR = 32;
 
   /** Growth below this size is not reported for heap sizing. */
@@ -113,10 +110,10 @@ public final class PageMemory {
    * may grow into the same room at once, as when a large argument moves from pages to an array.
    */
   private void releaseExcess() {
-    if (LIMIT_BYTES == 0) {
+    if (MemoryBudgets.LIMIT_BYTES == 0) {
       return;
     }
-    long kept = Math.max(keptBytes(), LIMIT_BYTES / LIMIT_DIVISOR);
+    long kept = Math.max(keptBytes(), MemoryBudgets.LIMIT_BYTES / LIMIT_DIVISOR);
     for (Extent excess = pool.takeExcess(kept); excess != null; excess = pool.takeExcess(kept)) {
       discard(excess);
     }

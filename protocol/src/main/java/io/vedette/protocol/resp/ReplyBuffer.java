@@ -28,13 +28,7 @@ public final class ReplyBuffer {
 
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 256 * 1024;
-
-  /**
-   * The capacity that a limited buffer keeps when cleared. It can be large, because such buffers
-   * are reused, and each shard copy has only a few.
-   */
-  private static final int KEEP_LIMITED_BYTES =
-      Math.clamp(Runtime.getRuntime().maxMemory() / 256, KEEP_BYTES, 4 * 1024 * 1024);
+  private static final int MAX_KEEP_BYTES = 4 * 1024 * 1024;
 
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] PONG = ascii("+PONG\r\n");
@@ -131,7 +125,7 @@ public final class ReplyBuffer {
 
   public void clear() {
     truncate(0);
-    if (bytes.length > (isLimited ? KEEP_LIMITED_BYTES : KEEP_BYTES)) {
+    if (bytes.length > KEEP_BYTES && !keepsLargeArray()) {
       bytes = new byte[INITIAL_BYTES];
     }
   }
@@ -449,6 +443,12 @@ public final class ReplyBuffer {
     bytes[size] = '\r';
     bytes[size + 1] = '\n';
     size += 2;
+  }
+
+  /** A limited buffer keeps more, because it is reused and each shard copy has only a few. */
+  private boolean keepsLargeArray() {
+    long heapBytes = MemoryLedger.ofProcess().budgets().heap().heapBytes();
+    return isLimited && bytes.length <= Math.min(MAX_KEEP_BYTES, heapBytes / 256);
   }
 
   /** Ensures capacity for more bytes; returns false if they do not fit. */

@@ -13,41 +13,26 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how the launcher finds the memory limit and {@code maxmemory}, which size the heap. */
+/** Tests how the launcher finds the memory limit, and derives the maximum heap size from it. */
 class HeapSizeTest {
-  private static final String HEAP_FOR_800_MB = "-Xmx" + (1028L << 20) + " ";
-
   @TempDir private Path directory;
 
-  @Test
-  void theLastMaxmemoryWinsAcrossIncludedFiles() throws Exception {
-    write("conf.d/10-first.conf", "maxmemory 1gb");
-    write("conf.d/20-second.conf", "MaxMemory '800MB'\r\n#maxmemory 2gb");
-    write("node.conf", "include missing*.conf\nINCLUDE \"conf.d/*.conf\"");
-    assertThat(heapOptions("--config node.conf --port 1")).contains(HEAP_FOR_800_MB);
+  @ParameterizedTest
+  @CsvSource({"512m, 368", "2G, 1808", "1073741824, 848", "100m, 64"})
+  void theCeilingFollowsTheMemoryLimit(String limit, long heapMib) throws Exception {
+    assertThat(heapOptions("VEDETTE_JVM_OPTS=-XX:MaxRAM=" + limit))
+        .startsWith("-Xmx" + (heapMib << 20) + " -Dvedette.memory.limit=");
   }
 
   @Test
-  void theCommandLineOverridesTheFile() throws Exception {
-    write("server.conf", "maxmemory 1gb");
-    assertThat(heapOptions("server.conf --MAXMEMORY 800mb")).contains(HEAP_FOR_800_MB);
-    assertThat(heapOptions("server.conf --maxmemory 0")).isEmpty();
-    assertThat(heapOptions("")).isEmpty();
+  void withoutALimitTheCeilingIsTheMemoryOfTheHost() throws Exception {
+    assertThat(heapOptions("")).startsWith("-XX:MaxRAMPercentage=100 -Dvedette.memory.host=true");
   }
 
-  @Test
-  void theProcessStillGetsItsStandardInput() throws Exception {
-    write("input", "maxmemory 800mb");
-    assertThat(shell("exec <input; size_heap -; echo \"${jvm[*]}\"; cat"))
-        .contains(HEAP_FOR_800_MB)
-        .endsWith("maxmemory 800mb");
-  }
-
-  @Test
-  void theOutputOfAFailedJvmIsNotUsedAsOptions() throws Exception {
-    write("bin/java", "#!/bin/sh\necho Error occurred during initialization of VM; exit 1");
-    String sizing = "chmod +x bin/java; java_home=.; size_heap --maxmemory 1gb";
-    assertThat(shell(sizing + "; echo \"options: [${jvm[*]}]\"")).endsWith("options: []");
+  @ParameterizedTest
+  @CsvSource({"VEDETTE_JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void theHeapSizeOfTheUserStays(String variable) throws Exception {
+    assertThat(heapOptions(variable + "=-Xmx1g")).isEmpty();
   }
 
   @ParameterizedTest
@@ -62,8 +47,8 @@ class HeapSizeTest {
     "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Xmx100m, 0",
     "0::/, memory.max, 536870912, JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=50, 0",
     "0::/, memory.max, 536870912, JDK_JAVA_OPTIONS=-Xmx100m, 0",
-    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1g",
-    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Dvedette.max-ram=1g, 1g"
+    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-XX:MaxRAM=1g, 1073741824",
+    "0::/, memory.max, 536870912, VEDETTE_JVM_OPTS=-Dvedette.max-ram=1g, 1073741824"
   })
   void theMemoryLimitIsReadFromTheCgroupOfTheProcess(
       String cgroups, String file, String value, String environment, String limit)
@@ -82,8 +67,8 @@ class HeapSizeTest {
     Files.writeString(file, text);
   }
 
-  private String heapOptions(String arguments) throws Exception {
-    return shell("size_heap " + arguments + "; echo \"${jvm[*]}\"");
+  private String heapOptions(String environment) throws Exception {
+    return shell(environment + " size_heap; echo \"${jvm[*]}\"");
   }
 
   private String shell(String commands) throws Exception {
@@ -93,13 +78,12 @@ class HeapSizeTest {
             "-uc",
             ". \"$0\"; jvm=(); " + commands,
             Checkout.resolve("deploy/package/launch.sh").toString());
-    builder.environment().put("java_home", System.getProperty("java.home"));
-    builder.environment().put("class_path", System.getProperty("java.class.path"));
     builder.environment().put("VEDETTE_CGROUP", "shared");
     builder
         .environment()
         .keySet()
-        .removeAll(List.of("VEDETTE_JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+        .removeAll(
+            List.of("VEDETTE_JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
     Process shell = builder.directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(shell.waitFor()).as(output).isZero();

@@ -92,12 +92,9 @@ class MemoryIT {
     }
   }
 
-  /** The heap is sized for {@code maxmemory} at startup, so a higher value is rejected. */
   @Test
   void theProcessStaysWithinItsLimit() throws IOException {
     try (RespClient client = vedette.connect()) {
-      assertThat(client.call("CONFIG", "SET", "maxmemory", 2 * LIMIT_MIB + "mb").text())
-          .contains("the heap was sized at startup");
       Random random = new Random(1);
       String text = "v".repeat(4_000_000);
       for (int i = 0; i < 600; i++) {

@@ -1,6 +1,7 @@
 package io.vedette.node.engine.socket;
 
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayDeque;
 
 /**
@@ -11,12 +12,8 @@ final class BatchPool {
   /** Batches kept; more are left to the garbage collector. */
   private static final int MAX_POOLED = 256;
 
-  /** Batches up to this size do not count toward {@link #MAX_LARGE_BYTES}. */
+  /** Batches up to this size do not count toward {@link #maxLargeBytes}. */
   private static final int SMALL_BYTES = 64 * 1024;
-
-  /** The limit for the total size of larger pooled batches. It is lower on a small heap. */
-  static final int MAX_LARGE_BYTES =
-      (int) Math.min(16 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 64);
 
   private final ArrayDeque<CommandBatch> free = new ArrayDeque<>();
   private int largeBytes;
@@ -31,11 +28,17 @@ final class BatchPool {
   }
 
   void returnToPool(CommandBatch batch) {
-    batch.clear(Math.max(SMALL_BYTES, MAX_LARGE_BYTES - largeBytes));
+    batch.clear(Math.max(SMALL_BYTES, maxLargeBytes() - largeBytes));
     if (free.size() < MAX_POOLED) {
       largeBytes += large(batch);
       free.addLast(batch);
     }
+  }
+
+  /** Returns the limit for the total size of larger pooled batches. It is lower on a small heap. */
+  static int maxLargeBytes() {
+    long heapBytes = MemoryLedger.ofProcess().budgets().heap().heapBytes();
+    return (int) Math.min(16 * 1024 * 1024, heapBytes / 64);
   }
 
   private static int large(CommandBatch batch) {

@@ -4,6 +4,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceOverhead;
@@ -23,6 +24,7 @@ final class CopyMemoryAccount {
   private final ClientStateMemory clientState;
   private final WriteStream stream;
   private final BooleanSupplier loading;
+  private final CopyData data = new CopyData();
   private LongSupplier snapshotBytes = () -> 0;
   private final long[] reported = new long[MemoryKind.values().length];
   private boolean isLoading;
@@ -70,11 +72,17 @@ final class CopyMemoryAccount {
   }
 
   /**
-   * Whether the log has grown enough for an update. This covers writes from a master's stream or
-   * from a script.
+   * Whether the log has grown enough for an update, or a load has begun or ended. This covers
+   * writes from a master's stream or from a script.
    */
-  boolean isBehindStream() {
-    return stream.log().offset() - reportedOffset >= UPDATE_EVERY_BYTES;
+  boolean isOutdated() {
+    return stream.log().offset() - reportedOffset >= UPDATE_EVERY_BYTES
+        || isLoading != loading.getAsBoolean();
+  }
+
+  /** Makes room for a snapshot that will replace the data; 0 stands for none. */
+  void setIncoming(long bytes) {
+    share.setIncoming(data, bytes);
   }
 
   void update() {
@@ -91,10 +99,12 @@ final class CopyMemoryAccount {
     report(MemoryKind.BACKLOG, log.memoryBytes() - reported(MemoryKind.LAG));
     report(MemoryKind.INTERNAL, KeyspaceOverhead.internalBytes(keyspace));
     report(MemoryKind.SNAPSHOT, snapshotBytes.getAsLong());
+    boolean mustHold = isLoading || stream.isReplica();
     if (isLoading != loading.getAsBoolean()) {
       isLoading = !isLoading;
       share.process().estimate().onLoading(isLoading);
     }
+    share.setData(data, reported(MemoryKind.DATA), mustHold);
     reportedOffset = stream.log().offset();
     uncountedCommandBytes = 0;
   }

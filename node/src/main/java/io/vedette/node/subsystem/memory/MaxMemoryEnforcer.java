@@ -177,6 +177,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     if (account.addCommand(commandBytes)) {
       updateShare();
       share.process().limit().checkHeap();
+      share.process().heap().awaitRoom();
     }
     if (!share.ledger().hasHeapFor((long) MemoryBudgets.COPIES_PER_COMMAND * commandBytes)) {
       full = true;
@@ -186,6 +187,13 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   @Override
   public Room reserve(long bytes) {
+    return reserveReplacement(bytes, 0);
+  }
+
+  @Override
+  public Room reserveReplacement(long bytes, long expectedBytes) {
+    account.update();
+    account.setIncoming(expectedBytes);
     updateShare();
 
     Room room =
@@ -221,11 +229,12 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return share.isExhausted() && share.hasLargeClientState();
   }
 
-  /** Counts the memory again if the last message has written much. */
+  /** Counts the memory again if the last message has written much, and waits for the collector. */
   void afterMessage() {
-    if (account.isBehindStream()) {
+    if (account.isOutdated()) {
       updateShare();
     }
+    share.process().heap().awaitRoom();
   }
 
   /** Returns the memory that the data, logs and snapshots of the whole process leave free. */
@@ -363,7 +372,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   }
 
   /** Adds an eighth for the garbage collector's tables. */
-  private static long withOverhead(long dataBytes) {
+  static long withOverhead(long dataBytes) {
     return dataBytes + (dataBytes >> 3);
   }
 

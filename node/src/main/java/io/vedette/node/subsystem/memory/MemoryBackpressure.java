@@ -76,7 +76,8 @@ final class MemoryBackpressure {
     long marginBytes =
         Math.max(
             inputBytes,
-            (MemoryBudgets.COPIES_PER_COMMAND - 1) * share.ledger().budgets().inputBytes());
+            (MemoryBudgets.COPIES_PER_COMMAND - 1)
+                * MemoryBudgets.of(share.budget(), 0).inputBytes());
     snapshotHoldSinceMs =
         shortSinceMs(snapshotBytes, share.beyondReserve(inputBytes), snapshotHoldSinceMs, nowMs);
     lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);

@@ -3,7 +3,9 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.node.engine.SnapshotMemory.Room;
 import io.vedette.node.log.BacklogBudget;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
@@ -20,21 +22,29 @@ public final class MemoryShare {
   /** The memory that an evicting copy leaves free for writes that its replicas have not read. */
   static final long REPLICA_LAG_BYTES = 16L << 20;
 
-  private final long capacityBytes;
-  private final long heapLiveBytes;
+  private final MemoryPlan plan;
   private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
   private final MemoryLedger ledger;
   private final BacklogBudget backlogs;
+
+  /** The heap that the process may use now. */
+  private volatile HeapCapacity budget;
+
+  /** The most data that a copy accepts from clients. Data that it must hold does not raise it. */
+  private volatile long capacityBytes;
 
   MemoryShare(HeapCapacity heap, ProcessMemory process) {
     this(new MemoryLedger(MemoryBudgets.of(heap, 0)), process);
   }
 
   MemoryShare(MemoryLedger ledger, ProcessMemory process) {
+    this(ledger, process, MemoryPlan.fixed(ledger.budgets().heap()));
+  }
+
+  MemoryShare(MemoryLedger ledger, ProcessMemory process, MemoryPlan plan) {
     this.ledger = ledger;
-    this.capacityBytes = ledger.budgets().heap().dataBytes();
-    this.heapLiveBytes = ledger.budgets().heap().liveBytes();
+    this.plan = plan;
     this.process = process;
     this.backlogs =
         new BacklogBudget(
@@ -42,6 +52,55 @@ public final class MemoryShare {
             this::liveBytes,
             new AtomicLong()::addAndGet,
             this::areLogsTooLarge);
+    applyPlan();
+  }
+
+  /** Follows a change of {@code maxmemory}; 0 stands for no limit. */
+  synchronized void setMaxMemory(long bytes) {
+    plan.setMaxMemory(bytes);
+    applyPlan();
+  }
+
+  /** Records the size of a copy's data, and whether the copy had to accept its growth. */
+  synchronized void setData(CopyData copy, long bytes, boolean mustHold) {
+    plan.setData(copy, bytes, mustHold);
+    updateBudget();
+  }
+
+  /** Makes room for a snapshot that will replace a copy's data; 0 stands for none. */
+  synchronized void setIncoming(CopyData copy, long bytes) {
+    plan.setIncoming(copy, bytes);
+    updateBudget();
+  }
+
+  private void updateBudget() {
+    if (!plannedBudget().equals(budget)) {
+      applyPlan();
+    }
+  }
+
+  private HeapCapacity plannedBudget() {
+    long overheadBytes =
+        ledger.bytes(MemoryKind.BACKLOG)
+            + ledger.bytes(MemoryKind.INTERNAL)
+            + process.estimate().excessBytes();
+    return plan.budget(copyCount(), process.estimate().loadingBytes(), overheadBytes);
+  }
+
+  private void applyPlan() {
+    budget = plannedBudget();
+    capacityBytes = plan.configured().dataBytes();
+    HeapCapacity forCommands = plan.atStart().max(budget);
+    if (!forCommands.equals(ledger.budgets().heap())) {
+      ledger.setBudgets(MemoryBudgets.of(forCommands, MemoryBudgets.LIMIT_BYTES));
+    }
+    process.heap().setBudget(budget);
+    boolean isLimited = plan.hasMaxMemory() || MemoryBudgets.LIMIT_BYTES > 0;
+    process.budget().resize(isLimited ? budget.heapBytes() : HeapBudget.UNLIMITED_BYTES);
+  }
+
+  HeapCapacity budget() {
+    return budget;
   }
 
   public MemoryLedger ledger() {
@@ -61,7 +120,7 @@ public final class MemoryShare {
     ledger.add(kind, bytes);
     process.estimate().onCounted(bytes);
     if (kind == MemoryKind.DATA || kind == MemoryKind.CLIENT_STATE || kind == MemoryKind.RESYNC) {
-      process.dataChanges().accept(bytes);
+      process.heap().dataChanged(bytes);
     }
   }
 
@@ -89,7 +148,7 @@ public final class MemoryShare {
   long maxLiveBytes() {
     return Math.max(
         0,
-        heapLiveBytes
+        budget.liveBytes()
             - ledger.bytes(MemoryKind.INTERNAL)
             - beyondReserve(process.estimate().excessBytes()));
   }
@@ -99,7 +158,7 @@ public final class MemoryShare {
    * has no reserve.
    */
   long beyondReserve(long bytes) {
-    return Math.max(0, bytes - ledger.budgets().heap().reserveBytes());
+    return Math.max(0, bytes - budget.reserveBytes());
   }
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */
@@ -112,7 +171,7 @@ public final class MemoryShare {
    * memory.
    */
   boolean isExhaustedByCount() {
-    return liveBytes() > heapLiveBytes || process.limit().isNear();
+    return liveBytes() > budget.liveBytes() || process.limit().isNear();
   }
 
   /**
@@ -151,7 +210,9 @@ public final class MemoryShare {
 
   /** Reserves free memory for short-lived buffers. It does not count as data. */
   boolean tryReserve(long bytes) {
-    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= freeBytes() && !process.limit().isNear()) {
+    // As for any command, a lower maxmemory leaves the size limit as it was at the start.
+    long roomBytes = freeBytes() + ledger.budgets().heap().liveBytes() - budget.liveBytes();
+    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= roomBytes && !process.limit().isNear()) {
       return true;
     }
     release(bytes);
@@ -162,8 +223,9 @@ public final class MemoryShare {
     ledger.add(MemoryKind.TRANSACTIONS, -bytes);
   }
 
-  public void joined() {
+  public synchronized void joined() {
     copies.incrementAndGet();
+    plan.holdAll();
   }
 
   public void left() {
@@ -198,7 +260,7 @@ public final class MemoryShare {
 
   /** Returns whether the state of clients takes more than an eighth of the heap. */
   boolean hasLargeClientState() {
-    return ledger.bytes(MemoryKind.CLIENT_STATE) > heapLiveBytes / 8;
+    return ledger.bytes(MemoryKind.CLIENT_STATE) > budget.liveBytes() / 8;
   }
 
   private int copyCount() {

@@ -7,19 +7,24 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.TickPacer;
+import io.vedette.node.machine.MappingLimit;
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keyspace.LazyFree;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.keyspace.table.AccessClock;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the {@code maxmemory} and eviction settings to a shard copy and reports its memory
@@ -27,7 +32,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class MemorySubsystem implements Subsystem {
   private static final Directive<Long> MAXMEMORY =
-      Directive.of("maxmemory", new MaxMemoryType(HeapCapacity.OF_THIS_PROCESS), 0L);
+      Directive.memory("maxmemory", 0, 0, Long.MAX_VALUE);
   private static final Directive<EvictionPolicy> POLICY =
       Directive.choice("maxmemory-policy", EvictionPolicy.NOEVICTION);
   private static final Directive<Integer> SAMPLES =
@@ -66,8 +71,56 @@ public final class MemorySubsystem implements Subsystem {
           MemoryInfo.METRICS);
 
   /** Starts managing the memory of this process, and returns the share of its copies. */
-  public static MemoryShare ofThisProcess() {
-    return new MemoryShare(MemoryLedger.ofProcess(), ProcessMemory.start());
+  public static MemoryShare ofThisProcess(ConfigSet config) {
+    HeapCapacity ceiling = new HeapCapacity(Runtime.getRuntime().maxMemory());
+    boolean isHostSized = Boolean.getBoolean(HeapCapacity.HOST_PROPERTY);
+    boolean isLimited = MemoryBudgets.LIMIT_BYTES > 0;
+    MemoryPlan plan =
+        isHostSized || isLimited
+            ? MemoryPlan.following(config.get(MAXMEMORY), HeapCapacity.OF_THIS_PROCESS, ceiling)
+            : MemoryPlan.fixed(ceiling);
+    MemoryShare share = new MemoryShare(MemoryLedger.ofProcess(), ProcessMemory.start(), plan);
+    followMaxMemory(
+        config, share, isHostSized ? "its host's memory" : isLimited ? "its memory limit" : "-Xmx");
+    if (isHostSized || isLimited) {
+      MappingLimit.check(share.budget().heapBytes());
+      config.onChange(MAXMEMORY, _ -> MappingLimit.check(share.budget().heapBytes()));
+    }
+    return share;
+  }
+
+  private static void followMaxMemory(ConfigSet config, MemoryShare share, String ceilingOrigin) {
+    String name = config.matching(List.of("name")).getOrDefault("name", "");
+    MaxMemoryCheck check =
+        new MaxMemoryCheck(
+            name.isEmpty() ? "this server" : "node " + name,
+            new HeapCapacity(Runtime.getRuntime().maxMemory()),
+            ceilingOrigin,
+            () ->
+                Math.max(Runtime.getRuntime().totalMemory(), share.ledger().storedBytes())
+                    + JvmProcessInfo.availableMemoryBytes());
+    check.accept(Math.max(config.get(MAXMEMORY), share.budget().dataBytes()));
+    check
+        .findCeilingShortage(config.get(MAXMEMORY))
+        .ifPresent(
+            text -> LoggerFactory.getLogger("Server").warn("maxmemory is too high: {}", text));
+    share.setMaxMemory(config.get(MAXMEMORY));
+    config.onApply(List.of(MAXMEMORY), () -> check.require(config.get(MAXMEMORY)));
+    config.onChange(
+        MAXMEMORY,
+        bytes -> {
+          check.accept(bytes);
+          share.setMaxMemory(bytes);
+        });
+  }
+
+  /**
+   * Like {@link #ofEmbeddedServer()}, and refuses a {@code maxmemory} that the heap cannot hold.
+   */
+  public static MemoryShare ofEmbeddedServer(ConfigSet config) {
+    MemoryShare share = ofEmbeddedServer();
+    followMaxMemory(config, share, "-Xmx");
+    return share;
   }
 
   /** Returns the memory share for an embedded server, whose application manages the heap. */

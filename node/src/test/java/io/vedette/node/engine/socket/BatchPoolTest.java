@@ -37,6 +37,6 @@ class BatchPoolTest {
     for (int i = 0; i < 100; i++) {
       heldBytes += pool.take().heldBytes();
     }
-    assertThat(heldBytes).isBetween((long) LONG_BYTES, BatchPool.MAX_LARGE_BYTES + 1_000_000L);
+    assertThat(heldBytes).isBetween((long) LONG_BYTES, BatchPool.maxLargeBytes() + 1_000_000L);
   }
 }

@@ -6,6 +6,7 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.LiveMemoryEstimate;
+import io.vedette.node.machine.ManagedHeap;
 import io.vedette.node.machine.ProcessMemory;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.runtime.config.InvalidValueException;
@@ -30,7 +31,7 @@ class ProcessCapacityTest {
       new ProcessMemoryLimit(
           256 * MIB, () -> new ProcessMemoryLimit.Footprint(footprintBytes, 0, 0), () -> {});
   private final ProcessMemory process =
-      new ProcessMemory(new LiveMemoryEstimate(), HeapBudget.none(), limit, _ -> {});
+      new ProcessMemory(new LiveMemoryEstimate(), HeapBudget.none(), limit, ManagedHeap.NONE);
   private final LiveMemoryEstimate estimate = process.estimate();
   private final MemoryShare share = new MemoryShare(new HeapCapacity(64 * MIB), process);
   private final ShardRig rig = new ShardRig(share);

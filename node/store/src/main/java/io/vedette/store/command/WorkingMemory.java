@@ -1,6 +1,5 @@
 package io.vedette.store.command;
 
-import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keyspace.layout.HeapLayout;
@@ -19,9 +18,9 @@ public final class WorkingMemory {
 
   /**
    * Elements may become a stored value, and the collector needs free heap beside the data. They
-   * therefore count up to three times, but need no more headroom than this.
+   * therefore count up to three times, but need no more headroom than the heap divided by this.
    */
-  private static final long MAX_HEADROOM_BYTES = HeapCapacity.OF_THIS_PROCESS.heapBytes() / 8;
+  private static final int HEADROOM_DIVISOR = 8;
 
   private final Execution x;
   private long bytes;
@@ -60,7 +59,8 @@ public final class WorkingMemory {
       return;
     }
     nextCheckBytes = bytes + MemoryBudgets.SMALL_BYTES;
-    long neededBytes = replyBytes + Math.clamp(3 * elementBytes, bytes, bytes + MAX_HEADROOM_BYTES);
+    long headroomBytes = MemoryLedger.ofProcess().budgets().heap().heapBytes() / HEADROOM_DIVISOR;
+    long neededBytes = replyBytes + Math.clamp(3 * elementBytes, bytes, bytes + headroomBytes);
     // A replica that refused a write would diverge from its master.
     if (x.session().client().kind() != ClientKind.MASTER
         && !MemoryLedger.ofProcess().hasHeapFor(neededBytes)) {

@@ -1,14 +1,14 @@
 package io.vedette.runtime.memory;
 
 /**
- * Relates the size of a heap to the data that it can hold and to the memory that its process needs.
+ * Relates the size of a heap to the data that it can hold.
  *
- * @param heapBytes the maximum heap size, without the reserve
+ * @param heapBytes the size that the heap may reach, without the reserve
  * @param reserveBytes the part of {@link #RESERVE_BYTES} that the process has
  */
 public record HeapCapacity(long heapBytes, long reserveBytes) {
-  /** The system property in which the launcher passes the heap size without the reserve. */
-  public static final String PROPERTY = "vedette.memory.heap";
+  /** Set by the launcher if the maximum heap size is all the memory of the host. */
+  public static final String HOST_PROPERTY = "vedette.memory.host";
 
   /**
    * Further heap for large commands, if the memory limit allows it. A small heap has no room for
@@ -16,6 +16,7 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
    */
   public static final long RESERVE_BYTES = 48L << 20;
 
+  /** The heap that this process may use without {@code maxmemory}. */
   public static final HeapCapacity OF_THIS_PROCESS = ofThisProcess();
 
   private static final long MIB = 1 << 20;
@@ -25,8 +26,8 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
 
   private static final long MIN_DATA_BYTES = 10 * MIB;
 
-  /** The JVM's memory outside the heap: code, class metadata, stacks and socket buffers. */
-  private static final long NATIVE_BYTES = 112 * MIB;
+  /** The largest heap that the JVM would choose by default. */
+  private static final long MAX_DEFAULT_BYTES = 32 * 1024 * MIB;
 
   public HeapCapacity(long heapBytes) {
     this(heapBytes, 0);
@@ -34,13 +35,8 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
 
   private static HeapCapacity ofThisProcess() {
     long maxBytes = Runtime.getRuntime().maxMemory();
-    long plannedBytes = Long.getLong(PROPERTY, maxBytes);
-    // The JVM rounds the size up. Any other difference comes from the operator's -Xmx.
-    boolean isPlanned =
-        maxBytes >= plannedBytes && maxBytes <= plannedBytes + RESERVE_BYTES + 2 * MIB;
-    return isPlanned
-        ? new HeapCapacity(plannedBytes, maxBytes - plannedBytes)
-        : new HeapCapacity(maxBytes);
+    return new HeapCapacity(
+        Boolean.getBoolean(HOST_PROPERTY) ? Math.min(maxBytes / 4, MAX_DEFAULT_BYTES) : maxBytes);
   }
 
   /** Returns a heap that holds this much data with ample room for garbage. */
@@ -48,13 +44,9 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
     return new HeapCapacity(dataBytes / 8 * 9 + 80 * MIB);
   }
 
-  /**
-   * Returns the largest heap for a process with this memory limit. A sixteenth is left for the
-   * garbage collector's tables, which grow with the heap.
-   */
-  public static HeapCapacity within(long limitBytes) {
-    long heapBytes = limitBytes - limitBytes / 16 - NATIVE_BYTES;
-    return new HeapCapacity(Math.max(PROGRAM_BYTES, heapBytes));
+  /** Returns the larger of two heaps. */
+  public HeapCapacity max(HeapCapacity other) {
+    return other.heapBytes > heapBytes ? other : this;
   }
 
   /**

@@ -2,15 +2,14 @@ package io.vedette.runtime.memory;
 
 /**
  * Derives the budgets for buffers. Input and its copies fit into the part of the heap that {@link
- * HeapCapacity} keeps free of data. Output is direct memory, of which the JVM allows as much as
- * heap.
+ * HeapCapacity} keeps free of data. Output is direct memory.
  *
  * @param outsideBytes what the memory limit leaves beside the heap
  * @param isProxy whether the heap stores no data, and so has more room for input
  */
 public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProxy) {
-  /** The system property in which the launcher passes the process's memory limit, in bytes. */
-  public static final String LIMIT_PROPERTY = "vedette.memory.limit";
+  /** The memory limit that the launcher has found for this process; 0 if it has none. */
+  public static final long LIMIT_BYTES = Long.getLong("vedette.memory.limit", 0);
 
   /** Set for a proxy, which stores no data. The launcher then also allows more direct memory. */
   private static final String PROXY_PROPERTY = "vedette.memory.proxy";
@@ -35,7 +34,7 @@ public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProx
     HeapCapacity heap = HeapCapacity.OF_THIS_PROCESS;
     return Boolean.getBoolean(PROXY_PROPERTY)
         ? new MemoryBudgets(heap, Long.MAX_VALUE, true)
-        : of(heap, Long.getLong(LIMIT_PROPERTY, 0));
+        : of(heap, LIMIT_BYTES);
   }
 
   /** Returns the budgets of a server or node with this memory limit; 0 stands for none. */

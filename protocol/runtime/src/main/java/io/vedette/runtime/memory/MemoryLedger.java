@@ -18,7 +18,7 @@ public final class MemoryLedger {
   /** What a socket can deliver after it is paused: the largest size of the io_uring buffer ring. */
   private static final long MAX_LATE_INPUT_BYTES = 4L << 20;
 
-  private final MemoryBudgets budgets;
+  private volatile MemoryBudgets budgets;
   private final AtomicLongArray counts = new AtomicLongArray(MemoryKind.values().length);
   private final Map<MemoryKind, ReservationPool> pools = new EnumMap<>(MemoryKind.class);
   private final AtomicLong broadcastBytes = new AtomicLong();
@@ -31,15 +31,24 @@ public final class MemoryLedger {
   private volatile long timedOutBytes = Long.MAX_VALUE;
 
   public MemoryLedger(MemoryBudgets budgets) {
-    this.budgets = budgets;
-    pools.put(MemoryKind.INPUT, new ReservationPool(budgets.inputBytes()));
-    pools.put(MemoryKind.PROXY_INPUT, new ReservationPool(budgets.inputBytes()));
-    pools.put(MemoryKind.REPLIES, new ReservationPool(budgets.replyBytes()));
-    pools.put(MemoryKind.MESSAGES, new ReservationPool(budgets.replyBytes()));
-    pools.put(MemoryKind.READ_AHEAD, new ReservationPool(budgets.readAheadBytes()));
+    setBudgets(budgets);
     outputLimit =
         new OutputLimit(
-            budgets, pools.get(MemoryKind.REPLIES), pools.get(MemoryKind.MESSAGES), broadcastBytes);
+            this, pools.get(MemoryKind.REPLIES), pools.get(MemoryKind.MESSAGES), broadcastBytes);
+  }
+
+  /** Changes the budgets. A client that waits for memory gets more of it at its next tick. */
+  public synchronized void setBudgets(MemoryBudgets next) {
+    budgets = next;
+    setBudget(MemoryKind.INPUT, next.inputBytes());
+    setBudget(MemoryKind.PROXY_INPUT, next.inputBytes());
+    setBudget(MemoryKind.REPLIES, next.replyBytes());
+    setBudget(MemoryKind.MESSAGES, next.replyBytes());
+    setBudget(MemoryKind.READ_AHEAD, next.readAheadBytes());
+  }
+
+  private void setBudget(MemoryKind kind, long bytes) {
+    pools.computeIfAbsent(kind, _ -> new ReservationPool()).setBudget(bytes);
   }
 
   public static MemoryLedger ofProcess() {

@@ -14,7 +14,7 @@ final class OutputLimit {
   /** A client has stopped reading if it has accepted nothing for this many ticks. */
   private static final int STOPPED_TICKS = 4;
 
-  private final MemoryBudgets budgets;
+  private final MemoryLedger ledger;
   private final ReservationPool replies;
   private final ReservationPool messages;
   private final AtomicLong broadcastBytes;
@@ -23,11 +23,11 @@ final class OutputLimit {
   private boolean mayHaveStoppedClient;
 
   OutputLimit(
-      MemoryBudgets budgets,
+      MemoryLedger ledger,
       ReservationPool replies,
       ReservationPool messages,
       AtomicLong broadcastBytes) {
-    this.budgets = budgets;
+    this.ledger = ledger;
     this.replies = replies;
     this.messages = messages;
     this.broadcastBytes = broadcastBytes;
@@ -42,6 +42,7 @@ final class OutputLimit {
   }
 
   void onGrown(Reservation grown) {
+    MemoryBudgets budgets = ledger.budgets();
     long bytes = replies.bytes() + messages.bytes() + broadcastBytes.get();
     if (bytes <= (mayHaveStoppedClient ? budgets.outputBytes() : budgets.peakOutputBytes())) {
       return;

@@ -13,10 +13,10 @@ import java.util.Set;
  */
 final class ReservationPool {
 
-  private final long budgetBytes;
   private final Set<Reservation> reservations = new LinkedHashSet<>();
   private final Map<Reservation, Long> waiting = new LinkedHashMap<>();
   private final Map<Object, Long> bytesByGroup = new HashMap<>();
+  private long budgetBytes;
   private volatile long bytes;
   private volatile int size;
   private volatile boolean hasWaiters;
@@ -27,8 +27,12 @@ final class ReservationPool {
   /** The reservation that does not count toward the budget, or null. */
   private Reservation exempt;
 
-  ReservationPool(long budgetBytes) {
-    this.budgetBytes = budgetBytes;
+  void setBudget(long newBytes) {
+    budgetBytes = newBytes;
+    usedBytes = 0;
+    for (Map.Entry<Object, Long> group : bytesByGroup.entrySet()) {
+      usedBytes += Math.min(group.getValue(), shareBytes(group.getKey()));
+    }
   }
 
   /** Needs no lock. */

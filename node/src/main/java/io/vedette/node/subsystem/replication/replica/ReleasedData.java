@@ -134,7 +134,7 @@ public final class ReleasedData {
     if (state != State.AWAITING_MEMORY) {
       return;
     }
-    if (!memory.reserve(releasedBytes).fitsBeside(releasedBytes)) {
+    if (!memory.reserveReplacement(releasedBytes, releasedBytes).fitsBeside(releasedBytes)) {
       memory.reserve(0);
       return;
     }

@@ -430,8 +430,8 @@ public final class ReplicaRole {
             + master().endpoint()
             + " failed: the master's data does not fit in the "
             + (availableBytes >> 20)
-            + " MB available to this replica. Restart it with a higher maxmemory or memory"
-            + " limit. Retrying in "
+            + " MB available to this replica. Restart it with a higher memory limit or"
+            + " -Xmx. Retrying in "
             + delayMs / 1000
             + " s");
     released.reload();

@@ -74,7 +74,8 @@ final class ResyncMemory {
   }
 
   void checkMemory(LinkEvent.Receiving part, long nowMs) {
-    SnapshotMemory.Room room = memory.reserve(part.size().loadedBytes());
+    SnapshotMemory.Room room =
+        memory.reserveReplacement(part.size().loadedBytes(), part.size().expectedBytes());
     if (stalledPart == null) {
       stalledSinceMs = nowMs;
     }

@@ -39,9 +39,13 @@ public record HeapLayout(long maxSharedBytes) {
 
   /** Returns the layout of a ZGC heap with this maximum size. */
   static HeapLayout ofZgc(long heapBytes) {
-    long pageBytes =
-        Math.clamp(heapBytes / MIN_MEDIUM_PAGES, SMALL_PAGE_BYTES, MAX_MEDIUM_PAGE_BYTES);
-    return new HeapLayout(Long.highestOneBit(pageBytes) / MIN_OBJECTS_PER_PAGE);
+    return new HeapLayout(mediumPageBytes(heapBytes) / MIN_OBJECTS_PER_PAGE);
+  }
+
+  /** Returns the size of the largest shared page in a ZGC heap with this maximum size. */
+  public static long mediumPageBytes(long heapBytes) {
+    return Long.highestOneBit(
+        Math.clamp(heapBytes / MIN_MEDIUM_PAGES, SMALL_PAGE_BYTES, MAX_MEDIUM_PAGE_BYTES));
   }
 
   long occupiedBytes(long objectBytes) {

@@ -77,12 +77,12 @@ final class RangeCommands {
     if (entry == null || entry instanceof byte[]) {
       byte[] before = StringEntry.copy(entry);
       StringValue value = new StringValue(before, before.length);
-      StringEntry.write(value, at, x.bytes(), x.offset(argument), x.length(argument));
+      StringEntry.write(x, value, at, x.bytes(), x.offset(argument), x.length(argument));
       long expiry = entry == null ? Database.NO_EXPIRY : Database.KEEP_EXPIRY;
       x.db().putValue(x.bytes(), x.offset(KEY), x.length(KEY), value, expiry);
     } else {
       StringValue value = StringEntry.value(entry);
-      StringEntry.write(value, at, x.bytes(), x.offset(argument), x.length(argument));
+      StringEntry.write(x, value, at, x.bytes(), x.offset(argument), x.length(argument));
       x.db().changed(entry);
     }
   }

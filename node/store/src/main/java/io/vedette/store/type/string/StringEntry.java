@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.layout.Bytes;
@@ -105,12 +106,14 @@ final class StringEntry {
   }
 
   /** Must be the command's first change, so that an OOM error leaves the data unchanged. */
-  static void write(StringValue value, int at, byte[] source, int offset, int count) {
+  static void write(Execution x, StringValue value, int at, byte[] source, int offset, int count) {
     // Padding is allocated only when it is written, so its size needs a check of its own.
     if (at > value.length() && at > Runtime.getRuntime().maxMemory()) {
       throw new CommandError(NO_MEMORY);
     }
-    if (!MemoryLedger.ofProcess().hasHeapFor(value.bytesToPrepareWrite(at))) {
+    // A replica that refused a write would diverge from its master.
+    if (!MemoryLedger.ofProcess().hasHeapFor(value.bytesToPrepareWrite(at))
+        && x.session().kind() != ClientKind.MASTER) {
       throw new CommandError(NO_MEMORY);
     }
     value.write(at, source, offset, count);

@@ -51,7 +51,7 @@ public final class WritableString extends StringPieces {
     boolean isPacked = entry == null || entry instanceof byte[];
     StringValue value =
         isPacked ? new StringValue(StringEntry.copy(entry), length) : StringEntry.value(entry);
-    StringEntry.write(value, Math.max(length, minimumBytes), NOTHING, 0, 0);
+    StringEntry.write(x, value, Math.max(length, minimumBytes), NOTHING, 0, 0);
     if (isPacked) {
       // Do not notify watchers yet: the command decides whether anything has changed.
       int at = x.offset(key);

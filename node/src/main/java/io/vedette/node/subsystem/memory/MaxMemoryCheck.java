@@ -1,0 +1,73 @@
+package io.vedette.node.subsystem.memory;
+
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.memory.HeapCapacity;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Refuses a higher {@code maxmemory} for which the container or the host lacks the memory. */
+final class MaxMemoryCheck {
+  private static final long MIB = 1 << 20;
+
+  private final String processName;
+  private final HeapCapacity ceiling;
+  private final String ceilingOrigin;
+  private final LongSupplier obtainableBytes;
+
+  /** A return to an earlier value is always accepted, however full the host is now. */
+  private long acceptedBytes;
+
+  /**
+   * @param processName such as "node n1"
+   * @param ceilingOrigin what determines the maximum heap size, such as "-Xmx"
+   * @param obtainableBytes the memory that the process has for data, plus the host's available
+   *     memory
+   */
+  MaxMemoryCheck(
+      String processName,
+      HeapCapacity ceiling,
+      String ceilingOrigin,
+      LongSupplier obtainableBytes) {
+    this.processName = processName;
+    this.ceiling = ceiling;
+    this.ceilingOrigin = ceilingOrigin;
+    this.obtainableBytes = obtainableBytes;
+  }
+
+  /** Records a limit that is or was in effect. */
+  void accept(long bytes) {
+    acceptedBytes = Math.max(acceptedBytes, bytes);
+  }
+
+  /** Throws if CONFIG SET must refuse this value. */
+  void require(long bytes) throws InvalidValueException {
+    if (bytes <= acceptedBytes) {
+      return;
+    }
+    Optional<String> shortage = findCeilingShortage(bytes).or(() -> findHostShortage(bytes));
+    if (shortage.isPresent()) {
+      throw new InvalidValueException(shortage.get() + ", then repeat this command");
+    }
+  }
+
+  /** Describes why the maximum heap size is too small for this value, if it is. */
+  Optional<String> findCeilingShortage(long bytes) {
+    return findShortage(bytes, ceiling, "increase " + ceilingOrigin + " and restart it");
+  }
+
+  private Optional<String> findHostShortage(long bytes) {
+    return findShortage(
+        bytes, new HeapCapacity(obtainableBytes.getAsLong()), "free memory on its host");
+  }
+
+  private Optional<String> findShortage(long bytes, HeapCapacity room, String remedy) {
+    return bytes <= room.dataBytes()
+        ? Optional.empty()
+        : Optional.of(
+            processName
+                + " has memory for only "
+                + room.dataBytes() / MIB
+                + " MB of data; choose a lower maxmemory, or "
+                + remedy);
+  }
+}

@@ -1,0 +1,125 @@
+package io.vedette.node.subsystem.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.machine.ProcessMemory;
+import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
+import org.junit.jupiter.api.Test;
+
+/** The process starts with {@code maxmemory 288mb}, which is 256 MiB of data and its overhead. */
+class MemoryPlanTest {
+  private static final long MIB = 1 << 20;
+  private static final HeapCapacity UNLIMITED = new HeapCapacity(1000 * MIB);
+  private static final HeapCapacity CEILING = new HeapCapacity(4000 * MIB);
+  private static final HeapCapacity AT_START = heapFor(288);
+
+  private final MemoryPlan plan = MemoryPlan.following(288 * MIB, UNLIMITED, CEILING);
+  private final CopyData master = new CopyData();
+  private final CopyData replica = new CopyData();
+
+  private static HeapCapacity heapFor(long maxMemoryMib) {
+    return new HeapCapacity((maxMemoryMib * 9 / 8 + 80) * MIB, 48 * MIB);
+  }
+
+  private HeapCapacity budget(int copies) {
+    return plan.budget(copies, 0, 0);
+  }
+
+  @Test
+  void theBudgetFollowsMaxmemoryUpToTheCeiling() {
+    assertThat(budget(1)).isEqualTo(AT_START);
+    plan.setMaxMemory(800 * MIB);
+    assertThat(budget(1)).isEqualTo(heapFor(800));
+    plan.setMaxMemory(3464 * MIB);
+    assertThat(budget(1)).isEqualTo(new HeapCapacity(3977 * MIB, 23 * MIB));
+    plan.setMaxMemory(Long.MAX_VALUE);
+    assertThat(budget(1)).isEqualTo(CEILING);
+  }
+
+  @Test
+  void removingMaxmemoryNeverLowersTheCapacity() {
+    plan.setMaxMemory(0);
+    assertThat(budget(1)).isEqualTo(UNLIMITED);
+    plan.setMaxMemory(2000 * MIB);
+    plan.setMaxMemory(0);
+    assertThat(budget(1).heapBytes()).isEqualTo(heapFor(2000).heapBytes());
+  }
+
+  @Test
+  void aHeapThatTheOperatorSizedIsTheBudget() {
+    MemoryPlan fixed = MemoryPlan.fixed(CEILING);
+    fixed.setMaxMemory(MIB);
+    assertThat(fixed.budget(1, 0, 0)).isEqualTo(CEILING);
+  }
+
+  @Test
+  void aMastersWritesNeverRaiseTheBudget() {
+    plan.setData(master, 512 * MIB, false);
+    assertThat(budget(1)).isEqualTo(AT_START);
+  }
+
+  @Test
+  void loadedDataRaisesTheBudgetUntilItIsDeleted() {
+    assertThat(plan.budget(1, 512 * MIB, 0)).isEqualTo(heapFor(576));
+    plan.setData(master, 512 * MIB, true);
+    plan.setData(master, 600 * MIB, false);
+    assertThat(budget(1)).isEqualTo(heapFor(576));
+    plan.setData(master, 384 * MIB, false);
+    assertThat(budget(1)).isEqualTo(heapFor(432));
+    plan.setData(master, 100 * MIB, false);
+    assertThat(budget(1)).isEqualTo(AT_START);
+  }
+
+  @Test
+  void aLowerMaxmemoryKeepsRoomForTheDataUntilItIsEvicted() {
+    plan.setData(master, 256 * MIB, false);
+    plan.setMaxMemory(72 * MIB);
+    assertThat(budget(1)).isEqualTo(AT_START);
+    plan.setData(master, 64 * MIB, false);
+    assertThat(budget(1)).isEqualTo(heapFor(72));
+  }
+
+  @Test
+  void aLargeReplicaLeavesAMasterOnItsNodeItsShare() {
+    plan.setData(replica, 256 * MIB, true);
+    assertThat(budget(2)).isEqualTo(AT_START);
+    plan.setData(master, 128 * MIB, false);
+    assertThat(budget(2)).isEqualTo(heapFor(432));
+  }
+
+  @Test
+  void aFullResyncGetsRoomForItsNewDataButNotForTheOldBesideIt() {
+    plan.setData(replica, 256 * MIB, true);
+    plan.setIncoming(replica, 256 * MIB);
+    assertThat(budget(1)).isEqualTo(AT_START);
+    plan.setIncoming(replica, 512 * MIB);
+    assertThat(budget(1)).isEqualTo(heapFor(576));
+    plan.setIncoming(replica, 0);
+    assertThat(budget(1)).isEqualTo(AT_START);
+  }
+
+  @Test
+  void backlogsThatFittedAtTheStartDoNotDisplaceData() {
+    plan.setMaxMemory(72 * MIB);
+    assertThat(plan.budget(1, 0, 97 * MIB)).isEqualTo(heapFor(144));
+    assertThat(plan.budget(1, 0, 900 * MIB)).isEqualTo(AT_START);
+  }
+
+  @Test
+  void theLimitsOfCommandsFollowTheBudgetButNeverFallBelowThoseOfTheStart() {
+    MemoryLedger ledger = new MemoryLedger(MemoryBudgets.of(UNLIMITED, 0));
+    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), plan);
+    long startBytes = ledger.commandBytes();
+    assertThat(startBytes).isLessThan(AT_START.heapBytes());
+    share.setMaxMemory(800 * MIB);
+    assertThat(ledger.commandBytes()).isGreaterThan(900 * MIB);
+    assertThat(share.of(800 * MIB)).isEqualTo(800 * MIB);
+    share.setMaxMemory(8 * MIB);
+    assertThat(ledger.commandBytes()).isEqualTo(startBytes);
+    assertThat(share.maxLiveBytes()).isLessThan(50 * MIB);
+    assertThat(share.tryReserve(300 * MIB)).isTrue();
+  }
+}
