@@ -173,7 +173,8 @@ class RestoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94", "0542b3dfc"})
+  @ValueSource(
+      strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94", "0542b3dfc"})
   void restoresABackupOfARecentRelease(String commit) throws Exception {
     restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
