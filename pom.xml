@@ -27,6 +27,7 @@
     <module>sentinel/backup</module>
     <module>sentinel</module>
     <module>deploy/cluster</module>
+    <module>deploy/embedded</module>
     <module>deploy/bench</module>
     <module>deploy/drill</module>
     <module>deploy/cli</module>

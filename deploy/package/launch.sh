@@ -197,6 +197,8 @@ run() {
         size_heap
       fi
       ;;
+    # All members share this heap. A small young generation keeps an idle cluster small.
+    demo) jvm+=(-Xss8m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -Xms48m -Xmn16m) ;;
     # Scheduled backups need the C2 compiler, because only its code uses the CPU's AES and SHA instructions.
     sentinel) jvm+=(-XX:+UseSerialGC -Xms24m -Xmn4m -Xmx128m) ;;
     deploy)
@@ -276,6 +278,7 @@ launch() {
     take-over) take_over "${2:?take-over needs the PID of a proxy}" ;;
     server) run_server "${@:2}" ;;
     node | proxy) run "$1" io.vedette.node.NodeMain "$@" ;;
+    demo) run demo io.vedette.deploy.DeployMain "$@" ;;
     sentinel) shift; run sentinel io.vedette.sentinel.SentinelMain "$@" ;;
     *) run deploy io.vedette.deploy.DeployMain "$@" ;;
   esac

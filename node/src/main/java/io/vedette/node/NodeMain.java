@@ -1,13 +1,12 @@
 package io.vedette.node;
 
-import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.machine.CompilerPriority;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
+import io.vedette.node.process.ProxyProcess;
 import io.vedette.node.process.ServerProcess;
 import io.vedette.node.process.StartedProcess;
-import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.node.warmup.WarmUp;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
@@ -48,11 +47,10 @@ public final class NodeMain {
             case "server" -> ServerProcess.start(rest);
             case "node" -> NodeProcess.start(rest);
             case "proxy" -> {
-              ProxyGuardian.Started proxy = ProxyGuardian.start(rest, DatabaseSettings::nameOf);
+              StartedProcess proxy = ProxyProcess.start(rest);
               MemoryLedger.ofProcess()
                   .setLimit(ProcessMemoryLimit.ofThisProcess(SoftHeapLimit.begin())::checkGrowth);
-              yield new StartedProcess(
-                  Optional.empty(), Optional.of(proxy.port()), Optional.of(proxy.membership()));
+              yield proxy;
             }
             default -> throw new ConfigException("usage: server|node|proxy ...");
           };

@@ -51,13 +51,14 @@ final class ProblemCollector {
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {
+    FailedSaves failedSaves = FailedSaves.ofMember();
     return replies
         .fetch(peers(views))
         .thenCombineAsync(
             settings.fetch(nodesAndProxies(views)),
             (byPeer, settingsByName) -> {
               List<Problem> reported = new ArrayList<>(ownProblems(views));
-              reported.addAll(FailedSaves.ofProcess().problems(config.name()));
+              reported.addAll(failedSaves.problems(config.name()));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
               reported.addAll(ComparedSettings.compare(settingsByName));

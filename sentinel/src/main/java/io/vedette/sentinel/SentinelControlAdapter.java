@@ -91,7 +91,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     CompletableFuture<List<Problem>> found = new CompletableFuture<>();
     this.<List<Problem>>ask(
         replyTo -> new SentinelActor.GetOwnProblems(name, notices, replyTo), found::complete);
-    return found.thenApplyAsync(own -> FailedSaves.ofProcess().encodeWith(name, own));
+    FailedSaves failedSaves = FailedSaves.ofMember();
+    return found.thenApplyAsync(own -> failedSaves.encodeWith(name, own));
   }
 
   @Override

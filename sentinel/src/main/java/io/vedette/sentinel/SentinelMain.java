@@ -1,63 +1,22 @@
 package io.vedette.sentinel;
 
-import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
-import akka.persistence.Persistence;
-import akka.persistence.typed.PersistenceId;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.vedette.auth.acl.User;
-import io.vedette.auth.login.LoginDirectives;
-import io.vedette.control.BootstrapAdapter;
-import io.vedette.control.ControlPlane;
-import io.vedette.control.DataDirectory;
-import io.vedette.control.LoopDispatchers;
-import io.vedette.control.SharedConfiguration;
-import io.vedette.control.wire.ControlTransport;
-import io.vedette.control.wire.LwwStore;
-import io.vedette.control.wire.PeerAuthentication;
-import io.vedette.control.wire.SentinelDirectory;
-import io.vedette.control.wire.ShutdownGate;
-import io.vedette.http.WebHealth;
-import io.vedette.http.WebRoutes;
-import io.vedette.http.WebUsers;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
-import io.vedette.runtime.file.OwnedFile;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ProcessSignals;
 import io.vedette.runtime.process.StartupFailure;
-import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.WarmUpThreads;
-import io.vedette.runtime.process.Watchdog;
-import io.vedette.runtime.service.ServiceDirectives;
-import io.vedette.runtime.service.StartupLog;
-import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.journal.DirectorySetup;
 import io.vedette.sentinel.redis.RedisSentinelMain;
-import io.vedette.transport.Transport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import org.slf4j.LoggerFactory;
 
 /** Entry point of a sentinel process: {@code --config FILE [--directive value]...}. */
 public final class SentinelMain {
-  private static final String ID_FILE = "sentinel-id";
-  private static final int ID_BYTES = 20;
-
   private SentinelMain() {}
 
   /** Runs until SIGTERM or SHUTDOWN. On failure, prints an error and exits with status 1. */
@@ -79,7 +38,7 @@ public final class SentinelMain {
     }
     system.getWhenTerminated().toCompletableFuture().join();
     // Also reached after SIGTERM, in which case the signal determines the exit status.
-    System.exit(wasShutdownRequested(system) ? 0 : 1);
+    System.exit(SentinelProcess.exitStatus(system));
   }
 
   private static Usage usage() {
@@ -94,157 +53,16 @@ public final class SentinelMain {
         listed in it.""");
   }
 
-  /** Whether SHUTDOWN or a signal stopped the process, rather than a failure. */
-  private static boolean wasShutdownRequested(ActorSystem<?> system) {
-    return CoordinatedShutdown.get(system)
-        .getShutdownReason()
-        .filter(reason -> reason == CoordinatedShutdown.jvmExitReason())
-        .isPresent();
-  }
-
   private static ActorSystem<?> start(List<String> arguments) throws ConfigException, IOException {
     if (arguments.size() >= 2 && arguments.getFirst().equals("--config")) {
       arguments.removeFirst();
     }
     Optional<ActorSystem<?>> ofRedis = RedisSentinelMain.start(arguments);
-    return ofRedis.isPresent() ? ofRedis.get() : start(SentinelSettings.parse(arguments));
-  }
-
-  private static ActorSystem<Void> start(SentinelSettings settings)
-      throws ConfigException, IOException {
-    ServiceDirectives.applyLogLevel(settings.values());
-    long incarnation = new SecureRandom().nextLong();
-    long pid = ProcessHandle.current().pid();
-    settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
-    PeerAuthentication peerAuth = settings.peerAuthentication();
-    settings.configureTls();
-    StartupLog.write("sentinel", settings.get(SentinelSettings.NAME));
-    settings.constrainMaxClients();
-    DataDirectory directory = DataDirectory.claim(settings.dir(), settings.owner());
-    new RemovalMarker(directory.path()).requireAbsent();
-    SentinelConfig config =
-        settings.core(id(directory.file(ID_FILE).withoutSecrets()), incarnation, pid);
-    Transport transport = Transport.NIO;
-    EventLoopGroup loops = transport.newEventLoops(1, "api");
-    CompletableFuture<LedgerState> ready = new CompletableFuture<>();
-    ControlTransport wire = ControlTransport.create(config.control(), incarnation, peerAuth);
-    DefaultUserSource defaultUser = DefaultUserSource.of(settings, directory);
-    SentinelDirectory sentinels = new SentinelDirectory(config.sentinels());
-    defaultUser.follow(wire, config.sentinels());
-    SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
-    wire.awaitDatabaseId();
-    wire.listen(settings.get(SentinelSettings.BIND));
-    wire.users().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("users")));
-    wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("settings")));
-    WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
-    wire.users()
-        .subscribe(
-            rules -> {
-              // Skip the default user, which DefaultUserSource keeps up to date.
-              Map<String, String> others = new HashMap<>(rules);
-              others.remove(User.DEFAULT);
-              users.applyRemoteChanges(others);
-            });
-    defaultUser.connect(users);
-    EventLoop api = loops.next();
-    WebRoutes routes =
-        new WebRoutes().get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(List.of(api)));
-    settings.openHttpPort(users, routes);
-    ActorSystem<Void> system =
-        createSystem(
-            settings,
-            config,
-            ready,
-            api,
-            transport,
-            directory,
-            wire,
-            sentinels,
-            routes,
-            defaultUser);
-    try {
-      LedgerState state = ready.join();
-      LoggerFactory.getLogger("Sentinel")
-          .info(
-              "{} of database {} is ready: API {}, control {}, epoch {}, pid {}, {} ms",
-              config.name(),
-              config.database(),
-              config.api(),
-              config.control(),
-              state.epoch(),
-              pid,
-              millisSinceStart());
-    } catch (CompletionException e) {
-      throw ioCauseOf(e).orElseThrow(() -> e);
+    if (ofRedis.isPresent()) {
+      return ofRedis.get();
     }
-    Runnable gate =
-        ShutdownGate.onSigterm(settings.values(), config.control(), wire.queries(), sentinels);
-    ProcessSignals.exitAfterSigterm(gate);
-    List<Executor> threads = List.of(api, system.executionContext(), wire.thread());
-    Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
-    Systemd.notifyReady(System.getenv(), threads);
+    ActorSystem<Void> system = SentinelProcess.start(SentinelSettings.parse(arguments));
     WarmUpThreads.startIfEnabled(() -> new ElectionWarmUp().run());
     return system;
-  }
-
-  private static ActorSystem<Void> createSystem(
-      SentinelSettings settings,
-      SentinelConfig config,
-      CompletableFuture<LedgerState> ready,
-      EventLoop loop,
-      Transport transport,
-      DataDirectory directory,
-      ControlTransport wire,
-      SentinelDirectory sentinels,
-      WebRoutes routes,
-      DefaultUserSource defaultUser) {
-    LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));
-    return ActorSystem.create(
-        SentinelGuardian.create(
-            settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser),
-        ControlPlane.SYSTEM_NAME,
-        BootstrapAdapter.setup(
-                ControlPlane.config(
-                    SentinelPersistence.config(directory.path())
-                        .withFallback(dispatchers.config())),
-                Persistence.class,
-                PersistenceId.class)
-            .and(dispatchers)
-            .and(new DirectorySetup(directory)));
-  }
-
-  /** Reads the sentinel's id from its directory, or creates it on the first start. */
-  private static String id(OwnedFile file) throws IOException {
-    Optional<byte[]> stored = file.load();
-    if (stored.isPresent()) {
-      String id = new String(stored.get(), StandardCharsets.US_ASCII).strip();
-      if (!id.matches("[0-9a-f]{" + 2 * ID_BYTES + "}")) {
-        throw new IOException(file.path() + " does not contain a valid sentinel ID");
-      }
-      return id;
-    }
-    byte[] random = new byte[ID_BYTES];
-    new SecureRandom().nextBytes(random);
-    String id = HexFormat.of().formatHex(random);
-    file.write((id + "\n").getBytes(StandardCharsets.US_ASCII));
-    return id;
-  }
-
-  /** Returns the failed access to a file or port that caused a failure, if there is one. */
-  private static Optional<IOException> ioCauseOf(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof IOException io) {
-        return Optional.of(io);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static long millisSinceStart() {
-    return ProcessHandle.current()
-        .info()
-        .startInstant()
-        .map(start -> System.currentTimeMillis() - start.toEpochMilli())
-        .orElse(0L);
   }
 }

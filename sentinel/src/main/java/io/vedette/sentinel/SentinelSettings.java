@@ -204,7 +204,7 @@ public final class SentinelSettings {
   }
 
   void configureTls() throws ConfigException {
-    Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
+    Tls.ofMember().configure(values, () -> TlsDirectives.listedPortEntry(values));
   }
 
   void constrainMaxClients() {

@@ -37,7 +37,7 @@ class ImportTest {
     return source.packageName().matches(".*\\.(socket|loop|proxy|transport|api|wire)(\\..*)?")
         || source.packageName().equals("io.vedette.http")
         || PurePackages.isShell(source.simpleName())
-        || source.simpleName().matches(".*(RespCodec|LivenessConnection)");
+        || source.simpleName().matches(".*(RespCodec|LivenessConnection|SentinelProcess)");
   }
 
   @Test

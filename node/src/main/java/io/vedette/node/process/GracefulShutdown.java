@@ -6,7 +6,7 @@ import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.node.subsystem.shutdown.ShutdownMessage;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
-import io.vedette.runtime.process.ProcessSignals;
+import io.vedette.runtime.process.MemberContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,24 +98,22 @@ public final class GracefulShutdown implements ShutdownCoordinator {
    * @param last runs after all copies have retired
    */
   void installHooks(Function<String, ShutdownRequest> onSignal, Runnable last) {
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  retireAll();
-                  last.run();
-                  cleanup.run();
-                  Runtime.getRuntime().halt(0);
-                },
-                "end"));
-    ProcessSignals.listen(name -> signalled(name, onSignal.apply(name)));
+    MemberContext member = MemberContext.current();
+    member.addShutdownHook(
+        () -> {
+          retireAll();
+          last.run();
+          cleanup.run();
+          member.halt(0);
+        });
+    member.onSignal(name -> signalled(name, onSignal.apply(name)));
   }
 
   private void signalled(String name, ShutdownRequest request) {
     synchronized (this) {
       if (inProgress && name.equals("INT")) {
         LOG.warn("You insist... exiting now.");
-        Runtime.getRuntime().halt(1);
+        MemberContext.current().halt(1);
       }
     }
     LOG.info("Received SIG{} scheduling shutdown...", name);

@@ -438,6 +438,6 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
     if (isForeign) {
       return FOREIGN_DIRECTORY;
     }
-    return problemReason.isEmpty() ? Watchdog.ofProcess().problemReason() : problemReason;
+    return problemReason.isEmpty() ? Watchdog.ofMember().problemReason() : problemReason;
   }
 }

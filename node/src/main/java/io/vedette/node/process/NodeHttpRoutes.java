@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -134,15 +135,16 @@ public final class NodeHttpRoutes {
           problems.addAll(reachability.get());
           return problems;
         };
+    FailedSaves failedSaves = FailedSaves.ofMember();
     PeerQueries peerQueries = control.queries();
     peerQueries.answer(
         ProblemQuery.SUBJECT,
         _ ->
             stats()
                 .thenApply(all -> NodeProblems.of(node.name(), all))
-                .thenApply(found -> FailedSaves.ofProcess().encodeWith(node.name(), found)));
+                .thenApply(found -> failedSaves.encodeWith(node.name(), found)));
     DiskSpaceHistory disk = new DiskSpaceHistory();
-    sampleDiskSpace(directory, disk);
+    sampleDiskSpace(directory, disk, MemberContext.current());
     peerQueries.answer(
         DashboardQueries.NODE_USE, _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk)));
     peerQueries.answer(
@@ -151,10 +153,14 @@ public final class NodeHttpRoutes {
   }
 
   /** Repeats itself off the event loops, because a hung disk blocks the measurement. */
-  private static void sampleDiskSpace(Path directory, DiskSpaceHistory history) {
+  private static void sampleDiskSpace(
+      Path directory, DiskSpaceHistory history, MemberContext member) {
+    if (member.isHalted()) {
+      return;
+    }
     history.add(directory.toFile().getUsableSpace());
     CompletableFuture.delayedExecutor(DiskSpaceHistory.SAMPLE_EVERY_MS, TimeUnit.MILLISECONDS)
-        .execute(() -> sampleDiskSpace(directory, history));
+        .execute(() -> sampleDiskSpace(directory, history, member));
   }
 
   Optional<WebUsers> users() {

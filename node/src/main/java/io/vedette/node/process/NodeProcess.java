@@ -51,6 +51,7 @@ import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
@@ -96,7 +97,7 @@ public final class NodeProcess {
     config.load(line.read(System.in));
     CopyDirectives.check(config);
     ServiceDirectives.applyLogLevel(config);
-    Tls.ofProcess()
+    Tls.ofMember()
         .configure(
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);
     CopyDirectives.idle(config).forEach(LoggerFactory.getLogger("Node")::info);
@@ -106,6 +107,9 @@ public final class NodeProcess {
     NodeIdentity identity = identity(config);
     StartupLog.write("node", identity.name());
     if (config.get(DrillSubsystem.ENABLE_DRILLS)) {
+      if (MemberContext.current().isEmbedded()) {
+        throw new ConfigException("'enable-drills' would stop the whole JVM of an embedded node");
+      }
       DrillSubsystem.prepare();
     }
     PeerAuthentication peerAuthentication = NodeDirectives.peerAuthentication(config);
@@ -158,10 +162,9 @@ public final class NodeProcess {
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
 
     ActorSystem<Void> system =
-        ActorSystem.create(
+        BootstrapAdapter.start(
             guardian(
                 identity, sentinels, stored, host, proxy, controlTransport, peerAuthentication),
-            ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(
                     ControlPlane.config(
                         dispatchers
@@ -192,8 +195,8 @@ public final class NodeProcess {
           loops.shutDown(SHUTDOWN_MS);
           directory.close();
         });
-    Watchdog.ofProcess().watch(threads, config.get(Watchdog.EXIT));
-    Systemd.notifyReady(System.getenv(), threads);
+    Watchdog.ofMember().watch(threads, config.get(Watchdog.EXIT));
+    Systemd.notifyReady(MemberContext.current().environment(), threads);
     return new StartedProcess(
         Optional.of(host), proxy.map(NodeProxy::port), Optional.of(membership));
   }
@@ -235,9 +238,9 @@ public final class NodeProcess {
     }
   }
 
-  /** Halts the process after the node's actor has failed; the cause is in the log. */
+  /** Halts the member after the node's actor has failed; the cause is in the log. */
   private static Behavior<Void> fail(Terminated node) {
-    Runtime.getRuntime().halt(1);
+    MemberContext.current().halt(1);
     return Behaviors.stopped();
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.runtime.process.MemberContext;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -8,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exits the JVM when its shard copies have stopped (status 0) or failed (status 1). Not used for an
- * embedded server.
+ * Exits the member when its shard copies have stopped (status 0) or failed (status 1). Not used for
+ * an embedded server.
  */
 final class ProcessExit implements GracefulShutdown.Exit {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -23,16 +24,18 @@ final class ProcessExit implements GracefulShutdown.Exit {
   private static final PrintStream STANDARD_ERROR =
       new PrintStream(new FileOutputStream(FileDescriptor.err));
 
+  private final MemberContext member = MemberContext.current();
+
   @Override
   public void proceedToExit() {
-    new Thread(() -> System.exit(0), "exit").start();
+    member.exit(0);
   }
 
   @Override
   public void fail(String reason) {
     LOG.error("{}", reason);
     System.err.println("vedette: " + reason);
-    Runtime.getRuntime().halt(1);
+    member.halt(1);
   }
 
   @Override
@@ -41,7 +44,7 @@ final class ProcessExit implements GracefulShutdown.Exit {
       STANDARD_ERROR.write(FATAL_ERROR_MESSAGE, 0, FATAL_ERROR_MESSAGE.length);
       LOG.error("Exiting after a fatal error", cause);
     } finally {
-      Runtime.getRuntime().halt(1);
+      member.halt(1);
     }
   }
 }

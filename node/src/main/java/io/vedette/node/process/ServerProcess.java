@@ -55,7 +55,7 @@ public final class ServerProcess {
     ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
     config.load(line.read(new ByteArrayInputStream(input)));
     CopyDirectives.check(config);
-    Tls.ofProcess().configure(config, () -> Tls.Entry.PLAIN);
+    Tls.ofMember().configure(config, () -> Tls.Entry.PLAIN);
     if (!config.isExplicitlySet(SnapshotDirectives.SAVE)) {
       config.put(SnapshotDirectives.SAVE, SavePoints.REDIS_DEFAULT);
     }
@@ -104,7 +104,7 @@ public final class ServerProcess {
     log.info("Server initialized");
     serves.await();
     log.info("Ready to accept connections");
-    Watchdog.ofProcess().watch(loops.executors(), config.get(Watchdog.EXIT));
+    Watchdog.ofMember().watch(loops.executors(), config.get(Watchdog.EXIT));
     environment.service.onReady(loops.executors());
     copy.awaitActors();
     return new StartedProcess(Optional.of(host), Optional.empty(), Optional.empty());

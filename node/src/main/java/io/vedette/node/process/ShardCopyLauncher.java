@@ -31,6 +31,7 @@ import io.vedette.node.subsystem.server.InfoCommand;
 import io.vedette.node.subsystem.snapshot.TemporaryFiles;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
@@ -67,7 +68,9 @@ public final class ShardCopyLauncher {
           loops,
           config,
           file,
-          MemorySubsystem.ofThisProcess(config),
+          MemberContext.current().isEmbedded()
+              ? MemorySubsystem.ofEmbeddedServer(config)
+              : MemorySubsystem.ofThisProcess(config),
           gracefulShutdown,
           web,
           CopyAdapters.REAL,

@@ -4,6 +4,7 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.store.keyspace.layout.HashSeed;
 
 /** Gives all nodes of a database the same {@link HashSeed}, so that scans survive a failover. */
@@ -17,7 +18,10 @@ final class SharedHashSeed {
         topology.sentinels().createdRedisVersion().isPresent()
             ? Long.toString(topology.databaseId())
             : peers.loginPassword("");
-    if (config.get(ValueDirectives.HASH_SEED).isEmpty() && !secret.isEmpty()) {
+    // Embedded members share their JVM's seed anyway, also with the members of other databases.
+    if (config.get(ValueDirectives.HASH_SEED).isEmpty()
+        && !secret.isEmpty()
+        && !MemberContext.current().isEmbedded()) {
       HashSeed.deriveFrom(secret);
     }
   }

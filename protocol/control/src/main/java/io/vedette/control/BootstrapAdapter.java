@@ -1,13 +1,18 @@
 package io.vedette.control;
 
 import akka.actor.BootstrapSetup;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.runtime.process.MemberContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Builds actor system setups that load only the Akka modules they need. */
 public final class BootstrapAdapter {
@@ -25,6 +30,8 @@ public final class BootstrapAdapter {
               "akka.scheduler.tick-duration",
               "1ms"));
 
+  private static final long HALT_SECONDS = 60;
+
   private BootstrapAdapter() {}
 
   /**
@@ -36,7 +43,7 @@ public final class BootstrapAdapter {
   public static ActorSystemSetup setup(Config settings, Class<?>... libraries) {
     List<Class<?>> all = new ArrayList<>(List.of(libraries));
     all.add(akka.actor.ActorSystem.class);
-    all.add(akka.actor.typed.ActorSystem.class);
+    all.add(ActorSystem.class);
     ClassLoader classes = CHOICES.computeIfAbsent(all, AkkaDefaultsClassLoader::new);
     Config whole =
         settings
@@ -44,5 +51,31 @@ public final class BootstrapAdapter {
             .withFallback(ConfigFactory.defaultReference(classes))
             .resolve();
     return ActorSystemSetup.create(BootstrapSetup.create(whole).withClassloader(classes));
+  }
+
+  /** Starts the actor system of a node, proxy or sentinel, which a halt of the member stops. */
+  public static ActorSystem<Void> start(Behavior<Void> guardian, ActorSystemSetup setup) {
+    ActorSystem<Void> system = ActorSystem.create(guardian, ControlPlane.SYSTEM_NAME, setup);
+    MemberContext.current()
+        .onHalt(
+            MemberContext.Stage.ACTORS,
+            () -> {
+              system.terminate();
+              system.getWhenTerminated().toCompletableFuture().get(HALT_SECONDS, TimeUnit.SECONDS);
+            });
+    return system;
+  }
+
+  /** Lets the member's exit run Akka's shutdown. In a process, Akka's own hook does that. */
+  public static void shutDownOnExit(ActorSystem<?> system) {
+    MemberContext member = MemberContext.current();
+    if (member.isEmbedded()) {
+      member.addShutdownHook(
+          () ->
+              CoordinatedShutdown.get(system)
+                  .runAll(CoordinatedShutdown.jvmExitReason())
+                  .toCompletableFuture()
+                  .join());
+    }
   }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.Release;
+import io.vedette.runtime.process.MemberContext;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ public final class ControlPlane {
       ConfigFactory.parseString("akka.scheduler.tick-duration = 50ms");
 
   private static final String RESOURCE = "vedette-control-plane.conf";
+  private static final String EMBEDDED = "vedette-embedded.conf";
   private static final String MEMBERSHIP = "vedette-membership.conf";
 
   private ControlPlane() {}
@@ -35,7 +37,8 @@ public final class ControlPlane {
    * @return settings for {@link BootstrapAdapter}
    */
   public static Config config(Config additions) {
-    return additions.withFallback(resource(RESOURCE));
+    Config own = additions.withFallback(resource(RESOURCE));
+    return MemberContext.current().isEmbedded() ? resource(EMBEDDED).withFallback(own) : own;
   }
 
   private static Config resource(String name) {

@@ -6,6 +6,7 @@ import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
 import io.vedette.runtime.file.OwnedFile;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.PeriodicTask;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +39,7 @@ public final class DataDirectory implements AutoCloseable {
   private final Map<Path, OwnedFile> files = new ConcurrentHashMap<>();
   private final Map<Path, DiskStep> logs = new ConcurrentHashMap<>();
   private final Set<Path> failing = ConcurrentHashMap.newKeySet();
-  private final ScheduledThreadPoolExecutor checker =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("file-check").daemon().factory());
+  private final ScheduledExecutorService checker = MemberContext.current().newWorker("file-check");
 
   private DataDirectory(Path path, String owner) {
     this.directory = new OwnedDirectory(path);
@@ -55,6 +55,7 @@ public final class DataDirectory implements AutoCloseable {
    */
   public static DataDirectory claim(Path path, String owner) throws IOException {
     DataDirectory claimed = new DataDirectory(Files.createDirectories(path), owner);
+    MemberContext.current().onHalt(MemberContext.Stage.LOCKS, claimed.lock);
     try {
       claimed.lock.acquire();
       claimed.identify(owner);
@@ -127,12 +128,12 @@ public final class DataDirectory implements AutoCloseable {
     try {
       restore.run();
       if (failing.remove(path)) {
-        FailedSaves.ofProcess().remove(path);
+        FailedSaves.ofMember().remove(path);
         LOG.info("Writes to {} resumed", path);
       }
       return true;
     } catch (IOException e) {
-      FailedSaves.ofProcess().add(path, e);
+      FailedSaves.ofMember().add(path, e);
       if (failing.add(path)) {
         LOG.error("Cannot restore {}: {}; retrying", path, FileErrors.reason(e));
       }

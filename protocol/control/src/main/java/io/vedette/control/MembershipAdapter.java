@@ -13,6 +13,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.process.CpuTimes;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -22,9 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -72,11 +71,10 @@ public final class MembershipAdapter {
   private final MemberAttributes self;
   private final SentinelDirectory directory;
   private final StartPermits permits = new StartPermits();
-  private final ScheduledExecutorService thread =
-      new ScheduledThreadPoolExecutor(
-          1,
-          Thread.ofPlatform().daemon().name("membership").factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final ScheduledExecutorService thread = MemberContext.current().newWorker("membership");
+
+  /** Akka remoting needs JVM flags and seconds of CPU time, and no failover depends on it. */
+  private final boolean mayStart = !MemberContext.current().isEmbedded();
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
   private volatile boolean isStarted;
@@ -130,7 +128,9 @@ public final class MembershipAdapter {
             _ -> completedFuture(membership.isStarted ? membership.grant() : PERMIT_DENIED));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
-    membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
+    if (membership.mayStart) {
+      membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
+    }
     return membership;
   }
 
@@ -215,7 +215,7 @@ public final class MembershipAdapter {
   }
 
   private void start() {
-    if (!isStarted) {
+    if (!isStarted && mayStart) {
       isStarted = true;
       check();
     }

@@ -36,7 +36,7 @@ public final class WebHealth {
       CompletableFuture.delayedExecutor(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
-                if (Watchdog.ofProcess().areStalledThreadsBusy()) {
+                if (Watchdog.ofMember().areStalledThreadsBusy()) {
                   answer.complete(WebResponse.text(200, "alive, but busy"));
                 }
               });

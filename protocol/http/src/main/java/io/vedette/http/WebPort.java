@@ -82,7 +82,7 @@ public final class WebPort implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel client) {
-                    Tls.ofProcess().accept(client, entry, () -> {});
+                    Tls.ofMember().accept(client, entry, () -> {});
                     clients.accept(client);
                   }
                 });

@@ -262,7 +262,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     } else if (event == ChannelInputShutdownEvent.INSTANCE && !hasInputEnded) {
       endInput();
     } else {
-      List<String> users = Tls.ofProcess().certificateUsers(context.channel(), event);
+      List<String> users = Tls.ofMember().certificateUsers(context.channel(), event);
       if (!users.isEmpty()) {
         onCertificate(users);
       }

@@ -5,8 +5,10 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.vedette.runtime.process.MemberContext;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -14,11 +16,19 @@ import java.util.concurrent.locks.LockSupport;
  * most a second, for which io_uring sets and cancels a kernel timer on every wait.
  */
 final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
+  private static final long HALT_TIMEOUT_MS = 30_000;
+
   EventLoopThreads(int count, String name, CpuList processors, IoHandlerFactory handlers) {
     super(count, threads(name, processors), handlers);
+    MemberContext.current()
+        .onHalt(
+            MemberContext.Stage.NETWORK,
+            () -> shutdownGracefully(0, 0, TimeUnit.SECONDS).await(HALT_TIMEOUT_MS));
   }
 
   private static ThreadFactory threads(String name, CpuList processors) {
+    // The first task starts a loop's thread, and can come from any thread.
+    MemberContext member = MemberContext.current();
     // Daemon threads, because the actor system keeps the process alive.
     return new DefaultThreadFactory(name, true) {
       @Override
@@ -26,7 +36,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
         return super.newThread(
             () -> {
               CpuAffinity.pinTo(processors);
-              loop.run();
+              member.bind(loop).run();
             });
       }
     };

@@ -2,6 +2,7 @@ package io.vedette.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.vedette.runtime.process.MemberContext;
 
 /**
  * Fault injection hooks for the network, disk and clocks, used by drills. They have no effect
@@ -72,7 +73,8 @@ public final class FaultPoints {
 
   /** Called for each new channel. */
   public static Network network() {
-    return network;
+    MemberContext member = MemberContext.current();
+    return member.isEmbedded() ? new HaltGate(member) : network;
   }
 
   /** Called for each lease check. */

@@ -63,7 +63,12 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
         IDLE_SECONDS,
         TimeUnit.SECONDS,
         new SynchronousQueue<>(),
-        task -> Thread.ofPlatform().name("names").daemon().unstarted(task));
+        task ->
+            Thread.ofPlatform()
+                .name("names")
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .unstarted(task));
   }
 
   private static long nowMs() {

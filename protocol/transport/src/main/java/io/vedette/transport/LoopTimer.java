@@ -41,7 +41,13 @@ final class LoopTimer {
   private static ScheduledExecutorService clock() {
     ScheduledThreadPoolExecutor clock =
         new ScheduledThreadPoolExecutor(
-            1, task -> Thread.ofPlatform().name("alarm").daemon().unstarted(task));
+            1,
+            task ->
+                Thread.ofPlatform()
+                    .name("alarm")
+                    .daemon()
+                    .inheritInheritableThreadLocals(false)
+                    .unstarted(task));
     clock.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     clock.allowCoreThreadTimeOut(true);
     clock.setRemoveOnCancelPolicy(true);

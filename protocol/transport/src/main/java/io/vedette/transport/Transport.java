@@ -28,6 +28,7 @@ import io.netty.channel.uring.IoUringChannelOption;
 import io.netty.channel.uring.IoUringServerDomainSocketChannel;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.SocketAddress;
@@ -127,6 +128,11 @@ public enum Transport {
     String forced = System.getProperty(PROPERTY);
     if (forced != null) {
       return named(forced);
+    }
+    if (MemberContext.current().isEmbedded()
+        && !Transport.class.getModule().isNativeAccessEnabled()) {
+      // The JVM would warn the application about Netty's native libraries.
+      return NIO;
     }
     for (Transport transport : values()) {
       if (transport.isAvailable()) {

@@ -58,7 +58,7 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel connecting) {
-                Tls.ofProcess().dial(connecting, () -> {});
+                Tls.ofMember().dial(connecting, () -> {});
                 connecting.pipeline().addLast(CopyQuery.this);
               }
             })

@@ -73,7 +73,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void userEventTriggered(ChannelHandlerContext handler, Object event) {
-    List<String> users = Tls.ofProcess().certificateUsers(handler.channel(), event);
+    List<String> users = Tls.ofMember().certificateUsers(handler.channel(), event);
     if (!users.isEmpty()) {
       context.users().authenticator().onCertificate(session, users, context.users().access());
     }

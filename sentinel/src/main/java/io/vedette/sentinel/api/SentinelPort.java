@@ -149,7 +149,7 @@ public final class SentinelPort implements AutoCloseable {
     try {
       List<BindAddress> addresses = BindAddress.parse(hosts);
       BindAddress.openAll(addresses, host -> open(host, port));
-      int tlsPort = Tls.ofProcess().port();
+      int tlsPort = Tls.ofMember().port();
       if (tlsPort != 0 && tlsPort != port) {
         BindAddress.openAll(addresses, host -> open(host, tlsPort));
       }
@@ -201,7 +201,7 @@ public final class SentinelPort implements AutoCloseable {
       SentinelConnection.reject(channel, DENIED);
       return;
     }
-    Tls.ofProcess().accept(channel, () -> {});
+    Tls.ofMember().accept(channel, () -> {});
     channel.pipeline().addLast(new SentinelConnection(nextSessionId++, context, commands));
   }
 

@@ -73,7 +73,7 @@ final class BackupSource implements BackupJob.Database {
   public ClientAccess access() {
     return new ClientAccess(
         ClientAccess.password(wire.loginPassword(authPass)).logins(),
-        Tls.ofProcess().clientSockets(),
+        Tls.ofMember().clientSockets(),
         DatabaseCheck.of(topology));
   }
 

@@ -20,6 +20,7 @@ import io.vedette.protocol.topology.SiteState;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
@@ -81,6 +82,7 @@ public final class BackupSupervisor {
   private final Thread thread =
       Thread.ofPlatform().name("backup-supervisor").daemon().unstarted(this::run);
   private final Map<Endpoint, Report> peers = new ConcurrentHashMap<>();
+  private final MemberContext member = MemberContext.current();
   private final GapCounter gaps = new GapCounter();
   private volatile BackupStatus status = BackupStatus.OFF;
   private volatile Report own = new Report(State.INELIGIBLE, BackupStatus.OFF);
@@ -131,6 +133,7 @@ public final class BackupSupervisor {
       Supplier<CompletableFuture<SentinelViews>> snapshots, Consumer<SiteChange> changes) {
     views = snapshots;
     siteChanges = changes;
+    member.onHalt(MemberContext.Stage.WORKERS, this::halt);
     answer(
         BackupQueries.SITE_REQUEST,
         text -> {
@@ -155,6 +158,12 @@ public final class BackupSupervisor {
               }
               LockSupport.unpark(thread);
             });
+  }
+
+  private void halt() throws InterruptedException {
+    thread.interrupt();
+    thread.join();
+    stopJobs();
   }
 
   private void logNewWarnings() {
@@ -242,7 +251,7 @@ public final class BackupSupervisor {
   }
 
   private void run() {
-    while (true) {
+    while (!member.isHalted()) {
       try {
         runRound(awaitStableSettings());
       } catch (InvalidValueException | RuntimeException | Error e) {
@@ -270,7 +279,7 @@ public final class BackupSupervisor {
     for (BackupSettings next = settings.current(); !next.equals(seen); next = settings.current()) {
       seen = next;
       long endNs = System.nanoTime() + ROUND_NS;
-      while (endNs - System.nanoTime() > 0) {
+      while (endNs - System.nanoTime() > 0 && !member.isHalted()) {
         LockSupport.parkNanos(endNs - System.nanoTime());
       }
     }

@@ -3,6 +3,7 @@ package io.vedette.sentinel.history;
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.wire.FailedSaves;
 import io.vedette.runtime.file.DiskStep;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -36,8 +36,9 @@ public final class HistoryAdapter implements AutoCloseable {
   }
 
   private final ChangeHistory history = new ChangeHistory();
-  private final ScheduledThreadPoolExecutor worker = thread("history");
-  private final ScheduledThreadPoolExecutor disk = thread("history-disk");
+  private final ScheduledThreadPoolExecutor worker = MemberContext.current().newWorker("history");
+  private final ScheduledThreadPoolExecutor disk =
+      MemberContext.current().newWorker("history-disk");
   private final AtomicBoolean isSaveQueued = new AtomicBoolean();
   private final AtomicBoolean hasRecentChange = new AtomicBoolean();
   private final Path path;
@@ -48,13 +49,6 @@ public final class HistoryAdapter implements AutoCloseable {
     this.restoreDirectory = restoreDirectory;
     path = directory.toAbsolutePath().resolve("history");
     file = new HistoryFile(path, history);
-  }
-
-  private static ScheduledThreadPoolExecutor thread(String name) {
-    return new ScheduledThreadPoolExecutor(
-        1,
-        Thread.ofPlatform().name(name).daemon().factory(),
-        new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /** Returns the handlers of the other sentinels' queries, by subject. */
@@ -143,10 +137,10 @@ public final class HistoryAdapter implements AutoCloseable {
       if (mayCompact) {
         file.compact();
         // Only now, because a file that accepts appends may still fail to be compacted.
-        FailedSaves.ofProcess().remove(path);
+        FailedSaves.ofMember().remove(path);
       }
     } catch (IOException e) {
-      if (FailedSaves.ofProcess().add(path, e)) {
+      if (FailedSaves.ofMember().add(path, e)) {
         LOG.warn(
             "Cannot store the history in {}: {}; keeping it in memory and retrying",
             path,

@@ -84,7 +84,7 @@ public final class RedisSentinelMain {
 
   private ActorSystem<?> start() throws ConfigException, IOException {
     Service service = service();
-    Tls.ofProcess().configure(settings.values, () -> Tls.Entry.PLAIN);
+    Tls.ofMember().configure(settings.values, () -> Tls.Entry.PLAIN);
     FileDescriptorBudget.ofProcess().constrain(settings.values, LoginDirectives.MAXCLIENTS);
     String id = id();
     RedisSentinelCore sentinelCore = sentinelCore(id);
@@ -114,7 +114,7 @@ public final class RedisSentinelMain {
     StartupLog.write("sentinel", id);
     log().info("sentinel {} is ready: port {}, state in {}", id, port(), file.path());
     List<Executor> threads = List.of(loop, system.executionContext());
-    Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
+    Watchdog.ofMember().watch(threads, settings.get(Watchdog.EXIT));
     service.onReady(threads);
     new FailoverWarmup(RandomGenerator.getDefault()).simulate();
     return system;

@@ -151,7 +151,7 @@ public final class ReconnectingConnection {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel connecting) {
-                Tls.ofProcess().dial(connecting, () -> {});
+                Tls.ofMember().dial(connecting, () -> {});
                 connecting.pipeline().addLast(new Reading(readers.get()));
               }
             })

@@ -169,7 +169,7 @@ class ChangeHistoryTest {
   }
 
   private static boolean isReported(Path file) {
-    return FailedSaves.ofProcess().problems("sentinel-1").stream()
+    return FailedSaves.ofMember().problems("sentinel-1").stream()
         .anyMatch(problem -> problem.cause().contains(file.toString()));
   }
 

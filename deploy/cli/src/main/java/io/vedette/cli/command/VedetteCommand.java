@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.bench.Bench;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.MasterDrillCommand;
+import io.vedette.embedded.DemoCommand;
 import io.vedette.runtime.config.Usage;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,6 +20,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       LocalClusterCommands.Up.class,
       LocalClusterCommands.Status.class,
       LocalClusterCommands.Down.class,
+      DemoCommand.class,
       CliCommand.class,
       LogsCommand.class,
       EventsCommand.class,

@@ -4,8 +4,10 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
+import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +26,10 @@ import java.util.stream.IntStream;
  *
  * @param members sentinels, nodes, proxy: the order in which they start
  */
-record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
+public record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String REPLICA_PORT = "proxy-replica-port";
 
-  static final int DEFAULT_SENTINEL_PORT = 26379;
+  public static final int DEFAULT_SENTINEL_PORT = 26379;
 
   private static final int SENTINEL_PORTS_PER_CLUSTER = 10;
 
@@ -37,7 +39,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   private static final String SECRET_FILE = "config/control.secret";
 
   /** Chooses free ports, preferring the previous ones and then the defaults. */
-  static ClusterLayout choose(
+  public static ClusterLayout choose(
       ClusterOptions options,
       int firstSentinelPort,
       FreePorts ports,
@@ -140,6 +142,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return before != 0 && ports.take(before) ? before : ports.block(1);
   }
 
+  /** Returns the state of this cluster before any of its members has started. */
+  public ClusterStateFile initialState(Path dir) {
+    List<Running> none = members.stream().map(it -> new Running(it, ProcessId.NONE)).toList();
+    return new ClusterStateFile(
+        dir, options.shards(), options.replicas(), options.password().orElse(""), none);
+  }
+
   /** Whether one cluster directory is a copy of the other. */
   static boolean haveSameSecret(Path dir, Path other) {
     try {
@@ -150,7 +159,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   }
 
   /** Writes all configuration files, and creates the directories and the secret they refer to. */
-  void write(Path dir, Consumer<String> progress) throws IOException {
+  public void write(Path dir, Consumer<String> progress) throws IOException {
     Path secret = dir.resolve(SECRET_FILE);
     Files.createDirectories(secret.getParent());
     if (!Files.exists(secret)) {

@@ -160,7 +160,7 @@ public record ClusterStateFile(
   }
 
   /** Replaces the file atomically. */
-  void save() throws IOException {
+  public void save() throws IOException {
     List<String> lines = new ArrayList<>();
     lines.add("version 1");
     lines.add("shards " + shards);

@@ -313,7 +313,7 @@ public final class LocalCluster {
 
   private ClusterStateFile start(
       ClusterOptions options, ClusterLayout layout, Timeout timeout, Consumer<String> progress) {
-    ClusterStateFile state = stateOf(options, layout);
+    ClusterStateFile state = layout.initialState(dir);
     try {
       for (ClusterMember member : layout.members()) {
         state = restart(state, member);
@@ -475,13 +475,6 @@ public final class LocalCluster {
       // 'down --force' must be able to delete a damaged state file.
       return List.of();
     }
-  }
-
-  private ClusterStateFile stateOf(ClusterOptions options, ClusterLayout layout) {
-    List<Running> none =
-        layout.members().stream().map(member -> new Running(member, ProcessId.NONE)).toList();
-    return new ClusterStateFile(
-        dir, options.shards(), options.replicas(), options.password().orElse(""), none);
   }
 
   /** Returns the node that hosts a shard copy. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,14 +87,21 @@ final class SuiteMain {
   private void runInParallel(TestQueue queue) throws InterruptedException, ExecutionException {
     int cores = Math.min(Runtime.getRuntime().availableProcessors(), SuiteWorker.MAX_WORKERS - 1);
     List<Future<Void>> workers = new ArrayList<>();
+    AtomicBoolean hasPackages = new AtomicBoolean();
     if (selection.tier() != Tier.QUICK) {
       // Simulations use the CPU time that the packaging and waiting system tests leave.
       // Their results do not depend on their speed, and they need no ports. Only this JVM runs long
-      // enough for the C2 compiler to pay off.
+      // enough for the C2 compiler to pay off. When they are done, it takes any other class.
       workers.add(
-          startWorker(cores, queue, List.of(TestClass::isSimulation), "-XX:TieredStopAtLevel=4"));
+          startWorker(
+              cores,
+              queue,
+              List.of(
+                  TestClass::isSimulation, test -> !test.isSystemTest(), _ -> hasPackages.get()),
+              "-XX:TieredStopAtLevel=4"));
     }
     awaitPackages();
+    hasPackages.set(true);
     for (int index = 0; index < cores; index++) {
       // System tests go first, while other work is left to fill their waits.
       workers.add(startWorker(index, queue, List.of(TestClass::isSystemTest, _ -> true)));
@@ -131,11 +139,15 @@ final class SuiteMain {
       throws IOException {
     for (List<TestClass> batch; !(batch = queue.take(filter)).isEmpty(); ) {
       for (TestClass test : batch) {
+        Duration cpuBefore = worker.cpuTime(test);
         long startNanos = System.nanoTime();
         List<TestResult> results =
             worker.run(test, test.equals(batch.getLast()), logs.resolve(test.name() + ".log"));
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        print(report.add(test.simpleName(), elapsed, results));
+        Duration cpu = worker.cpuTime(test).minus(cpuBefore);
+        print(
+            report.add(
+                test.simpleName(), elapsed, cpu.isNegative() ? Duration.ZERO : cpu, results));
       }
     }
   }

@@ -19,7 +19,7 @@ final class SuiteReport {
    */
   private static final int MAX_SUMMARY_LINES = 12;
 
-  private record ClassResult(String name, Duration elapsed, List<TestResult> tests) {}
+  private record ClassResult(String name, Duration elapsed, Duration cpu, List<TestResult> tests) {}
 
   private final int classCount;
   private final List<ClassResult> classes = new ArrayList<>();
@@ -30,20 +30,22 @@ final class SuiteReport {
   }
 
   /** Records a finished class, and returns the lines that report it. */
-  synchronized List<String> add(String className, Duration elapsed, List<TestResult> tests) {
+  synchronized List<String> add(
+      String className, Duration elapsed, Duration cpu, List<TestResult> tests) {
     finishedCount++;
     if (tests.isEmpty()) {
       return List.of();
     }
-    classes.add(new ClassResult(className, elapsed, tests));
+    classes.add(new ClassResult(className, elapsed, cpu, tests));
     List<TestResult> failures = with(Status.FAILED, tests.stream());
     List<String> lines = new ArrayList<>();
     lines.add(
         format(
-            "[%3d/%d] %6.1f s  %s%s",
+            "[%3d/%d] %6.1f s  %6.1f s CPU  %s%s",
             finishedCount,
             classCount,
             elapsed.toMillis() / 1000.0,
+            cpu.toMillis() / 1000.0,
             className,
             failures.isEmpty() ? "" : " FAILED"));
     for (TestResult failure : failures) {
@@ -87,10 +89,10 @@ final class SuiteReport {
     return Stream.concat(
             Stream.of(
                 "# The suite starts the longest classes first. Each run writes this file to its log directory.",
-                "# SECONDS CLASS"),
+                "# SECONDS CLASS CPU_SECONDS"),
             slowestFirst()
                 .filter(it -> it.elapsed().toSeconds() >= ExpectedDurations.MIN_SECONDS)
-                .map(it -> it.elapsed().toSeconds() + " " + it.name()))
+                .map(it -> it.elapsed().toSeconds() + " " + it.name() + " " + it.cpu().toSeconds()))
         .toList();
   }
 

@@ -90,6 +90,11 @@ final class SuiteWorker implements AutoCloseable {
     return results;
   }
 
+  /** Returns the CPU time so far of the JVM that runs this class, and of its processes. */
+  Duration cpuTime(TestClass test) {
+    return test.isSystemTest() ? systemTests.totalCpuTime() : unitTests.cpuTime();
+  }
+
   /** Kills and describes the processes that a batch has left, which would slow down later ones. */
   private static List<String> killLeftovers(WorkerJvm jvm) {
     List<ProcessHandle> started = jvm.startedProcesses();

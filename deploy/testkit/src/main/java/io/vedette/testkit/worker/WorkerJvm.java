@@ -43,6 +43,8 @@ public final class WorkerJvm implements AutoCloseable {
   /** Marks the worker's processes, which lose their parent if they are daemons or it crashes. */
   private static final String MARKER_VARIABLE = "VEDETTE_TEST_WORKER";
 
+  private static final int CLOCK_TICK_MS = 10;
+
   private static final Path JDK_PROGRAMS = Path.of(System.getProperty("java.home"), "bin");
   private static final int THREAD_DUMP_SECONDS = 30;
   private static final Duration CPU_CHECK_INTERVAL = Duration.ofMillis(500);
@@ -176,6 +178,25 @@ public final class WorkerJvm implements AutoCloseable {
         .flatMap(it -> it.info().totalCpuDuration())
         .ifPresent(current -> lastCpuTime = replacedCpuTime.plus(current));
     return lastCpuTime;
+  }
+
+  /**
+   * Like {@link #cpuTime}, but with the processes that the worker has started. It misses those that
+   * have ended as orphans, such as the members that {@code vedette up} has started.
+   */
+  public Duration totalCpuTime() {
+    long ticks =
+        Stream.concat(
+                Stream.ofNullable(process).map(Process::toHandle), startedProcesses().stream())
+            .map(it -> readProcFile(it, "stat"))
+            .filter(stat -> !stat.isEmpty())
+            // The user and system times of the process, and of the children that it has awaited.
+            .flatMap(
+                stat ->
+                    Stream.of(stat.substring(stat.lastIndexOf(')')).split(" ")).skip(12).limit(4))
+            .mapToLong(Long::parseLong)
+            .sum();
+    return replacedCpuTime.plusMillis(ticks * CLOCK_TICK_MS);
   }
 
   /** Returns the running processes that the worker has started, directly or indirectly. */

@@ -12,7 +12,8 @@ class SuiteReportTest {
 
   private List<String> add(String className, int seconds, Status status, String detail) {
     TestResult result = new TestResult(className + "#test", status, detail);
-    return report.add(className, Duration.ofSeconds(seconds), List.of(result));
+    return report.add(
+        className, Duration.ofSeconds(seconds), Duration.ofSeconds(1), List.of(result));
   }
 
   @Test

@@ -202,7 +202,7 @@ class ApplicationsIT {
     if (cluster == null) {
       // A killed node is detected at once, so long timeouts can prevent false failovers.
       cluster =
-          TestDeployment.start(
+          TestDeployment.embed(
               "applications",
               SHARDS,
               "appendonly=yes",

@@ -50,6 +50,7 @@ class ArchitectureTest {
     "io.vedette.deploy..",
     "io.vedette.cli..",
     "io.vedette.cluster..",
+    "io.vedette.embedded..",
     "io.vedette.bench..",
     "io.vedette.drill.."
   };

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking commands on a server with a Redis replica, and through the proxy. */
-@BorrowsCluster(ClusterKind.ONE_SHARD)
+@BorrowsCluster(ClusterKind.EMBEDDED_ONE_SHARD)
 class BlockingIT {
   @Test
   void blockingPopsReplicateToRedis() throws IOException {

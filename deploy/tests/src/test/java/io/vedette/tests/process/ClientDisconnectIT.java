@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests clients that disconnect before they receive their replies, as netcat scripts do. */
-@BorrowsCluster(ClusterKind.ONE_SHARD)
+@BorrowsCluster(ClusterKind.EMBEDDED_ONE_SHARD)
 class ClientDisconnectIT {
   private static final int CLIENTS = 200;
   private static final int PIPELINED = 2000;

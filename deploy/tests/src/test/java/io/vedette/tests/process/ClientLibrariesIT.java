@@ -42,7 +42,7 @@ import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisProtocol;
 
 /** Tests unmodified client libraries through the proxy, and with sentinels during a failover. */
-@BorrowsCluster(ClusterKind.ONE_SHARD)
+@BorrowsCluster(ClusterKind.EMBEDDED_ONE_SHARD)
 class ClientLibrariesIT {
   private static final String MASTER = "shard-0";
 

@@ -49,7 +49,7 @@ class ClusterClientsIT {
   @BeforeAll
   static void start() {
     cluster =
-        TestDeployment.start(
+        TestDeployment.embed(
             "cluster-clients", 2, "cluster-clients=yes", TestDeployment.TOLERATE_STALLS);
     Address node = cluster.masterOf(0);
     jedis =

@@ -1,10 +1,16 @@
 package io.vedette.tests.process;
 
+import io.vedette.embedded.VedetteCluster;
+
 /**
  * The clusters that test classes share through {@link BorrowsCluster}. None has an append-only
  * file.
  */
 public enum ClusterKind {
+  /** One shard on three nodes, with three sentinels, in the test's JVM. */
+  EMBEDDED_ONE_SHARD,
+  /** Three shards in three zones, in the test's JVM. */
+  EMBEDDED_THREE_ZONES,
   /** One shard on three nodes, with three sentinels. */
   ONE_SHARD,
   /** Three shards, with a node and a sentinel in each of three zones. Drills are enabled. */
@@ -18,6 +24,9 @@ public enum ClusterKind {
 
   TestDeployment start(String name) {
     return switch (this) {
+      case EMBEDDED_ONE_SHARD -> TestDeployment.embed(name, 1);
+      case EMBEDDED_THREE_ZONES ->
+          TestDeployment.embed(VedetteCluster.with().shards(3).zones(3), name);
       case ONE_SHARD -> TestDeployment.start(name, 1);
       case THREE_ZONES -> TestDeployment.startInZones(name, 3, "enable-drills=yes");
       case CONTAINER ->

@@ -35,7 +35,7 @@ class ManyShardsIT {
   static void start() {
     // A killed node is detected at once, so long timeouts can prevent false failovers.
     cluster =
-        TestDeployment.startSmall(
+        TestDeployment.embedSmall(
             "many-shards",
             SHARDS,
             "trunk-min-copies=4",

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests blocking commands that wait on queues in three shards at once through the proxy. */
-@BorrowsCluster(ClusterKind.THREE_ZONES)
+@BorrowsCluster(ClusterKind.EMBEDDED_THREE_ZONES)
 class MultiShardBlockingIT {
   private static final int SHARDS = 3;
   private static final int WORKERS = 8;

@@ -68,7 +68,7 @@ class PointInTimeRecoveryIT {
 
   @Test
   void restoresToJustBeforeAFlush() throws Exception {
-    cluster = TestDeployment.start("archive", 2, "appendonly=no", TestDeployment.TOLERATE_STALLS);
+    cluster = TestDeployment.embed("archive", 2, "appendonly=no", TestDeployment.TOLERATE_STALLS);
     for (int i = 0; i < ACCOUNTS; i++) {
       call("SET", "account:" + i, Integer.toString(BALANCE));
     }

@@ -66,7 +66,7 @@ class PortAccessIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestDeployment.startSmall("port-access", 1, "requirepass=" + PASSWORD);
+    cluster = TestDeployment.embedSmall("port-access", 1, "requirepass=" + PASSWORD);
   }
 
   private static List<Address> ports() {

@@ -42,7 +42,7 @@ class ReshardIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = TestDeployment.start("reshard", 2, TestDeployment.TOLERATE_STALLS);
+    cluster = TestDeployment.embed("reshard", 2, TestDeployment.TOLERATE_STALLS);
     try (RespClient client = cluster.connect()) {
       for (int i = 0; i < KEYS; i++) {
         client.send("SET", "old:" + i, "v" + i);

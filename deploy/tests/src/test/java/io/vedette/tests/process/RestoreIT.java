@@ -116,7 +116,7 @@ class RestoreIT {
   void restoresTwoShardsIntoThreeAndThreeIntoOneServer() throws Exception {
     Path backups = TestDirectory.of("restore-backups");
     try (TestDeployment cluster =
-            TestDeployment.startSmall("restore-cluster", 2, TestDeployment.TOLERATE_STALLS);
+            TestDeployment.embedSmall("restore-cluster", 2, TestDeployment.TOLERATE_STALLS);
         RespClient proxy = cluster.connect()) {
       Path dir = cluster.cluster().dir();
       Content.write(proxy, "c");

@@ -41,7 +41,7 @@ class SentinelAccessIT {
   @Test
   void aSentinelFollowsTheDatabasePassword() throws Exception {
     try (TestDeployment cluster =
-        TestDeployment.startSmall("sentinel-access", 1, "requirepass=first")) {
+        TestDeployment.embedSmall("sentinel-access", 1, "requirepass=first")) {
       assertThat(Servers.call(address(cluster), "ACL", "USERS").text()).startsWith("NOAUTH");
       assertRequires(cluster, "first");
       runTool(cluster, "first", "status", "--wait=100");

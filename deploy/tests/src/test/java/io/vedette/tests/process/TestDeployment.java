@@ -20,6 +20,9 @@ import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.embedded.VedetteCluster;
+import io.vedette.embedded.VedetteClusterOptions;
+import io.vedette.embedded.VedetteMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,9 +44,32 @@ public final class TestDeployment implements AutoCloseable {
   private final LocalCluster cluster;
   private ClusterStateFile state;
 
+  /** Null if the members are processes. */
+  private EmbeddedDeployment embedded;
+
   private TestDeployment(LocalCluster cluster, ClusterStateFile state) {
     this.cluster = cluster;
     this.state = state;
+  }
+
+  /** Like {@link #start}, but in this JVM. Use it unless the test is about processes. */
+  public static TestDeployment embed(String name, int shards, String... settings) {
+    return embed(VedetteCluster.with().shards(shards), name, settings);
+  }
+
+  /** Like {@link #startSmall}, but in this JVM. */
+  public static TestDeployment embedSmall(String name, int shards, String... settings) {
+    return embed(VedetteCluster.with().shards(shards).nodes(2).sentinels(1), name, settings);
+  }
+
+  public static TestDeployment embed(
+      VedetteClusterOptions options, String name, String... settings) {
+    Path dir = TestDirectory.of(name);
+    EmbeddedDeployment embedded = new EmbeddedDeployment(options.directory(dir), settings);
+    TestDeployment deployment =
+        new TestDeployment(new LocalCluster(dir, Launcher.ofCheckout()), embedded.state());
+    deployment.embedded = embedded;
+    return deployment;
   }
 
   /** Three nodes and three sentinels; each shard has a copy on every node. */
@@ -130,7 +156,7 @@ public final class TestDeployment implements AutoCloseable {
     Await.until(
         WAIT_TIMEOUT,
         () -> {
-          latest[0] = ClusterView.look(state.inventory());
+          latest[0] = ClusterView.look((embedded == null ? state : embedded.state()).inventory());
           return latest[0].shards().size() == state.shards();
         });
     return latest[0];
@@ -202,12 +228,17 @@ public final class TestDeployment implements AutoCloseable {
 
   /** Kills a process and waits for its exit. */
   public void kill(Running process) {
+    if (embedded != null) {
+      embedded.apply(process.member().name(), VedetteMember::crash);
+      return;
+    }
     process.id().signal("KILL");
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.id().isAlive())).isTrue();
   }
 
   /** Sends SIGSTOP and waits until all threads are suspended. */
   void pause(Running process) {
+    assertThat(embedded).as("only a process can be paused").isNull();
     process.id().signal("STOP");
     assertThat(Await.until(WAIT_TIMEOUT, process.id()::isHalted)).isTrue();
   }
@@ -217,6 +248,10 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   public void restart(Running process) {
+    if (embedded != null) {
+      embedded.apply(process.member().name(), VedetteMember::restart);
+      return;
+    }
     state = cluster.restart(state, process.member());
   }
 
@@ -227,17 +262,32 @@ public final class TestDeployment implements AutoCloseable {
 
   /** Performs a rolling restart, like {@code vedette restart NAMES}. */
   public void restart(List<String> names) {
+    if (embedded != null) {
+      for (String name : names) {
+        embedded.apply(name, VedetteMember::restart);
+        awaitReady();
+      }
+      return;
+    }
     state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
   }
 
   /** Resumes the paused processes, restarts the dead ones, and waits until the cluster is ready. */
   public void revive() {
+    if (embedded != null) {
+      embedded.revive();
+      return;
+    }
     ProcessId.signal("CONT", cluster.require().processes().stream().map(Running::id).toList());
     state = cluster.restartStopped(Timeout.whileProgressing(), System.out::println);
   }
 
   /** Waits until every shard has a master, and its replicas are in sync. */
   public void awaitReady() {
+    if (embedded != null) {
+      embedded.awaitReady();
+      return;
+    }
     // A drill may have restarted processes.
     state = ClusterStateFile.load(cluster.dir()).orElse(state);
     cluster.awaitReady(state, Timeout.whileProgressing(), System.out::println);
@@ -246,6 +296,10 @@ public final class TestDeployment implements AutoCloseable {
   /** Kills the processes, because saving their data would only cost time. */
   @Override
   public void close() {
+    if (embedded != null) {
+      embedded.close();
+      return;
+    }
     ProcessId.signal(
         "KILL",
         ClusterProcesses.of(cluster.dir()).stream().map(ClusterProcesses.Found::id).toList());

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * killed. The total must never change. Other clients write registers, some through undeclared
  * script keys, and their {@linkplain TransactionHistory history} must be strictly serializable.
  */
-@BorrowsCluster(ClusterKind.THREE_ZONES)
+@BorrowsCluster(ClusterKind.EMBEDDED_THREE_ZONES)
 class TransfersIT {
   private static final int ACCOUNTS = 12;
   private static final int EACH = 1_000;

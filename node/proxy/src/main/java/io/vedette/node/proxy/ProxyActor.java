@@ -185,7 +185,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
                 port.port(),
                 ProcessHandle.current().pid(),
                 topology.version())
-            .withProblem(Watchdog.ofProcess().problemReason())
+            .withProblem(Watchdog.ofMember().problemReason())
             .withZone(config.zone())
             .withReplicaPort(port.replicaPort())
             .withExternal(config.external())

@@ -28,6 +28,7 @@ import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
@@ -82,7 +83,7 @@ public final class ProxyGuardian {
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
     ProxyConfig config = ProxyDirectives.config(values, peerAuthentication, databaseDirectives);
     StartupLog.write("proxy", config.name());
-    Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
+    Tls.ofMember().configure(values, () -> TlsDirectives.listedPortEntry(values));
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
     ControlTransport wire = join(config, port, peerAuthentication, web.users());
@@ -93,7 +94,7 @@ public final class ProxyGuardian {
             ProblemQuery.SUBJECT,
             _ ->
                 CompletableFuture.completedFuture(
-                    FailedSaves.ofProcess().encodeWith(config.name(), List.of())));
+                    FailedSaves.ofMember().encodeWith(config.name(), List.of())));
     SharedConfiguration.registerQuery(
         wire.queries(), config.host(), ProxyDirectives.line(arguments).file());
     boolean takesOver = values.get(ProxyDirectives.TAKE_OVER);
@@ -101,11 +102,11 @@ public final class ProxyGuardian {
       listen(config, port, web, wire);
     }
     ActorSystem<Void> system =
-        ActorSystem.create(
+        BootstrapAdapter.start(
             guardian(config, port, wire),
-            ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(
                 ControlPlane.config(END.withFallback(ControlPlane.COARSE_TIMERS))));
+    BootstrapAdapter.shutDownOnExit(system);
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),
@@ -143,8 +144,8 @@ public final class ProxyGuardian {
         former.map(process -> ", replacing " + process).orElse(""));
     List<Executor> threads = new ArrayList<>(port.threads());
     threads.add(wire.thread());
-    Watchdog.ofProcess().watch(threads, values.get(Watchdog.EXIT));
-    Systemd.notifyReady(System.getenv(), threads);
+    Watchdog.ofMember().watch(threads, values.get(Watchdog.EXIT));
+    Systemd.notifyReady(MemberContext.current().environment(), threads);
     return new Started(port, membership);
   }
 

@@ -85,7 +85,7 @@ public final class ShardPort {
               protected void initChannel(Channel connection) {
                 accepted.accept(connection);
                 ClientConnection client = new ClientConnection(portContext, shard);
-                Tls.ofProcess()
+                Tls.ofMember()
                     .accept(
                         connection, () -> ReceiveBuffers.install(connection, client::incomplete));
                 connection.pipeline().addLast(client);

@@ -54,7 +54,7 @@ final class AofFiles {
         fileName,
         lock,
         () -> directory.toFile().getUsableSpace(),
-        SpaceShortages.OF_PROCESS);
+        SpaceShortages.ofMember());
   }
 
   AofFiles(

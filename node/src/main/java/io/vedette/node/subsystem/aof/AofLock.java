@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.aof;
 
 import io.vedette.runtime.file.LockFile;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -18,6 +19,7 @@ final class AofLock {
             directory.resolveSibling(directory.getFileName() + "." + fileName + ".lock"),
             "the append only file " + directory.resolve(fileName),
             "port " + port);
+    MemberContext.current().onHalt(MemberContext.Stage.LOCKS, file);
   }
 
   /** Takes the lock, also if its file has been deleted since the last call. */

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.runtime.process.MemberContext;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +11,9 @@ import java.util.function.LongSupplier;
  * others must then refuse writes too, or they would use up that space. Thread-safe.
  */
 public final class SpaceShortages {
-  static final SpaceShortages OF_PROCESS = new SpaceShortages();
+  static SpaceShortages ofMember() {
+    return MemberContext.current().service(SpaceShortages.class, SpaceShortages::new);
+  }
 
   /** How far the reserves of a process may grow together, beyond their minimum. */
   private static final long MAX_GROWTH_BYTES = 64L << 20;

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.control;
 
+import io.vedette.runtime.process.EmbeddedContext;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -30,6 +32,11 @@ public final class CrashRecordFile {
   /** Opens the record of a shard copy. Without shared memory, the record ends with this process. */
   public static CrashRecord open(String node, Path directory) {
     String key = node + "\n" + directory.toAbsolutePath().normalize();
+    if (MemberContext.current() instanceof EmbeddedContext member) {
+      return new CrashRecord(
+          member.sharedMemory().computeIfAbsent(key, _ -> ByteBuffer.allocate(CrashRecord.BYTES)),
+          () -> member.sharedMemory().remove(key));
+    }
     Path parent = Files.isDirectory(CONTAINER_VOLUME) ? CONTAINER_VOLUME : SHARED_MEMORY;
     Path file =
         parent.resolve("vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));

@@ -55,7 +55,7 @@ public record Notices(
   public static Notices ofProcess(List<String> warnings) {
     return new Notices(
         warnings,
-        Tls.ofProcess().certificateDaysLeft().stream()
+        Tls.ofMember().certificateDaysLeft().stream()
             .mapToLong(days -> (long) Math.floor(days))
             .findAny(),
         List.of(),

@@ -4,6 +4,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.runtime.file.FileErrors;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,14 +18,13 @@ import java.util.stream.Stream;
  * must retry until it succeeds. Thread-safe.
  */
 public final class FailedSaves {
-  private static final FailedSaves OF_PROCESS = new FailedSaves();
 
   private final Map<Path, String> reasons = new ConcurrentSkipListMap<>();
 
   FailedSaves() {}
 
-  public static FailedSaves ofProcess() {
-    return OF_PROCESS;
+  public static FailedSaves ofMember() {
+    return MemberContext.current().service(FailedSaves.class, FailedSaves::new);
   }
 
   /** Records a failed write, and returns whether it is the first since the last success. */

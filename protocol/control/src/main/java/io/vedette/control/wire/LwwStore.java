@@ -1,13 +1,12 @@
 package io.vedette.control.wire;
 
 import io.vedette.runtime.file.OwnedFile;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -44,9 +43,9 @@ public interface LwwStore {
   final class InFile implements LwwStore {
     private static final Logger LOG = LoggerFactory.getLogger("Control");
     private static final int RETRY_MS = 500;
+    private static final int IDLE_SECONDS = 1;
 
-    private final ExecutorService disk =
-        Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lww-store").factory());
+    private final ScheduledThreadPoolExecutor disk = MemberContext.current().newWorker("lww-store");
     private final OwnedFile owned;
     private final Path file;
 
@@ -54,6 +53,8 @@ public interface LwwStore {
     private final AtomicReference<List<String>> unsaved = new AtomicReference<>();
 
     private InFile(OwnedFile owned) {
+      disk.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+      disk.allowCoreThreadTimeOut(true);
       this.owned = owned;
       this.file = owned.path();
     }
@@ -82,16 +83,15 @@ public interface LwwStore {
       try {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         owned.write(text);
-        if (FailedSaves.ofProcess().remove(file)) {
+        if (FailedSaves.ofMember().remove(file)) {
           LOG.info("Writes to {} resumed", file);
         }
       } catch (IOException e) {
-        if (FailedSaves.ofProcess().add(file, e)) {
+        if (FailedSaves.ofMember().add(file, e)) {
           LOG.error("Cannot write {}: {}; retrying", file, e.getMessage());
         }
         if (unsaved.compareAndSet(null, lines)) {
-          CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, disk)
-              .execute(this::write);
+          disk.schedule(this::write, RETRY_MS, TimeUnit.MILLISECONDS);
         }
       }
     }

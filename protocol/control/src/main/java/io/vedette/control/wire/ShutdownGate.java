@@ -3,6 +3,7 @@ package io.vedette.control.wire;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.process.MemberContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -159,11 +160,14 @@ public final class ShutdownGate {
     if (seconds == 0) {
       return;
     }
+    MemberContext member = MemberContext.current();
     CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
         .execute(
             () -> {
-              LOG.error("Exiting: the shutdown has exceeded {} ({} s)", DEADLINE.name(), seconds);
-              Runtime.getRuntime().halt(1);
+              if (!member.isHalted()) {
+                LOG.error("Exiting: the shutdown has exceeded {} ({} s)", DEADLINE.name(), seconds);
+                member.halt(1);
+              }
             });
   }
 }

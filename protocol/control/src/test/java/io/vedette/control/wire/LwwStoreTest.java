@@ -31,7 +31,7 @@ class LwwStoreTest {
   }
 
   private static boolean isReported(Path file) {
-    return FailedSaves.ofProcess().problems("node-1").stream()
+    return FailedSaves.ofMember().problems("node-1").stream()
         .anyMatch(problem -> problem.cause().contains(file.toString()));
   }
 }

@@ -47,7 +47,7 @@ public final class JvmMetrics {
     out.gauge(
         "jvm_threads_current", "Threads", ManagementFactory.getThreadMXBean().getThreadCount());
     process(out);
-    Tls.ofProcess()
+    Tls.ofMember()
         .certificateDaysLeft()
         .ifPresent(
             days ->

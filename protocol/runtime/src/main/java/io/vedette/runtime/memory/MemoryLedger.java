@@ -1,5 +1,6 @@
 package io.vedette.runtime.memory;
 
+import io.vedette.runtime.process.MemberContext;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
@@ -51,6 +52,15 @@ public final class MemoryLedger {
     pools.computeIfAbsent(kind, _ -> new ReservationPool()).setBudget(bytes);
   }
 
+  /** Returns the ledger for a member's own buffers, which a crash of an embedded one abandons. */
+  public static MemoryLedger ofMember() {
+    MemberContext member = MemberContext.current();
+    return member.isEmbedded()
+        ? member.service(MemoryLedger.class, () -> new MemoryLedger(PROCESS.budgets()))
+        : PROCESS;
+  }
+
+  /** Returns the ledger that knows the JVM's heap and memory limit. */
   public static MemoryLedger ofProcess() {
     return PROCESS;
   }

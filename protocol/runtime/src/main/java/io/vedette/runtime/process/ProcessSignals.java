@@ -84,13 +84,13 @@ public final class ProcessSignals {
 
   /** Runs the task on SIGTERM, on a JVM thread, and then exits as the JVM would. */
   public static void exitAfterSigterm(Runnable task) {
-    listen(
+    MemberContext member = MemberContext.current();
+    member.onSignal(
         name -> {
-          if (name.equals(INTERRUPT)) {
-            System.exit(INTERRUPTED);
+          if (!name.equals(INTERRUPT)) {
+            task.run();
           }
-          task.run();
-          System.exit(TERMINATED);
+          member.exit(name.equals(INTERRUPT) ? INTERRUPTED : TERMINATED);
         });
   }
 

@@ -69,7 +69,7 @@ public final class Systemd {
 
     private void turn() {
       boolean isHealthy = livenessProbe.isDone();
-      if (isHealthy || Watchdog.ofProcess().areStalledThreadsBusy()) {
+      if (isHealthy || Watchdog.ofMember().areStalledThreadsBusy()) {
         UnixDatagrams.send(socket, "WATCHDOG=1\n");
       }
       livenessProbe = isHealthy ? Liveness.of(threads) : livenessProbe;

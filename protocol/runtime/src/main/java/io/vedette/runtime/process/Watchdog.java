@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +43,6 @@ public final class Watchdog {
   private static final String KUBERNETES = "KUBERNETES_SERVICE_HOST";
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-  private static final Watchdog OF_PROCESS = new Watchdog();
   private static final int FRAMES = 60;
 
   /** The minimum CPU time per sample that counts as work rather than sampling overhead. */
@@ -56,9 +54,7 @@ public final class Watchdog {
   private static final int EXIT_LOG_TIMEOUT_MS = 2_000;
 
   /** Logs on a separate thread, because logging or taking a stack trace can hang too. */
-  private final ExecutorService logExecutor =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().name("watchdog-log").daemon().factory());
+  private final ExecutorService logExecutor = MemberContext.current().newWorker("watchdog-log");
 
   private volatile String problemReason = "";
   private volatile boolean isAnyThreadBlocked;
@@ -66,8 +62,8 @@ public final class Watchdog {
   private Watchdog() {}
 
   /** Returns the singleton, which is inactive until {@link #watch} is called. */
-  public static Watchdog ofProcess() {
-    return OF_PROCESS;
+  public static Watchdog ofMember() {
+    return MemberContext.current().service(Watchdog.class, Watchdog::new);
   }
 
   /**
@@ -76,14 +72,17 @@ public final class Watchdog {
    * @param threads single threads, or pools in which at least one thread must make progress
    */
   public void watch(List<? extends Executor> threads, Exit exit) {
+    MemberContext member = MemberContext.current();
     boolean ends =
         exit == Exit.YES
             || exit == Exit.AUTO
-                && isRestartedBySupervisor(System.getenv(), ProcessHandle.current().pid());
-    Thread.ofPlatform()
-        .daemon()
-        .name("watchdog")
-        .start(() -> pollForever(threads.stream().map(Watched::new).toList(), ends));
+                && isRestartedBySupervisor(member.environment(), ProcessHandle.current().pid());
+    Thread thread =
+        Thread.ofPlatform()
+            .daemon()
+            .name("watchdog")
+            .start(() -> poll(threads.stream().map(Watched::new).toList(), ends));
+    member.onHalt(MemberContext.Stage.WORKERS, () -> LockSupport.unpark(thread));
   }
 
   /** Returns whether a supervisor (systemd or Kubernetes) restarts this process after a failure. */
@@ -102,9 +101,9 @@ public final class Watchdog {
     return !problemReason.isEmpty() && !isAnyThreadBlocked;
   }
 
-  private void pollForever(List<Watched> threads, boolean ends) {
+  private void poll(List<Watched> threads, boolean ends) {
     PeriodicTask check = new PeriodicTask("watchdog check", () -> check(threads, ends));
-    while (true) {
+    while (!MemberContext.current().isHalted()) {
       LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.CHECK_INTERVAL_MS));
       check.run();
     }
@@ -140,7 +139,7 @@ public final class Watchdog {
       // Exit even if the message could not be logged.
     }
     // Skip the shutdown hooks, which might wait for the hung thread.
-    Runtime.getRuntime().halt(1);
+    MemberContext.current().halt(1);
   }
 
   private static long nowMs() {

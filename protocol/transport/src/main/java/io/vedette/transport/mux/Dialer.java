@@ -92,7 +92,7 @@ public final class Dialer {
     @Override
     protected void initChannel(Channel socket) {
       FileDescriptorBudget.ofProcess().addConnection(socket);
-      Tls.ofProcess().dial(socket, () -> ReceiveBuffers.install(socket, this::incomplete));
+      Tls.ofMember().dial(socket, () -> ReceiveBuffers.install(socket, this::incomplete));
       socket
           .pipeline()
           .addLast(

@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
-  private static final Tls OF_PROCESS = new Tls();
 
   /** Whether a port accepts plaintext, TLS or both. */
   public enum Entry {
@@ -67,11 +66,11 @@ public final class Tls {
 
   /** Returns an executor whose thread starts with the first task. */
   private static Executor newSigner(String name) {
-    return Executors.newFixedThreadPool(1, Thread.ofPlatform().name(name).daemon().factory());
+    return MemberContext.current().newWorker(name);
   }
 
-  public static Tls ofProcess() {
-    return OF_PROCESS;
+  public static Tls ofMember() {
+    return MemberContext.current().service(Tls.class, Tls::new);
   }
 
   /**

@@ -29,7 +29,12 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
 
   /** A virtual thread that hangs in a file system would block the others. */
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().name("destination").daemon().factory());
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform()
+              .name("destination")
+              .daemon()
+              .inheritInheritableThreadLocals(false)
+              .factory());
 
   /** How long the caller of the current thread's request has waited. */
   private static final ScopedValue<AtomicLong> WAITED_MS = ScopedValue.newInstance();

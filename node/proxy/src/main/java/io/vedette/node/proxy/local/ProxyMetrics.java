@@ -82,7 +82,7 @@ public final class ProxyMetrics {
       out.gauge(
           "vedette_proxy_buffer_bytes",
           "Large client buffers by kind: proxy_input, read_ahead, replies or messages",
-          MemoryLedger.ofProcess().bytes(kind),
+          MemoryLedger.ofMember().bytes(kind),
           "kind",
           kind.label());
     }

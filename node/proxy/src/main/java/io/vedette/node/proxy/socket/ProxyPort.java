@@ -151,7 +151,7 @@ public final class ProxyPort implements AutoCloseable {
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
       loops.put(
-          loop, new ProxyLoop(transport, loop, MemoryLedger.ofProcess(), processInfo, handshake));
+          loop, new ProxyLoop(transport, loop, MemoryLedger.ofMember(), processInfo, handshake));
     }
     List<ProxyLoop> all = List.copyOf(loops.values());
     all.forEach(each -> each.setLoops(all));
@@ -182,7 +182,7 @@ public final class ProxyPort implements AutoCloseable {
     try {
       List<BindAddress> addresses = BindAddress.parse(config.bind());
       BindAddress.openAll(addresses, host -> number = open(bootstrap, host, number));
-      int tlsPort = Tls.ofProcess().port();
+      int tlsPort = Tls.ofMember().port();
       if (tlsPort != 0 && tlsPort != number) {
         BindAddress.openAll(addresses, host -> open(bootstrap, host, tlsPort));
       }
@@ -201,7 +201,7 @@ public final class ProxyPort implements AutoCloseable {
   private void listenAsReplica(ServerBootstrap bootstrap) {
     try {
       // In a takeover, the kernel would let both listeners share one port.
-      if (replicaPort == number || replicaPort == Tls.ofProcess().port()) {
+      if (replicaPort == number || replicaPort == Tls.ofMember().port()) {
         throw new IOException("it is the client port");
       }
       BindAddress.openAll(
@@ -241,7 +241,7 @@ public final class ProxyPort implements AutoCloseable {
       protected void initChannel(Channel client) {
         ProxyConnection connection = connection(client, null, isReadOnly);
         Runnable plain = () -> ReceiveBuffers.install(client, connection::incomplete);
-        Tls tls = Tls.ofProcess();
+        Tls tls = Tls.ofMember();
         if (isReadOnly) {
           // The replica port requires TLS whenever the advertised port does.
           tls.accept(client, tls.entryOf(number), plain);

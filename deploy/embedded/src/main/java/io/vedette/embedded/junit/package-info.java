@@ -1,0 +1,2 @@
+/** The JUnit extension of the embedded cluster. */
+package io.vedette.embedded.junit;
