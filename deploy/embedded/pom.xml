@@ -22,6 +22,12 @@
       <groupId>io.vedette</groupId>
       <artifactId>vedette-sentinel</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>

@@ -8,6 +8,7 @@ import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.dashboard.NodeStatsCache;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +36,7 @@ final class ProblemCollector {
   private final ControlTransport wire;
   private final NodeStatsCache replies;
   private final NodeStatsCache settings;
+  private final Executor worker = MemberContext.current().newWorker("diagnosis");
 
   ProblemCollector(SentinelControl control, SentinelConfig config, ControlTransport wire) {
     this.wire = wire;
@@ -51,21 +54,21 @@ final class ProblemCollector {
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {
-    FailedSaves failedSaves = FailedSaves.ofMember();
     return replies
         .fetch(peers(views))
         .thenCombineAsync(
             settings.fetch(nodesAndProxies(views)),
             (byPeer, settingsByName) -> {
               List<Problem> reported = new ArrayList<>(ownProblems(views));
-              reported.addAll(failedSaves.problems(config.name()));
+              reported.addAll(FailedSaves.ofMember().problems(config.name()));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
               reported.addAll(ComparedSettings.compare(settingsByName));
               reported.sort(Comparator.comparing(Problem::subject));
               return ClusterDiagnosis.of(
                   views, control.backupStatus(), control.siteStatus(), reported);
-            });
+            },
+            worker);
   }
 
   private List<Problem> ownProblems(SentinelViews views) {

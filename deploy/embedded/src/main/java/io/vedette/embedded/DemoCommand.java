@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 public final class DemoCommand implements Callable<Integer> {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int DASHBOARD_PORT = 8379;
+  private static final int REPLICA_PORT = 6390;
 
   @Option(names = "--shards", description = "Number of shards (default: 1).")
   private int shards = ClusterOptions.defaults().shards();
@@ -97,11 +98,16 @@ public final class DemoCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Gives the dashboard a predictable port too, which a container can publish. */
+  /** Gives the dashboard and the replicas predictable ports too, which a container can publish. */
   private static ClusterLayout layout(ClusterOptions options, FreePorts ports) {
+    int replicaPort = FreePorts.search().near(FreePorts.standardOrConfigured(REPLICA_PORT));
+    List<Setting> defaults =
+        replicaPort == options.port()
+            ? List.of()
+            : List.of(Setting.parse("proxy-replica-port=" + replicaPort));
     ClusterLayout chosen =
         ClusterLayout.choose(
-            options,
+            options.withDefaults(defaults),
             FreePorts.standardOrConfigured(ClusterLayout.DEFAULT_SENTINEL_PORT),
             ports,
             Optional.empty());

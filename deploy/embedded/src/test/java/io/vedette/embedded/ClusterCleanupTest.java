@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.File;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +31,7 @@ class ClusterCleanupTest {
       "(ForkJoinPool|VirtualThread|.*Poller|Cleaner|process reaper|pages|awaitility|Attach|junit).*";
 
   @Test
-  void leavesNoThreadSocketFileOrMemory() {
+  void leavesNoThreadSocketFileOrMemory() throws IOException {
     // The first cluster loads the classes, whose jars stay open.
     runCluster();
     Set<Thread> threads = Thread.getAllStackTraces().keySet();
@@ -34,6 +39,8 @@ class ClusterCleanupTest {
     List<WeakReference<Object>> closed = new ArrayList<>();
     for (int i = 0; i < Integer.getInteger("clusters", 2); i++) {
       closed.addAll(runCluster());
+      // The garbage collector would close a forgotten file too.
+      assertThat(deletedOpenFiles()).isEmpty();
     }
     await()
         .atMost(TIMEOUT)
@@ -58,6 +65,19 @@ class ClusterCleanupTest {
     }
     assertThat(cluster.directory()).doesNotExist();
     return List.of(new WeakReference<>(cluster));
+  }
+
+  private static List<String> deletedOpenFiles() throws IOException {
+    List<String> files = new ArrayList<>();
+    for (File link :
+        Objects.requireNonNullElse(new File("/proc/self/fd").listFiles(), new File[0])) {
+      try {
+        files.add(Files.readSymbolicLink(link.toPath()).toString());
+      } catch (NoSuchFileException _) {
+        // Closed since the listing.
+      }
+    }
+    return files.stream().filter(it -> it.matches(".*/vedette-cluster-.* \\(deleted\\)")).toList();
   }
 
   private static long openFiles() {

@@ -239,8 +239,8 @@ public final class NodeProcess {
   }
 
   /** Halts the member after the node's actor has failed; the cause is in the log. */
-  private static Behavior<Void> fail(Terminated node) {
-    MemberContext.current().halt(1);
+  private static Behavior<Void> fail(MemberContext member) {
+    member.halt(1);
     return Behaviors.stopped();
   }
 
@@ -307,6 +307,7 @@ public final class NodeProcess {
       Optional<NodeProxy> proxy,
       ControlTransport controlTransport,
       PeerAuthentication peerAuthentication) {
+    MemberContext member = MemberContext.current();
     return Behaviors.setup(
         context -> {
           context.getSystem().getWhenTerminated().thenRun(controlTransport::close);
@@ -394,7 +395,7 @@ public final class NodeProcess {
                                   controlTransport),
                               Role.PROXY.actorName()))));
           return Behaviors.receive(Void.class)
-              .onSignal(Terminated.class, NodeProcess::fail)
+              .onSignal(Terminated.class, _ -> fail(member))
               .build();
         });
   }

@@ -30,13 +30,14 @@ public final class WebHealth {
    * Returns the liveness route. It succeeds if all threads respond or are busy with a long task.
    */
   public static WebRoute of(List<? extends Executor> threads) {
+    Watchdog watchdog = Watchdog.ofMember();
     return _ -> {
       CompletableFuture<WebResponse> answer =
           Liveness.of(threads).thenApply(_ -> WebResponse.text(200, "alive"));
       CompletableFuture.delayedExecutor(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
-                if (Watchdog.ofMember().areStalledThreadsBusy()) {
+                if (watchdog.areStalledThreadsBusy()) {
                   answer.complete(WebResponse.text(200, "alive, but busy"));
                 }
               });

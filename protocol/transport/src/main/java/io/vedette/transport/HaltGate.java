@@ -56,6 +56,13 @@ final class HaltGate extends ChannelDuplexHandler implements FaultPoints.Network
   }
 
   @Override
+  public void flush(ChannelHandlerContext context) {
+    if (!member.isHalted()) {
+      context.flush();
+    }
+  }
+
+  @Override
   public void connect(
       ChannelHandlerContext context,
       SocketAddress remote,

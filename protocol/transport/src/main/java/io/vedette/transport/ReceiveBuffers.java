@@ -105,7 +105,9 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
       boolean followedLargeValue = followsLargeValue;
       followsLargeValue = value != null;
       if (value != null) {
-        return PagesBuf.toFill(allocator, value);
+        return PagesBuf.IS_SUPPORTED
+            ? PagesBuf.toFill(allocator, value)
+            : super.allocate(allocator);
       }
       return followedLargeValue ? allocator.directBuffer(HEAD_BYTES) : super.allocate(allocator);
     }

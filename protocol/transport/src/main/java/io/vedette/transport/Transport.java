@@ -165,11 +165,16 @@ public enum Transport {
   }
 
   public boolean isAvailable() {
-    return switch (this) {
-      case IO_URING -> !hasIoUringFailed && IoUring.isAvailable();
-      case EPOLL -> Epoll.isAvailable();
-      case NIO -> true;
-    };
+    try {
+      return switch (this) {
+        case IO_URING -> !hasIoUringFailed && IoUring.isAvailable();
+        case EPOLL -> Epoll.isAvailable();
+        case NIO -> true;
+      };
+    } catch (NoClassDefFoundError _) {
+      // An embedding application need not have Netty's native transports.
+      return false;
+    }
   }
 
   /**

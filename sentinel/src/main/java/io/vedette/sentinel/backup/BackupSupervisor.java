@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class BackupSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger("Backup");
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long HALT_TIMEOUT_MS = 10_000;
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
   /**
@@ -162,8 +164,12 @@ public final class BackupSupervisor {
 
   private void halt() throws InterruptedException {
     thread.interrupt();
-    thread.join();
+    thread.join(HALT_TIMEOUT_MS);
+    BackupJob stopped = job;
     stopJobs();
+    if (stopped != null) {
+      stopped.awaitStop(HALT_TIMEOUT_MS);
+    }
   }
 
   private void logNewWarnings() {
@@ -254,7 +260,9 @@ public final class BackupSupervisor {
     while (!member.isHalted()) {
       try {
         runRound(awaitStableSettings());
-      } catch (InvalidValueException | RuntimeException | Error e) {
+      } catch (InterruptedException _) {
+        return;
+      } catch (InvalidValueException | ExecutionException | RuntimeException | Error e) {
         stopJobs();
         BackupStatus failed = BackupStatus.failed(settings.destination(), e.toString());
         if (!failed.equals(own.status())) {
@@ -286,14 +294,15 @@ public final class BackupSupervisor {
     return seen;
   }
 
-  private void runRound(BackupSettings wanted) throws InvalidValueException {
+  private void runRound(BackupSettings wanted)
+      throws InvalidValueException, InterruptedException, ExecutionException {
     if (!wanted.isEnabled()) {
       stopJobs();
       peers.clear();
       own = new Report(State.INELIGIBLE, BackupStatus.OFF);
       return;
     }
-    SentinelViews state = views.get().join();
+    SentinelViews state = views.get().get();
     List<Endpoint> others =
         state.group().voters().stream()
             .map(SentinelGroup.Member::control)

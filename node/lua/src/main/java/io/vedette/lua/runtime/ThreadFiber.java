@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
  * does not run to completion must be {@linkplain #end ended}.
  */
 final class ThreadFiber {
+  private static final long ROOT_CHECK_NS = 1_000_000_000;
   private static final ThreadLocal<ThreadFiber> CURRENT = new ThreadLocal<>();
 
   /** Unwinds the stack of an aborted fiber. */
@@ -23,6 +24,9 @@ final class ThreadFiber {
   private final Runnable body;
   private final Thread thread = Thread.ofPlatform().daemon().name("lua").unstarted(this::work);
   private volatile Thread runner;
+
+  /** The runner of the outermost fiber. */
+  private volatile Thread root;
 
   /** The fiber that runs this one; null if there is none. */
   private volatile ThreadFiber parent;
@@ -47,6 +51,7 @@ final class ThreadFiber {
   void run() {
     runner = Thread.currentThread();
     parent = CURRENT.get();
+    root = parent == null ? runner : parent.root;
     works = true;
     if (thread.getState() == Thread.State.NEW) {
       thread.start();
@@ -83,10 +88,11 @@ final class ThreadFiber {
 
     current.yieldToRunner();
     while (!current.works) {
-      if (current.ended) {
+      // Nobody calls end() when an embedded member crashes.
+      if (current.ended || !current.root.isAlive()) {
         throw new Ended();
       }
-      LockSupport.park(current);
+      LockSupport.parkNanos(current, ROOT_CHECK_NS);
     }
   }
 

@@ -6,6 +6,7 @@ import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
 import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -69,6 +70,7 @@ final class AofFiles {
     this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes, shortages);
     this.directory = directory;
     this.fileName = fileName;
+    MemberContext.current().onHalt(MemberContext.Stage.LOCKS, this::closeDescriptors);
   }
 
   /** Executes a task. Never throws, even on disk or out-of-memory errors. */
@@ -258,9 +260,13 @@ final class AofFiles {
         inventory.adopt(activeManifest.toLoad());
       }
     } finally {
-      closeOpen();
-      reserve.close();
+      closeDescriptors();
     }
+  }
+
+  private void closeDescriptors() {
+    closeOpen();
+    reserve.close();
   }
 
   private void prepare(AofTask.Prepare task) throws IOException {

@@ -111,17 +111,21 @@ public final class EmbeddedContext extends MemberContext {
 
   private void tearDown(int status) {
     try {
-      for (Queue<AutoCloseable> stage : steps.values()) {
-        for (AutoCloseable step = stage.poll(); step != null; step = stage.poll()) {
-          runStep(step);
-        }
-      }
+      runSteps();
     } finally {
       // A thread that the whole JVM shares may have inherited this context.
       hooks.clear();
       services.clear();
       signalListener = _ -> {};
       exitStatus.complete(status);
+    }
+  }
+
+  private void runSteps() {
+    for (Queue<AutoCloseable> stage : steps.values()) {
+      for (AutoCloseable step = stage.poll(); step != null; step = stage.poll()) {
+        runStep(step);
+      }
     }
   }
 
@@ -141,5 +145,9 @@ public final class EmbeddedContext extends MemberContext {
   @Override
   public void onHalt(Stage stage, AutoCloseable step) {
     steps.get(stage).add(step);
+    // A start that a halt overtook still creates parts.
+    if (isHalted()) {
+      exitStatus.thenRun(() -> run(this::runSteps));
+    }
   }
 }

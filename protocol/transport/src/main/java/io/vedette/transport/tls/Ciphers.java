@@ -4,6 +4,7 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.vedette.runtime.process.MemberContext;
 import java.security.PrivateKey;
 import java.security.Security;
 import java.util.ArrayList;
@@ -36,7 +37,9 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
     // once, when TLS is first used.
     String property = "jdk.tls.disabledAlgorithms";
     String disabled = String.valueOf(Security.getProperty(property));
-    Security.setProperty(property, disabled.replaceFirst("TLS_RSA_\\*,? *", ""));
+    if (!MemberContext.current().isEmbedded()) {
+      Security.setProperty(property, disabled.replaceFirst("TLS_RSA_\\*,? *", ""));
+    }
   }
 
   /**

@@ -57,7 +57,7 @@ public final class BackupJob {
   /** The running archiver and its thread; null if there is none. Guarded by this. */
   private Archiver archiver;
 
-  private Thread archiverThread;
+  private volatile Thread archiverThread;
 
   private BackupJob(
       Database database,
@@ -107,6 +107,14 @@ public final class BackupJob {
     isStopped = true;
     thread.interrupt();
     stopArchiver();
+  }
+
+  /** Waits for the threads of a stopped job, each for at most this time. */
+  public void awaitStop(long timeoutMs) throws InterruptedException {
+    thread.join(timeoutMs);
+    if (archiverThread != null) {
+      archiverThread.join(timeoutMs);
+    }
   }
 
   /** Whether the schedule may still use the destination. */
