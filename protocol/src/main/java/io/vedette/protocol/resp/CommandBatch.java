@@ -19,6 +19,9 @@ import java.util.List;
  * large argument is also received off-heap, and moves into the array when its command is complete.
  */
 public final class CommandBatch {
+  /** The free space that the array can lose before the memory for a command is checked again. */
+  private static final int NEARLY_FULL_BYTES = 2 << 20;
+
   private static final int MAX_WAITING_SPARE_BYTES = 64 * 1024;
 
   /** A large command is admitted by its size, so it must not run in an array of twice that size. */
@@ -282,6 +285,17 @@ public final class CommandBatch {
   /** Like {@link #announcedBytes}, but without a value that stays off-heap. */
   public long announcedHeapBytes() {
     return announcedBytes() - (paged.needsInlining ? 0 : paged.partialBytes);
+  }
+
+  /** Returns the part of {@link #announcedHeapBytes} that has arrived in off-heap pages. */
+  public long pagedHeapBytes() {
+    long missingBytes = paged.arriving == null ? 0 : paged.arriving.missing();
+    return paged.needsInlining ? paged.partialBytes - missingBytes : 0;
+  }
+
+  /** Returns the size to which the array grows if it is nearly full; otherwise 0. */
+  public long nextArrayBytes() {
+    return bytes.length - limit < NEARLY_FULL_BYTES ? 2L * bytes.length : 0;
   }
 
   /**

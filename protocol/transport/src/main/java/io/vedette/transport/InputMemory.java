@@ -89,7 +89,12 @@ public final class InputMemory extends ConnectionMemory {
       }
       MemoryGrant grant =
           partialBytes > MemoryBudgets.SMALL_BYTES
-              ? reservation.reserveCommand(wantedBytes, missingBytes, heapBytes(arriving))
+              ? reservation.reserveCommand(
+                  wantedBytes,
+                  missingBytes,
+                  heapBytes(arriving),
+                  arriving.pagedHeapBytes(),
+                  arriving.nextArrayBytes())
               : reservation.reserve(wantedBytes);
       isPaused = grant == MemoryGrant.WAIT;
       if (grant.isRefused()) {

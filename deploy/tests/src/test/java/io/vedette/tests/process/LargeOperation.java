@@ -154,14 +154,22 @@ enum LargeOperation {
   }
 
   /** Streams the last argument, which may be larger than the test's heap. */
-  private static void callWithValue(RespClient client, int bytes, String... head)
-      throws IOException {
+  static void callWithValue(RespClient client, int bytes, String... head) throws IOException {
     sendHead(client, 1, head);
     sendText(client, "$" + bytes + "\r\n");
     for (int sent = 0; sent < bytes; sent += ELEMENT_BYTES) {
       sendText(client, FILLER);
     }
     sendText(client, "\r\n");
+    expectReply(client, 1);
+  }
+
+  /** Pushes short elements with one command. */
+  static void pushAtOnce(RespClient client, int bytes, String key) throws IOException {
+    sendHead(client, bytes / ELEMENT_BYTES, "RPUSH", key);
+    for (int sent = 0; sent < bytes; sent += ELEMENT_BYTES) {
+      sendArgument(client, FILLER);
+    }
     expectReply(client, 1);
   }
 

@@ -101,16 +101,29 @@ class ProcessCapacityTest {
     Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
     footprintBytes = 250 * MIB;
     for (long ms = 0; ms < HeapBudget.MAX_HOLD_MS; ms += Reservation.TICK_MS) {
-      assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.WAIT);
+      assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
       input.tick(false);
     }
-    assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.LIMIT_REACHED);
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.LIMIT_REACHED);
     input.release();
-    assertThat(input.reserveCommand(MIB, 0, MIB))
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0))
         .as("the next command")
         .isEqualTo(MemoryGrant.LIMIT_REACHED);
     footprintBytes = 0;
-    assertThat(input.reserveCommand(MIB, 0, MIB)).isEqualTo(MemoryGrant.GRANTED);
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
+  }
+
+  @Test
+  void aLargeCommandWaitsForRoomForItsCopiesOnTheHeap() {
+    share.ledger().setLimit(limit::checkGrowth);
+    share.ledger().setHeapRoom(() -> 100 * MIB);
+    Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
+    footprintBytes = 239 * MIB;
+    assertThat(input.reserveCommand(MIB, 0, 0, 0, 0)).as("off-heap").isEqualTo(MemoryGrant.GRANTED);
+    input.release();
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
+    footprintBytes = 200 * MIB;
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
   }
 
   @Test

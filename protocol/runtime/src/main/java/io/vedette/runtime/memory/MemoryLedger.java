@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -25,11 +26,14 @@ public final class MemoryLedger {
   private final AtomicLong broadcastBytes = new AtomicLong();
   final OutputLimit outputLimit;
   private volatile LongPredicate fitsLimit = _ -> true;
+  private volatile LongSupplier heapRoomBytes = () -> 0;
 
   /**
    * The growth from which commands are refused without waiting, until such a command fits again.
    */
   private volatile long timedOutBytes = Long.MAX_VALUE;
+
+  private volatile long storedAtTimeoutBytes;
 
   public MemoryLedger(MemoryBudgets budgets) {
     setBudgets(budgets);
@@ -72,6 +76,29 @@ public final class MemoryLedger {
   /** Sets the test of whether the process can grow by so many bytes within its memory limit. */
   public void setLimit(LongPredicate fits) {
     fitsLimit = fits;
+  }
+
+  /** Sets the measurement of how much more memory the heap may take from the system. */
+  public void setHeapRoom(LongSupplier bytes) {
+    heapRoomBytes = bytes;
+  }
+
+  /**
+   * Returns by how much the process can grow until an arriving command has run. It holds its input
+   * beside the first copy, and frees the input's pages before it makes the others. Free memory
+   * within the heap does not help, because ZGC rather grows the heap than joins fragments.
+   *
+   * @param moreBytes the input that is still to come
+   * @param heapBytes the size of each copy on the heap
+   * @param pagedBytes the input that has arrived in off-heap pages
+   * @param nextArrayBytes the larger array that the input is about to move to; 0 for none
+   */
+  long commandGrowthBytes(long moreBytes, long heapBytes, long pagedBytes, long nextArrayBytes) {
+    long roomBytes = heapRoomBytes.getAsLong();
+    long onHeapBytes = Math.max(0, heapBytes - moreBytes - pagedBytes);
+    long copyBytes = MemoryBudgets.COPIES_PER_COMMAND * heapBytes - onHeapBytes + nextArrayBytes;
+    return Math.max(
+        moreBytes + Math.min(roomBytes, heapBytes), Math.min(roomBytes, copyBytes) - pagedBytes);
   }
 
   public long bytes(MemoryKind kind) {
@@ -156,13 +183,14 @@ public final class MemoryLedger {
 
   /**
    * Whether growth by so many bytes may wait. Commands wait in turn, so their timeouts would add
-   * up.
+   * up. After a deletion, waiting may succeed again.
    */
   boolean mayWaitAtLimit(long bytes) {
-    return bytes < timedOutBytes;
+    return bytes < timedOutBytes || storedBytes() < storedAtTimeoutBytes - timedOutBytes / 2;
   }
 
   void onLimitTimedOut(long bytes) {
+    storedAtTimeoutBytes = storedBytes();
     timedOutBytes = bytes / 2;
   }
 

@@ -20,6 +20,9 @@ public final class Reservation {
 
   private static final int NOT_AT_LIMIT = -1;
 
+  /** Room for a command's copies on the heap is checked again after it has grown by this size. */
+  private static final long HEAP_CHECK_BYTES = 1 << 20;
+
   /** The connection. It is called on any thread under the ledger's lock, and must not call back. */
   public interface Holder {
     /** Returns the same object for all reservations of one connection. */
@@ -48,6 +51,7 @@ public final class Reservation {
   long largestGrowthBytes;
   int stalledTicks;
   private long checkedBytes;
+  private long checkedHeapBytes;
   private int limitTicks = NOT_AT_LIMIT;
   boolean isProtected;
   private volatile boolean isRevoked;
@@ -97,8 +101,11 @@ public final class Reservation {
    *
    * @param missingBytes the announced bytes that have not arrived, for which nothing is reserved
    * @param heapBytes the size of the command without the values that stay off-heap
+   * @param pagedBytes the part of that size which has arrived in off-heap pages
+   * @param nextArrayBytes the larger array that the input is about to move to; 0 for none
    */
-  public MemoryGrant reserveCommand(long arrivedBytes, long missingBytes, long heapBytes) {
+  public MemoryGrant reserveCommand(
+      long arrivedBytes, long missingBytes, long heapBytes, long pagedBytes, long nextArrayBytes) {
     if (!ledger.hasHeapFor(MemoryBudgets.COPIES_PER_COMMAND * heapBytes)) {
       return MemoryGrant.HEAP_FULL;
     }
@@ -111,18 +118,34 @@ public final class Reservation {
       // Only in its turn have the large commands before this one freed their memory.
       wantedBytes = pool.isExempt(holder) ? announcedBytes : arrivedBytes;
     }
-    long moreBytes = wantedBytes - checkedBytes;
-    if (moreBytes <= 0 || ledger.checkLimit(moreBytes)) {
+    return checkLimit(wantedBytes, heapBytes, pagedBytes, nextArrayBytes);
+  }
+
+  /** Checks that the input, and the copies that its execution makes, fit the memory limit. */
+  private MemoryGrant checkLimit(
+      long wantedBytes, long heapBytes, long pagedBytes, long nextArrayBytes) {
+    long moreBytes = Math.max(0, wantedBytes - checkedBytes);
+    // A command that will need a turn of its own is checked then.
+    boolean checksHeap =
+        heapBytes - checkedHeapBytes >= HEAP_CHECK_BYTES
+            && (wantedBytes == announcedBytes || heapBytes <= ledger.budgets().inputBytes() / 2);
+    long growthBytes =
+        checksHeap
+            ? ledger.commandGrowthBytes(moreBytes, heapBytes, pagedBytes, nextArrayBytes)
+            : moreBytes;
+    if (growthBytes == 0 || ledger.checkLimit(growthBytes)) {
       checkedBytes = wantedBytes;
+      checkedHeapBytes = checksHeap ? heapBytes : checkedHeapBytes;
       limitTicks = NOT_AT_LIMIT;
       return MemoryGrant.GRANTED;
     }
     // The JVM returns unused heap after a second or two. The holder asks again at each tick.
     limitTicks = Math.max(0, limitTicks);
     if (limitTicks >= MAX_STALLED_TICKS) {
-      ledger.onLimitTimedOut(moreBytes);
+      ledger.onLimitTimedOut(growthBytes);
+      return MemoryGrant.LIMIT_REACHED;
     }
-    return ledger.mayWaitAtLimit(moreBytes) ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
+    return ledger.mayWaitAtLimit(growthBytes) ? MemoryGrant.WAIT : MemoryGrant.LIMIT_REACHED;
   }
 
   /**
@@ -168,6 +191,7 @@ public final class Reservation {
   /** Returns all memory, and withdraws a waiting request. */
   public void release() {
     checkedBytes = 0;
+    checkedHeapBytes = 0;
     limitTicks = NOT_AT_LIMIT;
     synchronized (ledger) {
       pool.cancelWait(this);

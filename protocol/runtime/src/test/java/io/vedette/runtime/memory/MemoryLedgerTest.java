@@ -36,10 +36,11 @@ class MemoryLedgerTest {
   @Test
   void anAnnouncedLengthReservesNothing() {
     for (int i = 0; i < 10; i++) {
-      assertThat(input(null).reserveCommand(MIB, 500 * MIB, 0)).isEqualTo(MemoryGrant.GRANTED);
+      assertThat(input(null).reserveCommand(MIB, 500 * MIB, 0, 0, 0))
+          .isEqualTo(MemoryGrant.GRANTED);
     }
     assertThat(ledger.bytes(MemoryKind.PROXY_INPUT)).isEqualTo(10 * MIB);
-    assertThat(input(null).reserveCommand(100 * MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
+    assertThat(input(null).reserveCommand(100 * MIB, 0, 0, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
   }
 
   @Test
