@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
@@ -107,16 +108,19 @@ final class StringEntry {
 
   /** Must be the command's first change, so that an OOM error leaves the data unchanged. */
   static void write(Execution x, StringValue value, int at, byte[] source, int offset, int count) {
-    // Padding is allocated only when it is written, so its size needs a check of its own.
-    if (at > value.length() && at > Runtime.getRuntime().maxMemory()) {
-      throw new CommandError(NO_MEMORY);
-    }
     // A replica that refused a write would diverge from its master.
-    if (!MemoryLedger.ofProcess().hasHeapFor(value.bytesToPrepareWrite(at))
-        && x.session().kind() != ClientKind.MASTER) {
+    if (!hasMemoryToWrite(value, at) && x.session().client().kind() != ClientKind.MASTER) {
       throw new CommandError(NO_MEMORY);
     }
     value.write(at, source, offset, count);
+  }
+
+  private static boolean hasMemoryToWrite(StringValue value, int at) {
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    HeapCapacity budget = ledger.budgets().heap();
+    // Padding is allocated only when it is written, so its size needs a check of its own.
+    return at <= Math.max(value.length(), budget.heapBytes() + budget.reserveBytes())
+        && ledger.hasHeapFor(value.bytesToPrepareWrite(at));
   }
 
   /** Throws if a string of this length would exceed {@code proto-max-bulk-len}. */

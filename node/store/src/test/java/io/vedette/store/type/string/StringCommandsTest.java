@@ -2,6 +2,9 @@ package io.vedette.store.type.string;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keys.KeyCommands;
@@ -139,6 +142,22 @@ class StringCommandsTest {
     assertThat(redis.run("APPEND k x")).isEqualTo(":9");
     redis.session().kind(ClientKind.MASTER);
     assertThat(redis.run("APPEND k x")).as("what the master built").isEqualTo(":10");
+  }
+
+  @Test
+  void paddingBeyondTheBudgetIsRefusedUnlessItComesFromTheMaster() {
+    String command = "SETRANGE k 100000000 x";
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    MemoryBudgets budgets = ledger.budgets();
+    ledger.setBudgets(MemoryBudgets.of(new HeapCapacity(64 << 20), 0));
+    try {
+      assertThat(redis.run(command)).startsWith("-OOM");
+      redis.session().kind(ClientKind.MASTER);
+      redis.run(command);
+      assertThat(redis.run("STRLEN k")).isEqualTo(":100000001");
+    } finally {
+      ledger.setBudgets(budgets);
+    }
   }
 
   @Test
