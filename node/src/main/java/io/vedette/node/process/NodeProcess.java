@@ -41,6 +41,8 @@ import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
+import io.vedette.node.subsystem.memory.MemoryShare;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.protocol.topology.Endpoint;
@@ -133,6 +135,8 @@ public final class NodeProcess {
     controlTransport
         .users()
         .join(() -> controlTransport.recipients(sentinels), LwwStore.in(directory.file("users")));
+    // The start options, and not a stored maxmemory, determine the least size limits of commands.
+    MemoryShare memory = MemorySubsystem.ofThisProcess(config);
     followDatabase(config, controlTransport, sentinels, LwwStore.in(directory.file("settings")));
     List<String> compared = new ArrayList<>(ComparedSettings.OF_NODE);
     proxy.ifPresent(_ -> compared.addAll(ComparedSettings.OF_PROXY));
@@ -159,7 +163,8 @@ public final class NodeProcess {
     web.users().ifPresent(users -> controlTransport.users().subscribe(users::applyRemoteChanges));
     web.join(identity, directory.path(), sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
-        new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
+        new ShardCopyLauncher.Host(
+            loops, config, line.file().map(ConfigFile::new), memory, end, web);
 
     ActorSystem<Void> system =
         BootstrapAdapter.start(

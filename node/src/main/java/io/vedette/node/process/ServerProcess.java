@@ -5,6 +5,7 @@ import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.settings.ServerDirectives;
 import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.snapshot.SavePoints;
 import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
@@ -88,7 +89,8 @@ public final class ServerProcess {
             Optional.empty(),
             gracefulShutdown);
     ShardCopyLauncher.Host host =
-        new ShardCopyLauncher.Host(loops, config, file, gracefulShutdown, web);
+        new ShardCopyLauncher.Host(
+            loops, config, file, MemorySubsystem.ofThisProcess(config), gracefulShutdown, web);
     StandaloneCopy copy =
         new StandaloneCopy(
             host, LOGGING, (port, _) -> ServerAddresses.open(config, port), serves::countDown);

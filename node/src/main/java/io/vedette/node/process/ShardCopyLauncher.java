@@ -62,15 +62,14 @@ public final class ShardCopyLauncher {
         EventLoops loops,
         ConfigSet config,
         Optional<ConfigFile> file,
+        MemoryShare memory,
         GracefulShutdown gracefulShutdown,
         NodeHttpRoutes web) {
       this(
           loops,
           config,
           file,
-          MemberContext.current().isEmbedded()
-              ? MemorySubsystem.ofEmbeddedServer(config)
-              : MemorySubsystem.ofThisProcess(config),
+          MemberContext.current().isEmbedded() ? MemorySubsystem.ofEmbeddedServer(config) : memory,
           gracefulShutdown,
           web,
           CopyAdapters.REAL,
