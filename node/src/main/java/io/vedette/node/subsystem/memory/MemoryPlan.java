@@ -118,11 +118,11 @@ final class MemoryPlan {
    * Returns the current budget.
    *
    * @param loadingBytes the data that is being loaded from disk, which no copy counts yet
-   * @param overheadBytes the backlogs and other lasting memory that is not data
+   * @param overheadBytes the logs, snapshots and other memory that is not data
    */
   HeapCapacity budget(int copyCount, long loadingBytes, long overheadBytes) {
     long configuredBytes = configured().heapBytes();
-    // Backlogs that fitted at the start must not take the place of data under a lower maxmemory.
+    // Overhead that fitted at the start must not take the place of data under a lower maxmemory.
     long moreBytes =
         Math.clamp(
             overheadBytes - ReplicationLog.DEFAULT_BACKLOG_BYTES,

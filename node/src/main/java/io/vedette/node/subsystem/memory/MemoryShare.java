@@ -80,8 +80,13 @@ public final class MemoryShare {
   }
 
   private HeapCapacity plannedBudget() {
+    long transientBytes =
+        ledger.bytes(MemoryKind.RESYNC)
+            + ledger.bytes(MemoryKind.SNAPSHOT)
+            + ledger.bytes(MemoryKind.LAG);
     long overheadBytes =
-        ledger.bytes(MemoryKind.BACKLOG)
+        MaxMemoryEnforcer.withOverhead(transientBytes)
+            + ledger.bytes(MemoryKind.BACKLOG)
             + ledger.bytes(MemoryKind.INTERNAL)
             + process.estimate().excessBytes();
     return plan.budget(copyCount(), process.estimate().loadingBytes(), overheadBytes);
@@ -127,7 +132,7 @@ public final class MemoryShare {
   /** Whether optional backlog takes memory that data needs, or would soon cause eviction. */
   private boolean areLogsTooLarge() {
     return logBytes() > maxLiveBytes() / 4
-        || freeBytes() < 2 * REPLICA_LAG_BYTES + maxLiveBytes() / 32;
+        || freeBytes() - spareBytes() < 2 * REPLICA_LAG_BYTES + maxLiveBytes() / 32;
   }
 
   private long logBytes() {
@@ -193,7 +198,8 @@ public final class MemoryShare {
    */
   synchronized Room reserve(long previousBytes, long bytes, long ownBytes) {
     add(MemoryKind.RESYNC, bytes - previousBytes);
-    long maxLiveBytes = maxLiveBytes();
+    updateBudget();
+    long maxLiveBytes = maxLiveBytes() + spareBytes();
     long freeBytes = maxLiveBytes - liveBytes() + bytes;
     return new Room(
         freeBytes,
@@ -205,14 +211,20 @@ public final class MemoryShare {
 
   /** Returns the memory that data, logs and snapshots leave free. */
   long freeBytes() {
-    return maxLiveBytes() - liveBytes() - ledger.bytes(MemoryKind.SNAPSHOT);
+    return maxLiveBytes() + spareBytes() - liveBytes() - ledger.bytes(MemoryKind.SNAPSHOT);
+  }
+
+  /**
+   * Returns the room that a lower {@code maxmemory} has taken from the budget since the start.
+   * Snapshots, lagging replicas and commands may still use it.
+   */
+  private long spareBytes() {
+    return Math.max(0, plan.atStart().liveBytes() - budget.liveBytes());
   }
 
   /** Reserves free memory for short-lived buffers. It does not count as data. */
   boolean tryReserve(long bytes) {
-    // As for any command, a lower maxmemory leaves the size limit as it was at the start.
-    long roomBytes = freeBytes() + ledger.budgets().heap().liveBytes() - budget.liveBytes();
-    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= roomBytes && !process.limit().isNear()) {
+    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= freeBytes() && !process.limit().isNear()) {
       return true;
     }
     release(bytes);

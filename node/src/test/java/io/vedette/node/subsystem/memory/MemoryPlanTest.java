@@ -6,6 +6,7 @@ import io.vedette.node.machine.ProcessMemory;
 import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import org.junit.jupiter.api.Test;
 
@@ -121,5 +122,20 @@ class MemoryPlanTest {
     assertThat(ledger.commandBytes()).isEqualTo(startBytes);
     assertThat(share.maxLiveBytes()).isLessThan(50 * MIB);
     assertThat(share.tryReserve(300 * MIB)).isTrue();
+  }
+
+  @Test
+  void aLowerMaxmemoryLeavesSnapshotsTheRoomThatTheyHadAtTheStart() {
+    MemoryLedger ledger = new MemoryLedger(MemoryBudgets.of(UNLIMITED, 0));
+    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), plan);
+    share.add(MemoryKind.DATA, 128 * MIB);
+    long freeBytes = share.freeBytes();
+    share.setMaxMemory(144 * MIB);
+
+    assertThat(share.freeBytes()).isEqualTo(freeBytes);
+    assertThat(share.reserve(0, 128 * MIB, 128 * MIB).needsRelease(128 * MIB)).isFalse();
+    assertThat(share.isExhausted()).isFalse();
+    assertThat(share.reserve(128 * MIB, 0, 128 * MIB).fitsBeside(freeBytes + 1)).isFalse();
+    assertThat(share.budget()).isEqualTo(heapFor(144));
   }
 }
