@@ -112,7 +112,7 @@ public final class DatabaseSettings {
       return;
     }
     try {
-      config.change(List.of(name, value), false);
+      config.adopt(name, value);
     } catch (InvalidValueException e) {
       log.accept(
           name

@@ -1,9 +1,11 @@
 package io.vedette.node.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.runtime.config.ConfigReader;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,5 +72,19 @@ class DatabaseSettingsTest {
     config.change(List.of("slowlog-max-len", "8"), false);
     settings.applySettings(Map.of(), Map.of("slowlog-max-len", 2L));
     assertThat(value("slowlog-max-len")).isEqualTo("8");
+  }
+
+  @Test
+  void aStoredSettingAppliesEvenIfThisNodeWouldRefuseTheRequest() {
+    config.onRequest(
+        config.directives().find("maxmemory"),
+        _ -> {
+          throw new InvalidValueException("no memory");
+        });
+    settings.applySettings(Map.of("maxmemory", "1000"), Map.of());
+    assertThat(value("maxmemory")).isEqualTo("1000");
+    // The client gets the error even if the stored value has overtaken its command.
+    assertThatThrownBy(() -> config.change(List.of("maxmemory", "1000"), false))
+        .hasMessageEndingWith("'maxmemory') - no memory");
   }
 }

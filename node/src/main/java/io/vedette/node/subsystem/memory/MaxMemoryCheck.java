@@ -41,13 +41,17 @@ final class MaxMemoryCheck {
 
   /** Throws if CONFIG SET must refuse this value. */
   void require(long bytes) throws InvalidValueException {
-    if (bytes <= acceptedBytes) {
-      return;
-    }
-    Optional<String> shortage = findCeilingShortage(bytes).or(() -> findHostShortage(bytes));
+    Optional<String> shortage = findShortage(bytes);
     if (shortage.isPresent()) {
       throw new InvalidValueException(shortage.get() + ", then repeat this command");
     }
+  }
+
+  /** Describes why the process lacks the memory for this value, if it does. */
+  Optional<String> findShortage(long bytes) {
+    return bytes <= acceptedBytes
+        ? Optional.empty()
+        : findCeilingShortage(bytes).or(() -> findHostShortage(bytes));
   }
 
   /** Describes why the maximum heap size is too small for this value, if it is. */

@@ -100,18 +100,21 @@ public final class MemorySubsystem implements Subsystem {
                 Math.max(Runtime.getRuntime().totalMemory(), share.ledger().storedBytes())
                     + JvmProcessInfo.availableMemoryBytes());
     check.accept(Math.max(config.get(MAXMEMORY), share.budget().dataBytes()));
-    check
-        .findCeilingShortage(config.get(MAXMEMORY))
-        .ifPresent(
-            text -> LoggerFactory.getLogger("Server").warn("maxmemory is too high: {}", text));
+    check.findCeilingShortage(config.get(MAXMEMORY)).ifPresent(MemorySubsystem::logShortage);
     share.setMaxMemory(config.get(MAXMEMORY));
-    config.onApply(List.of(MAXMEMORY), () -> check.require(config.get(MAXMEMORY)));
+    config.onRequest(MAXMEMORY, check::require);
     config.onChange(
         MAXMEMORY,
         bytes -> {
-          check.accept(bytes);
+          check
+              .findShortage(bytes)
+              .ifPresentOrElse(MemorySubsystem::logShortage, () -> check.accept(bytes));
           share.setMaxMemory(bytes);
         });
+  }
+
+  private static void logShortage(String shortage) {
+    LoggerFactory.getLogger("Server").warn("maxmemory is too high: {}", shortage);
   }
 
   /**

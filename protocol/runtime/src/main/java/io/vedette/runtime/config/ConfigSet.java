@@ -33,6 +33,12 @@ public final class ConfigSet {
     void apply() throws InvalidValueException;
   }
 
+  /** Decides whether this process accepts a request for a value. */
+  @FunctionalInterface
+  public interface RequestCheck<T> {
+    void require(T value) throws InvalidValueException;
+  }
+
   private record Application(List<Directive<?>> directives, Applier applier) {
     boolean isAffectedBy(
         ConfigSet set, Map<Directive<?>, Object> before, Set<Directive<?>> explicitDirectives) {
@@ -54,6 +60,7 @@ public final class ConfigSet {
   private final Map<Directive<?>, Optional<Object>> configured = new HashMap<>();
 
   private final List<Application> applications = new ArrayList<>();
+  private final Map<Directive<?>, RequestCheck<?>> requestChecks = new HashMap<>();
   private final List<Listener<?>> listeners = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private volatile Map<Directive<?>, Object> values = Map.of();
@@ -90,6 +97,11 @@ public final class ConfigSet {
   /** Registers an applier for these directives. If it fails, so does CONFIG SET. */
   public synchronized void onApply(List<Directive<?>> watchedDirectives, Applier applier) {
     applications.add(new Application(watchedDirectives, applier));
+  }
+
+  /** Sets a check for each CONFIG SET of this directive. {@link #adopt} skips it. */
+  public synchronized <T> void onRequest(Directive<T> directive, RequestCheck<T> check) {
+    requestChecks.put(directive, check);
   }
 
   /**
@@ -183,6 +195,20 @@ public final class ConfigSet {
    */
   public synchronized void change(List<String> namesAndValues, boolean mayChangeGuarded)
       throws InvalidValueException {
+    change(namesAndValues, mayChangeGuarded, requestChecks);
+  }
+
+  /** Like {@link #change}, for a value that other processes have accepted and already use. */
+  public synchronized void adopt(String name, String value) throws InvalidValueException {
+    change(List.of(name, value), false, Map.of());
+  }
+
+  @SuppressWarnings("unchecked") // Safe: the maps only pair a Directive<T> with a T or its check.
+  private void change(
+      List<String> namesAndValues,
+      boolean mayChangeGuarded,
+      Map<Directive<?>, RequestCheck<?>> checks)
+      throws InvalidValueException {
     if (namesAndValues.size() % 2 != 0) {
       throw new InvalidValueException("syntax error");
     }
@@ -210,6 +236,9 @@ public final class ConfigSet {
     for (Map.Entry<Directive<?>, List<String>> pair : wanted.entrySet()) {
       try {
         parseInto(next, pair.getKey(), pair.getValue());
+        if (checks.containsKey(pair.getKey())) {
+          ((RequestCheck<Object>) checks.get(pair.getKey())).require(next.get(pair.getKey()));
+        }
       } catch (InvalidValueException e) {
         throw failed(givenNames.get(pair.getKey()), e.getMessage());
       }
