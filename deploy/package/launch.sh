@@ -58,7 +58,7 @@ archive_classes() (
 find_memory_limit() {
   local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0 bits=0
   memory_limit=0
-  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-} ${_JAVA_OPTIONS:-}; do
+  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
     case $word in
       -Dvedette.max-ram=* | -XX:MaxRAM=*) memory_limit=${word#*=} ;;
       -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return 1 ;;
@@ -80,11 +80,54 @@ find_memory_limit() {
   if [[ $bytes =~ ^[0-9]+$ ]] && [ $((bytes >> 10)) -lt "$total_kb" ]; then memory_limit=$bytes; fi
 }
 
+# Tests whether the arguments of a server or node, its configuration, or a file which that includes set maxmemory.
+sets_maxmemory() {
+  local text= file
+  [ "${1:-}" != --config ] || shift
+  if [ "${1:-}" = - ] || [ "${*: -1}" = - ]; then
+    # Standard input can be read only once, so the process gets a copy.
+    text=$(cat)
+    exec <<<"$text"
+  fi
+  [ ! -f "${1:-}" ] || text+=$'\n'$(<"$1")
+  for file in $(sed -n 's/^[[:space:]]*include[[:space:]]//p' <<<"$text" | tr -d "\"'"); do
+    [ ! -f "$file" ] || text+=$'\n'$(<"$file")
+  done
+  grep -qiE "(^[[:space:]]*|^arguments:.* --)maxmemory[[:space:]]+[\"']?[1-9]" <<<"$text"$'\n'"arguments: $*"
+}
+
+# Removes the heap sizes that an image or a host sets for every JVM, because they would silently cap maxmemory.
+drop_inherited_heap_size() {
+  local name word
+  for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS VEDETTE_JVM_OPTS _JAVA_OPTIONS; do
+    for word in ${!name:-}; do
+      case $name:$word in
+        J*:-Xmx* | J*:-XX:MaxHeapSize=* | *:-XX:MaxRAMPercentage=*)
+          sets_maxmemory "$@" || return 0
+          printf -v "$name" %s "${!name/"$word"/}"
+          ;;
+      esac
+    done
+  done
+}
+
+# Tests whether _JAVA_OPTIONS or a file of JVM options sizes the heap.
+has_indirect_heap_size() {
+  local word words=${_JAVA_OPTIONS:-} file
+  for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
+    case $word in @*) file=${word#@} ;; -XX:VMOptionsFile=*) file=${word#*=} ;; *) continue ;; esac
+    [ ! -f "$file" ] || words+=" $(sed 's/#.*//' "$file")"
+  done
+  [[ $words =~ -Xmx|-XX:MaxHeapSize=|-XX:MaxRAMPercentage= ]]
+}
+
 # Sets the maximum heap size of a server or node. It is only a ceiling: the process keeps to a budget below it (MemoryPlan).
 size_heap() {
   local memory_limit heap min_heap=$((64 << 20))
+  drop_inherited_heap_size "$@"
   find_memory_limit || return 0
   if [ "$memory_limit" = 0 ]; then
+    ! has_indirect_heap_size || return 0
     jvm+=(-XX:MaxRAMPercentage=100 -Dvedette.memory.host=true)
     # Under such a ceiling, ZGC puts arrays of 256 kB to 4 MB on pages of 32 MB, and a few of those overrun a small budget.
     # This flag makes it cut pages of 4 MB from free memory instead.
@@ -194,7 +237,7 @@ run() {
         size_proxy
       else
         jvm+=(-XX:ZCollectionIntervalMinor=30 -XX:ZUncommitDelay=1)
-        size_heap
+        size_heap "${@:2}"
       fi
       ;;
     # All members share this heap. A small young generation keeps an idle cluster small.

@@ -37,6 +37,47 @@ class HeapSizeTest {
 
   @ParameterizedTest
   @CsvSource({
+    "JAVA_TOOL_OPTIONS, -Xmx64m, --maxmemory 1gb",
+    "JDK_JAVA_OPTIONS, -XX:MaxHeapSize=64m, --config limited.conf",
+    "JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=5, including.conf",
+    "VEDETTE_JVM_OPTS, -XX:MaxRAMPercentage=5, - <limited.conf"
+  })
+  void maxmemoryOverridesAHeapSizeThatIsMeantForAnyJvm(
+      String variable, String option, String arguments) throws Exception {
+    write("limited.conf", "port 1\n MaxMemory 1gb\n");
+    write("including.conf", "include \"limited.conf\"\n");
+    write("unlimited.conf", "maxmemory 0\nmaxmemory-samples 5\n# maxmemory 1gb\n");
+    String sizing = variable + "='-Da=b " + option + "'; size_heap ";
+    String print = "; echo $" + variable + " ${jvm[*]}";
+
+    assertThat(shell(sizing + arguments + print)).startsWith("-Da=b -XX:MaxRAMPercentage=100");
+    assertThat(shell(sizing + "unlimited.conf" + print)).isEqualTo("-Da=b " + option);
+  }
+
+  @Test
+  void theProcessStillGetsItsStandardInput() throws Exception {
+    write("input", "maxmemory 1gb");
+    assertThat(shell("exec <input; JAVA_TOOL_OPTIONS=-Xmx1g size_heap -; cat"))
+        .isEqualTo("maxmemory 1gb");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"@options", "-XX:VMOptionsFile=options"})
+  void aHeapSizeInAnOptionsFileIsNotTakenForTheMemoryOfTheHost(String option) throws Exception {
+    write("options", "-Da=b\n-Xmx1g\n");
+    assertThat(heapOptions("VEDETTE_JVM_OPTS=" + option)).isEmpty();
+    write("options", "# -Xmx1g\n");
+    assertThat(heapOptions("VEDETTE_JVM_OPTS=" + option)).contains("vedette.memory.host");
+  }
+
+  @Test
+  void theMemoryLimitAppliesBesideAHeapSizeThatOverridesTheCommandLine() throws Exception {
+    assertThat(heapOptions("_JAVA_OPTIONS=-Xmx200m VEDETTE_JVM_OPTS=-XX:MaxRAM=512m"))
+        .contains("-Dvedette.memory.limit=536870912");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "0::/, memory.max, 536870912, '', 536870912",
     "0::/, memory.max, max, '', 0",
     "0::/system/db, system/db/memory.max, 536870912, '', 536870912",
