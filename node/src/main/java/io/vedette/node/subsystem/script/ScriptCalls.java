@@ -211,6 +211,9 @@ final class ScriptCalls {
       throw new ScriptKilled(ScriptKilled.ABORTED);
     }
     run.log.add(use == ReplyUse.USED ? bytes : null, spec);
+    if (bytes != null && bytes.length > UNCOUNTED_REPLY_BYTES) {
+      watch.onReply(bytes.length);
+    }
     return bytes == null ? null : toLua(bytes, raises);
   }
 

@@ -40,6 +40,10 @@ final class ScriptMemoryGuard {
   }
 
   private static final long CHECK_EVERY_BYTES = 1 << 20;
+
+  /** A suspended script waits this long before it looks for freed memory among the garbage. */
+  private static final long COLLECT_AFTER_MS = 1_000;
+
   private static final long UNKNOWN = -1;
 
   private final MemoryLedger ledger;
@@ -49,6 +53,11 @@ final class ScriptMemoryGuard {
   private long uncheckedBytes;
   private long dataAtStartBytes;
   private long dataAtCheckBytes;
+
+  /** The smallest heap that a check of this script has seen. */
+  private long minUsedBytes;
+
+  private boolean hasCollectedWhileWaiting;
 
   /** The heap after the first and the last collection that this script has caused. */
   private long firstLiveBytes;
@@ -67,7 +76,24 @@ final class ScriptMemoryGuard {
   void reset() {
     uncheckedBytes = 0;
     dataAtStartBytes = UNKNOWN;
+    minUsedBytes = Long.MAX_VALUE;
     firstLiveBytes = UNKNOWN;
+  }
+
+  /** Returns the action that restores the state of the running script after others have run. */
+  Runnable suspend() {
+    long savedUncheckedBytes = uncheckedBytes;
+    long savedMinUsedBytes = minUsedBytes;
+    long savedFirstLiveBytes = firstLiveBytes;
+    long savedLastLiveBytes = lastLiveBytes;
+    return () -> {
+      // The data that others have written meanwhile does not count against this script.
+      dataAtStartBytes = UNKNOWN;
+      uncheckedBytes = savedUncheckedBytes;
+      minUsedBytes = savedMinUsedBytes;
+      firstLiveBytes = savedFirstLiveBytes;
+      lastLiveBytes = savedLastLiveBytes;
+    };
   }
 
   /** Counts a reply that the script may keep, and returns whether {@link #checkExceeded} is due. */
@@ -93,12 +119,17 @@ final class ScriptMemoryGuard {
    */
   boolean checkExceeded(long bytes) {
     uncheckedBytes = 0;
+    hasCollectedWhileWaiting = false;
     dataAtCheckBytes = dataBytes.getAsLong();
     if (checkDataExceeded(bytes)) {
       return true;
     }
-    long neededBytes = heap.usedBytes() + bytes;
+    long usedBytes = heap.usedBytes();
+    minUsedBytes = Math.min(minUsedBytes, usedBytes);
+    long neededBytes = usedBytes + bytes;
+    // A collection blocks the shard, so a full heap alone is no reason for one.
     if (neededBytes <= limitBytes()
+        || neededBytes - minUsedBytes < stepBytes()
         || firstLiveBytes != UNKNOWN && neededBytes < lastLiveBytes + stepBytes()) {
       return false;
     }
@@ -110,7 +141,11 @@ final class ScriptMemoryGuard {
   }
 
   /** Returns whether a script that {@link #checkExceeded} has stopped may continue. */
-  boolean checkFreed(long bytes) {
+  boolean checkFreed(long bytes, long waitedMs) {
+    if (waitedMs >= COLLECT_AFTER_MS && !hasCollectedWhileWaiting) {
+      hasCollectedWhileWaiting = true;
+      heap.collectGarbage();
+    }
     return heap.usedBytes() + bytes <= limitBytes() && !checkDataExceeded(bytes);
   }
 

@@ -102,9 +102,10 @@ final class ScriptWatchdog implements LuaHost {
     long savedStartedMs = startedMs;
     long savedContinuedMs = continuedAtMs;
     boolean savedWarned = warned;
+    Runnable resumeMemory = memory.suspend();
     return () -> {
       continuedAtMs = savedContinuedMs;
-      memory.reset();
+      resumeMemory.run();
       startedMs = savedStartedMs;
       warned = savedWarned;
     };
@@ -176,7 +177,7 @@ final class ScriptWatchdog implements LuaHost {
     try {
       do {
         yieldAndCheckTime();
-      } while (!memory.checkFreed(neededBytes));
+      } while (!memory.checkFreed(neededBytes, clock.monotonicMs() - suspendedAtMs));
     } finally {
       suspendedAtMs = NEVER;
     }

@@ -59,9 +59,9 @@ class ScriptMemoryGuardTest {
     write(() -> heap.liveBytes += MIB);
 
     assertThat(heap.liveBytes).isBetween(BUDGET_BYTES, BUDGET_BYTES * 6 / 5);
-    assertThat(guard.checkFreed(MIB)).isFalse();
+    assertThat(guard.checkFreed(MIB, 0)).isFalse();
     heap.liveBytes -= 20L * MIB;
-    assertThat(guard.checkFreed(MIB)).isTrue();
+    assertThat(guard.checkFreed(MIB, 0)).isTrue();
   }
 
   @Test
@@ -108,5 +108,39 @@ class ScriptMemoryGuardTest {
     assertThat(guard.addWrite(30)).isFalse();
     dataBytes += 2 * MIB;
     assertThat(guard.addWrite(30)).isTrue();
+  }
+
+  @Test
+  void aScriptThatAllocatesLittleCausesNoCollectionOfAFullHeap() {
+    heap.garbageBytes = 2 * BUDGET_BYTES;
+
+    assertThat(guard.checkExceeded(MIB)).isFalse();
+    heap.garbageBytes += MIB;
+    assertThat(guard.checkExceeded(MIB)).isFalse();
+    assertThat(heap.collections).isZero();
+  }
+
+  @Test
+  void aSuspendedScriptCausesOneCollectionToFindFreedMemory() {
+    write(() -> heap.liveBytes += MIB);
+    heap.liveBytes -= 20L * MIB;
+    heap.garbageBytes += 20L * MIB;
+
+    assertThat(guard.checkFreed(MIB, 10)).isFalse();
+    assertThat(guard.checkFreed(MIB, 1_000)).isTrue();
+    heap.garbageBytes += 20L * MIB;
+    assertThat(guard.checkFreed(MIB, 9_000)).isFalse();
+  }
+
+  @Test
+  void aScriptThatLetsOthersRunBetweenItsRepliesIsStopped() {
+    for (int i = 0; i < 2_000 && !(guard.addReply(MIB / 2) && guard.checkExceeded(0)); i++) {
+      heap.liveBytes += MIB / 2;
+      Runnable resume = guard.suspend();
+      guard.reset();
+      resume.run();
+    }
+
+    assertThat(heap.liveBytes).isBetween(BUDGET_BYTES, BUDGET_BYTES * 6 / 5);
   }
 }

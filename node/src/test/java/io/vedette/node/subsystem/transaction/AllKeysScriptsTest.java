@@ -8,6 +8,9 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.table.MigratingKeys;
@@ -53,6 +56,21 @@ class AllKeysScriptsTest {
     assertThat(rig.call(client, eval(DELETE_ALL))).isEqualTo(":12001");
     assertThat(rig.peerBytes).isLessThan(10_000_000);
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aScriptThatFillsTheMemoryWithRepliesOfAnotherShardIsKilled() {
+    rig.ask(2, "SETRANGE", "{a}large", "500000", "x");
+    String keepsReplies =
+        "redis.call('dbsize') local t={} for i=1,400 do t[i]=redis.call('get','{a}large') end return #t";
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    MemoryBudgets budgets = ledger.budgets();
+    ledger.setBudgets(MemoryBudgets.of(new HeapCapacity(96 << 20), 0));
+    try {
+      assertThat(rig.call(client, eval(keepsReplies))).startsWith("-ERR Script killed");
+    } finally {
+      ledger.setBudgets(budgets);
+    }
   }
 
   @Test
