@@ -100,8 +100,8 @@ class MaxMemoryIT {
     for (var replica : cluster.view().shards().getFirst().replicas()) {
       awaitShrunk(replica.address());
       // The stored maxmemory must not lower the size limits of the node that has restarted.
-      assertThat(Servers.call(replica.address(), "EVAL_RO", "return #string.rep('x', 4e7)", "0"))
-          .isEqualTo(new Reply.Number(40_000_000));
+      assertThat(Servers.call(replica.address(), "EVAL_RO", "return #string.rep('x', 1e8)", "0"))
+          .isEqualTo(new Reply.Number(100_000_000));
     }
     assertThat(Servers.call(cluster.proxy(), "CONFIG", "SET", "maxmemory", "9000000gb").text())
         .containsPattern(
