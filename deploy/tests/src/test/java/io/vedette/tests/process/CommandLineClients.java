@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Exercises redis-cli, redis-benchmark and redis-py against a server or proxy. */
-final class CommandLineClients {
+public final class CommandLineClients {
   private static final int KEYS = 300;
 
   private CommandLineClients() {}
 
-  static void walkWithRedisCli(Address at) {
+  public static void walkWithRedisCli(Address at) {
     RealTools.require("redis-cli", "redis-tools");
     assertThat(cli(at, "set", "cli:greeting", "hello world")).isEqualTo("OK");
     assertThat(cli(at, "get", "cli:greeting")).isEqualTo("hello world");
@@ -43,7 +43,7 @@ final class CommandLineClients {
   }
 
   /** Exercises the command-line clients over a Unix socket. */
-  static void walkOverUnixSocket(Path socket) {
+  public static void walkOverUnixSocket(Path socket) {
     RealTools.require("redis-cli", "redis-tools");
     String path = socket.toString();
     assertThat(RealTools.run(List.of("redis-cli", "-s", path, "client", "list")).ofSuccess())
@@ -66,7 +66,7 @@ final class CommandLineClients {
         .doesNotContainIgnoringCase("error");
   }
 
-  static void walkWithRedisBenchmark(Address at) {
+  public static void walkWithRedisBenchmark(Address at) {
     RealTools.require("redis-benchmark", "redis-tools");
     for (String pipeline : List.of("1", "16")) {
       String output =
@@ -95,7 +95,7 @@ final class CommandLineClients {
   }
 
   /** Runs plain commands, a pipeline, and an optimistic transaction with one conflict. */
-  static void walkWithPython(Address at, Path directory) throws IOException {
+  public static void walkWithPython(Address at, Path directory) throws IOException {
     RealTools.requirePythonRedis();
     Path script = directory.resolve("walk.py");
     Files.writeString(script, PYTHON_WALK);

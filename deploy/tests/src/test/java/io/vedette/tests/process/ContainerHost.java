@@ -19,12 +19,12 @@ import org.awaitility.core.ConditionFactory;
  * namespaces. Containers can therefore publish the default ports, and podman changes neither this
  * machine's firewall nor its images. The host stores its files in memory, and stops with this JVM.
  */
-final class ContainerHost implements AutoCloseable {
+public final class ContainerHost implements AutoCloseable {
   /**
    * Options for every container. Under podman's default parent cgroup, all containers together get
    * the CPU share of one process, so a cluster takes minutes to start on a busy machine.
    */
-  static final String RUN_OPTIONS = "--cgroup-parent=/ --cgroups=no-conmon";
+  public static final String RUN_OPTIONS = "--cgroup-parent=/ --cgroups=no-conmon";
 
   private static final String READY = "ready";
 
@@ -75,7 +75,7 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Starts a host. Throws an {@code IOException} if the machine does not permit that. */
-  static ContainerHost start() throws IOException {
+  public static ContainerHost start() throws IOException {
     Process namespaces =
         new ProcessBuilder(
                 "env",
@@ -101,7 +101,7 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Runs a command that may fail. */
-  RealTools.Output attempt(String format, Object... values) {
+  public RealTools.Output attempt(String format, Object... values) {
     String script = "cd /run/host || exit\n" + String.format(Locale.ROOT, format, values);
     // Without its own variables, podman cannot be directed to another machine's service.
     List<String> command =
@@ -125,7 +125,7 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Runs a command that must succeed, and returns its output. */
-  String run(String format, Object... values) {
+  public String run(String format, Object... values) {
     RealTools.Output output = attempt(format, values);
     assertThat(output.status())
         .as("%s%n%s", String.format(Locale.ROOT, format, values), output.text())
@@ -134,22 +134,22 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Starts a container in the background. The format holds the arguments of {@code podman run}. */
-  void startContainer(String format, Object... values) {
+  public void startContainer(String format, Object... values) {
     run("podman run --detach " + RUN_OPTIONS + " " + format, values);
   }
 
   /** Repeats a command until it prints this text. */
-  void awaitOutput(String expected, String format, Object... values) {
+  public void awaitOutput(String expected, String format, Object... values) {
     poll().untilAsserted(() -> assertThat(attempt(format, values).text()).isEqualTo(expected));
   }
 
   /** Returns a field of {@code podman inspect}, such as {@code State.ExitCode}. */
-  String inspect(String container, String field) {
+  public String inspect(String container, String field) {
     return run("podman container inspect --format '{{.%s}}' %s", field, container);
   }
 
   /** Returns the last lines of every container's log. */
-  String logs() {
+  public String logs() {
     return attempt(
             "for name in $(podman ps --all --format '{{.Names}}'); do echo \"--- $name\";"
                 + " podman logs --tail 40 $name;"
@@ -158,12 +158,12 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Removes all containers, volumes and files. The images remain. */
-  void reset() {
+  public void reset() {
     run("podman rm --all --force --time 0 && podman volume prune --force && rm -rf /run/host/*");
   }
 
   /** Polls less often than usual, because each attempt starts several processes. */
-  static ConditionFactory poll() {
+  public static ConditionFactory poll() {
     return await()
         .atMost(WAIT_TIMEOUT)
         .pollDelay(Duration.ZERO)
@@ -171,7 +171,7 @@ final class ContainerHost implements AutoCloseable {
   }
 
   /** Quotes one word for the shell. */
-  static String quote(Object word) {
+  public static String quote(Object word) {
     return "'" + word.toString().replace("'", "'\\''") + "'";
   }
 

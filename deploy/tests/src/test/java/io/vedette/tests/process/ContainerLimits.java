@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.Yaml;
  * Starts processes as a container of the Helm chart does: without io_uring, and sized for the
  * memory limits in the chart's values. No cgroup enforces these limits.
  */
-final class ContainerLimits {
+public final class ContainerLimits {
   private ContainerLimits() {}
 
   static Launcher launcher() {
@@ -36,7 +36,7 @@ final class ContainerLimits {
                 .toArray(String[]::new));
   }
 
-  static long memoryBytes(ProcessRole role) {
+  public static long memoryBytes(ProcessRole role) {
     String section =
         switch (role) {
           case NODE -> "nodes";
@@ -51,7 +51,7 @@ final class ContainerLimits {
   }
 
   /** Converts a Kubernetes quantity such as {@code 512Mi} to bytes. */
-  static long parseQuantity(String quantity) {
+  public static long parseQuantity(String quantity) {
     int unit = List.of("Ki", "Mi", "Gi").indexOf(quantity.replaceAll("\\d", "")) + 1;
     return Long.parseLong(quantity.replaceAll("\\D", "")) << 10 * unit;
   }

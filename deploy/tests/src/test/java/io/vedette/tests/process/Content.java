@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes and reads test data for comparing two servers. */
-final class Content {
+public final class Content {
   private static final int DATABASES = 3;
   private static final String LIBRARY =
       "#!lua name=content\nredis.register_function('content', function() return 'called' end)";
@@ -20,7 +20,7 @@ final class Content {
   /**
    * Returns the function libraries, and every key of the first databases with its value and expiry.
    */
-  static Map<String, String> of(RespClient client) throws IOException {
+  public static Map<String, String> of(RespClient client) throws IOException {
     Map<String, String> content = new TreeMap<>();
     for (int database = 0; database < DATABASES; database++) {
       client.call("SELECT", Integer.toString(database));
@@ -39,7 +39,7 @@ final class Content {
    * Writes a library of functions, and strings of many kinds: short, long, numbers, expiring,
    * changed, deleted, in databases.
    */
-  static void write(RespClient client, String prefix) throws IOException {
+  public static void write(RespClient client, String prefix) throws IOException {
     for (int i = 0; i < 200; i++) {
       client.send("SET", prefix + i, "value " + i);
     }
@@ -70,7 +70,7 @@ final class Content {
   }
 
   /** Copies a server's directory, so that another server can start from it. */
-  static Path copyOf(Path directory, String name) {
+  public static Path copyOf(Path directory, String name) {
     Path copy = TestDirectory.of(name);
     try {
       Directories.copy(directory, copy);

@@ -15,8 +15,8 @@ import java.util.List;
  * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
-final class EarlierRelease {
-  static final String VERSION = "0.9.0";
+public final class EarlierRelease {
+  public static final String VERSION = "0.9.0";
 
   private static final String COMMIT = "0542b3dfc2e96645e74bcef46400d16e6b690cc0";
 
@@ -31,13 +31,13 @@ final class EarlierRelease {
 
   private EarlierRelease() {}
 
-  static Launcher launcher() {
+  public static Launcher launcher() {
     String built = System.getProperty("earlier.release");
     return Launcher.of(built == null ? build() : Path.of(built).toAbsolutePath());
   }
 
   /** Packages the release without startup caches, and returns the tarball in the directory. */
-  static Path tarball(Path directory) {
+  public static Path tarball(Path directory) {
     bash(
         "VEDETTE_BUILD=never VEDETTE_AOT=never %s package %s",
         quote(launcher().home().resolve("deploy/vedette")), quote(directory));

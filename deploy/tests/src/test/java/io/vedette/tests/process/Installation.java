@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param launcher the command that takes the arguments of {@code vedette}
  * @param userHome the user's home and working directory, as the test sees it
  */
-record Installation(List<String> launcher, Path userHome) {
+public record Installation(List<String> launcher, Path userHome) {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
   /** The user and the home directory that the Containerfile sets. */
@@ -32,7 +32,7 @@ record Installation(List<String> launcher, Path userHome) {
    *
    * @param directory a new directory for the user's files
    */
-  static Installation of(Path launcher, Path directory) {
+  public static Installation of(Path launcher, Path directory) {
     bash(
         "mkdir -p '%1$s'/{user,bin} && cd '%1$s' && ln -s /usr/bin/* bin/ && rm -f bin/{java*,mvn*}"
             + " && if [ $(id -u) = 0 ]; then chown nobody user; fi",
@@ -54,7 +54,7 @@ record Installation(List<String> launcher, Path userHome) {
    *
    * @param directory a new directory for the file system
    */
-  static Installation ofImage(Path tarball, Path directory) throws IOException {
+  public static Installation ofImage(Path tarball, Path directory) throws IOException {
     RealTools.skipUnless(
         IS_ROOT && RealTools.run(List.of("unshare", "--mount", "true")).status() == 0,
         "the image needs a mount namespace");
@@ -107,19 +107,19 @@ record Installation(List<String> launcher, Path userHome) {
   }
 
   /** Returns this installation with options for every JVM. */
-  Installation withJvmOptions(String options) {
+  public Installation withJvmOptions(String options) {
     List<String> command = new ArrayList<>(launcher);
     command.add(command.size() - 1, "VEDETTE_JVM_OPTS=" + options);
     return new Installation(command, userHome);
   }
 
   /** Runs {@code vedette ARGUMENTS...} until it exits. */
-  RealTools.Output run(String... arguments) {
+  public RealTools.Output run(String... arguments) {
     return RealTools.run(command(arguments));
   }
 
   /** Starts {@code vedette ARGUMENTS...} with its output in a file. */
-  Process start(Path log, String... arguments) throws IOException {
+  public Process start(Path log, String... arguments) throws IOException {
     return new ProcessBuilder(command(arguments))
         .redirectErrorStream(true)
         .redirectOutput(log.toFile())
@@ -133,7 +133,7 @@ record Installation(List<String> launcher, Path userHome) {
   }
 
   /** Runs a shell command that must succeed. The timeout allows for building a base image. */
-  static String bash(String format, Object... values) {
+  public static String bash(String format, Object... values) {
     List<String> command = List.of("bash", "-c", String.format(Locale.ROOT, format, values));
     ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT.multipliedBy(5));
     assertThat(output.status()).as(output.text()).isZero();

@@ -1,7 +1,7 @@
 package io.vedette.tests.process;
 
 /** Wraps a command in a seccomp filter that makes io_uring_setup fail. */
-final class IoUringFilter {
+public final class IoUringFilter {
   private static final int EPERM = 1;
   private static final int ENOMEM = 12;
 
@@ -31,7 +31,7 @@ final class IoUringFilter {
    * Returns a command prefix that refuses more than one entry, as {@code ulimit -l} does on some
    * kernels.
    */
-  static String[] refusingLargeRings() {
+  public static String[] refusingLargeRings() {
     return prefix(1, ENOMEM);
   }
 

@@ -32,12 +32,12 @@ import redis.clients.jedis.params.SetParams;
  * Exercises typical uses of Jedis and Lettuce against a server or proxy. A key prefix lets several
  * runs share a keyspace.
  */
-final class JavaClients {
+public final class JavaClients {
   private static final int PIPELINED = 200;
 
   private JavaClients() {}
 
-  static void walkWithJedis(Address at, RedisProtocol protocol) {
+  public static void walkWithJedis(Address at, RedisProtocol protocol) {
     String prefix = "jedis:" + protocol + ":";
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()
@@ -100,7 +100,7 @@ final class JavaClients {
     assertThat(jedis.get(balance)).isEqualTo("99");
   }
 
-  static void walkWithLettuce(Address at, ProtocolVersion protocol) {
+  public static void walkWithLettuce(Address at, ProtocolVersion protocol) {
     String prefix = "lettuce:" + protocol + ":";
     RedisURI uri = RedisURI.builder().withHost(at.host()).withPort(at.port()).build();
     uri.setClientName("walk");

@@ -10,13 +10,13 @@ import java.io.IOException;
  * A client that writes a whole pipeline before reading any reply, as most libraries do. Requests
  * and replies both exceed the socket buffers.
  */
-final class LongPipeline {
+public final class LongPipeline {
   private static final int COMMANDS = 500_000;
   private static final String VALUE = "value ".repeat(16);
 
   private LongPipeline() {}
 
-  static void run(RespClient client) throws IOException {
+  public static void run(RespClient client) throws IOException {
     assertThat(client.call("SET", "long:pipeline", VALUE).is("OK")).isTrue();
     for (int i = 0; i < COMMANDS; i++) {
       client.send("GET", "long:pipeline");

@@ -43,7 +43,7 @@ public final class RealRedis implements AutoCloseable {
   }
 
   /** Starts Redis in a directory that may already contain data. */
-  static RealRedis startIn(Path directory, String... directives) {
+  public static RealRedis startIn(Path directory, String... directives) {
     // By default, Redis waits five seconds before each full resync.
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
     all.addAll(List.of(directives));
@@ -51,7 +51,7 @@ public final class RealRedis implements AutoCloseable {
   }
 
   /** Starts it without the settings that make tests faster. */
-  static RealRedis startWithDefaults(String name) {
+  public static RealRedis startWithDefaults(String name) {
     Path directory = TestDirectory.of(name);
     return Servers.onFreePort(port -> startOn(installed(), port, directory, List.of()));
   }
@@ -67,7 +67,7 @@ public final class RealRedis implements AutoCloseable {
   }
 
   /** Starts Redis with a configuration file that sets this port. It logs next to the file. */
-  static RealRedis startWith(Path configuration, int port) {
+  public static RealRedis startWith(Path configuration, int port) {
     return start(
         installed(),
         configuration.getParent(),
@@ -108,12 +108,12 @@ public final class RealRedis implements AutoCloseable {
     return address;
   }
 
-  RespClient connect() throws IOException {
+  public RespClient connect() throws IOException {
     return RespClient.connect(address, TIMEOUT_MS);
   }
 
   /** Waits until the process has exited, so that its files are complete. */
-  void awaitEnd() {
+  public void awaitEnd() {
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).isTrue();
   }
 

@@ -56,22 +56,22 @@ public final class RealTools {
   }
 
   /** What a command printed, both streams together, and its exit status. */
-  record Output(int status, String text) {
+  public record Output(int status, String text) {
     /** The text of a command that must succeed. */
-    String ofSuccess() {
+    public String ofSuccess() {
       assertThat(status).as(text).isZero();
       return text;
     }
   }
 
   /** Runs a command to completion, with a generous timeout. */
-  static Output run(List<String> command) {
+  public static Output run(List<String> command) {
     ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
     return new Output(output.status(), output.text().strip());
   }
 
   /** Mounts a disk whose power can be cut, which needs root and a loop device. */
-  static LoopDisk requireLoopDisk(Path directory) {
+  public static LoopDisk requireLoopDisk(Path directory) {
     require("mkfs.xfs", "xfsprogs");
     try {
       return LoopDisk.mount(directory);
@@ -81,18 +81,18 @@ public final class RealTools {
   }
 
   /** Returns the packages of this run. The quick tier builds none. */
-  static TestPackages requirePackages() {
+  public static TestPackages requirePackages() {
     return TestPackages.find().orElseGet(() -> skip("needs the tarball; add --full"));
   }
 
-  static Path requireDebianPackage() {
+  public static Path requireDebianPackage() {
     return TestPackages.find()
         .flatMap(TestPackages::deb)
         .orElseGet(() -> skip("needs the Debian package; add --release, and install dpkg"));
   }
 
   /** Returns a program that {@code deploy/vedette test} installs in the user's cache directory. */
-  static Path fromCache(String name, String program) {
+  public static Path fromCache(String name, String program) {
     Path installed = cacheDirectory(name).resolve("bin").resolve(program);
     return onPath(program)
         .or(() -> Optional.of(installed).filter(Files::isExecutable))

@@ -40,7 +40,7 @@ public final class Servers {
   }
 
   /** Starts a server on a free port, and retries on another if that port was taken meanwhile. */
-  static <T> T onFreePort(IntFunction<T> start) {
+  public static <T> T onFreePort(IntFunction<T> start) {
     for (int tried = 1; ; tried++) {
       try {
         return start.apply(ports(1));
@@ -52,7 +52,7 @@ public final class Servers {
     }
   }
 
-  static RespClient connect(Address at) throws IOException {
+  public static RespClient connect(Address at) throws IOException {
     return RespClient.connect(at, TIMEOUT_MS);
   }
 
@@ -64,7 +64,7 @@ public final class Servers {
   }
 
   /** The fields of a section of INFO. */
-  static Map<String, String> info(RespClient client, String section) throws IOException {
+  public static Map<String, String> info(RespClient client, String section) throws IOException {
     Map<String, String> fields = new HashMap<>();
     for (String line : client.call("INFO", section).text().split("\r\n")) {
       int colon = line.indexOf(':');
@@ -75,32 +75,32 @@ public final class Servers {
     return fields;
   }
 
-  static Map<String, String> info(Address at, String section) throws IOException {
+  public static Map<String, String> info(Address at, String section) throws IOException {
     try (RespClient client = connect(at)) {
       return info(client, section);
     }
   }
 
   /** Returns one INFO field; empty if it is absent. */
-  static String info(RespClient client, String section, String field) throws IOException {
+  public static String info(RespClient client, String section, String field) throws IOException {
     return info(client, section).getOrDefault(field, "");
   }
 
-  static long peakResidentBytes(ProcessId process) throws IOException {
+  public static long peakResidentBytes(ProcessId process) throws IOException {
     return statusBytes(process, "VmHWM:");
   }
 
-  static long residentBytes(ProcessId process) throws IOException {
+  public static long residentBytes(ProcessId process) throws IOException {
     return statusBytes(process, "VmRSS:");
   }
 
   /** Lowers the peak to the memory that the process uses now. */
-  static void resetPeakResidentBytes(ProcessId process) throws IOException {
+  public static void resetPeakResidentBytes(ProcessId process) throws IOException {
     Files.writeString(Path.of("/proc/" + process.pid() + "/clear_refs"), "5");
   }
 
   /** Returns the resident pages of mapped files, which the kernel evicts at a memory limit. */
-  static long mappedFileBytes(ProcessId process) throws IOException {
+  public static long mappedFileBytes(ProcessId process) throws IOException {
     return statusBytes(process, "RssFile:");
   }
 
@@ -114,20 +114,20 @@ public final class Servers {
   }
 
   /** Returns the server's DEBUG DIGEST. */
-  static String digest(RespClient client) throws IOException {
+  public static String digest(RespClient client) throws IOException {
     String digest = client.call("DEBUG", "DIGEST").text();
     assertThat(digest).matches("[0-9a-f]{40}");
     return digest;
   }
 
-  static String digest(Address at) throws IOException {
+  public static String digest(Address at) throws IOException {
     try (RespClient client = connect(at)) {
       return digest(client);
     }
   }
 
   /** Waits until both servers hold the same non-empty data. */
-  static void awaitEqual(Address master, Address replica) {
+  public static void awaitEqual(Address master, Address replica) {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
@@ -137,14 +137,14 @@ public final class Servers {
   }
 
   /** Sends REPLICAOF and waits until the link is up. */
-  static void follow(Address replica, Address master) throws IOException {
+  public static void follow(Address replica, Address master) throws IOException {
     assertThat(call(replica, "REPLICAOF", master.host(), Integer.toString(master.port())))
         .isEqualTo(new Reply.Text("OK"));
     awaitLink(replica);
   }
 
   /** Waits until a replica is in sync with its master. */
-  static void awaitLink(Address replica) {
+  public static void awaitLink(Address replica) {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
@@ -152,7 +152,7 @@ public final class Servers {
   }
 
   /** Rewrites the AOF. The rewrite is only scheduled while a new AOF's base is being written. */
-  static void rewrite(RespClient client) throws IOException {
+  public static void rewrite(RespClient client) throws IOException {
     assertThat(client.call("BGREWRITEAOF").text()).contains("file rewriting ");
     await()
         .atMost(WAIT_TIMEOUT)

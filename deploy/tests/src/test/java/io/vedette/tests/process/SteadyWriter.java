@@ -15,9 +15,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /** Writes one new key after another on a thread of its own, and remembers what was acknowledged. */
-final class SteadyWriter {
+public final class SteadyWriter {
   /** Much shorter than a handover, yet leaves most of the CPU time to the cluster. */
-  static final long DEFAULT_INTERVAL_NS = 2_000_000;
+  public static final long DEFAULT_INTERVAL_NS = 2_000_000;
 
   private final Callable<RespClient> connector;
   private final String name;
@@ -36,7 +36,7 @@ final class SteadyWriter {
     this.intervalNanos = intervalNanos;
   }
 
-  static SteadyWriter start(Address at) {
+  public static SteadyWriter start(Address at) {
     return start(at, "steady", DEFAULT_INTERVAL_NS);
   }
 
@@ -45,36 +45,37 @@ final class SteadyWriter {
    *
    * @param intervalNanos the minimum time between writes
    */
-  static SteadyWriter start(Address at, String name, long intervalNanos) {
+  public static SteadyWriter start(Address at, String name, long intervalNanos) {
     return start(() -> RespClient.connect(at, TIMEOUT_MS), name, intervalNanos);
   }
 
-  static SteadyWriter start(Callable<RespClient> connector, String name, long intervalNanos) {
+  public static SteadyWriter start(
+      Callable<RespClient> connector, String name, long intervalNanos) {
     SteadyWriter writer = new SteadyWriter(connector, name, intervalNanos);
     writer.thread.start();
     return writer;
   }
 
   /** Waits for the given number of additional acknowledged writes. */
-  void awaitMore(int writes) {
+  public void awaitMore(int writes) {
     int until = count + writes;
     assertThat(Await.until(WAIT_TIMEOUT, () -> count >= until || !thread.isAlive())).isTrue();
   }
 
   /** Waits until the writer receives an error. */
-  void awaitRefusal() {
+  public void awaitRefusal() {
     assertThat(Await.until(WAIT_TIMEOUT, () -> wasRefused || !thread.isAlive())).isTrue();
   }
 
   /** Stops the writer. Its results may be read afterward. */
-  void stop() throws InterruptedException {
+  public void stop() throws InterruptedException {
     stopped = true;
     thread.join(TIMEOUT_MS);
     assertThat(thread.isAlive()).isFalse();
   }
 
   /** Stops the writer, and checks that it saw no error and that the database has all its keys. */
-  void stopAndVerify(RespClient reader) throws IOException, InterruptedException {
+  public void stopAndVerify(RespClient reader) throws IOException, InterruptedException {
     awaitMore(10);
     stop();
     assertThat(errors).isEmpty();
@@ -88,16 +89,16 @@ final class SteadyWriter {
   }
 
   /** Keys that were acknowledged; each has its own name as value. */
-  List<String> acknowledged() {
+  public List<String> acknowledged() {
     return acknowledged;
   }
 
-  List<String> errors() {
+  public List<String> errors() {
     return errors;
   }
 
   /** Returns the highest write latency. */
-  long longestMs() {
+  public long longestMs() {
     return longestNanos / 1_000_000;
   }
 

@@ -39,7 +39,7 @@ public final class TestDeployment implements AutoCloseable {
    * A setting for tests that an unplanned failover would fail. A killed master is still replaced at
    * once.
    */
-  static final String TOLERATE_STALLS = "down-after-milliseconds=5000";
+  public static final String TOLERATE_STALLS = "down-after-milliseconds=5000";
 
   private final LocalCluster cluster;
   private ClusterStateFile state;
@@ -87,7 +87,8 @@ public final class TestDeployment implements AutoCloseable {
     return startSmall(Launcher.ofCheckout(), name, shards, settings);
   }
 
-  static TestDeployment startSmall(Launcher launcher, String name, int shards, String... settings) {
+  public static TestDeployment startSmall(
+      Launcher launcher, String name, int shards, String... settings) {
     return start(launcher, name, 2, shards, 1, 0, settings);
   }
 
@@ -129,12 +130,12 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Attaches to the cluster that is running in this directory. */
-  static TestDeployment of(Path dir) {
+  public static TestDeployment of(Path dir) {
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(cluster, cluster.require());
   }
 
-  LocalCluster cluster() {
+  public LocalCluster cluster() {
     return cluster;
   }
 
@@ -167,7 +168,7 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Returns the addresses of all masters and replicas. */
-  List<Address> copies() {
+  public List<Address> copies() {
     return view().shards().stream()
         .flatMap(shard -> Stream.concat(Stream.of(shard.master()), shard.replicas().stream()))
         .map(CopyInfo::address)
@@ -237,13 +238,13 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Sends SIGSTOP and waits until all threads are suspended. */
-  void pause(Running process) {
+  public void pause(Running process) {
     assertThat(embedded).as("only a process can be paused").isNull();
     process.id().signal("STOP");
     assertThat(Await.until(WAIT_TIMEOUT, process.id()::isHalted)).isTrue();
   }
 
-  void resume(Running process) {
+  public void resume(Running process) {
     process.id().signal("CONT");
   }
 
@@ -256,7 +257,7 @@ public final class TestDeployment implements AutoCloseable {
   }
 
   /** Restarts a process with the jars of another build. */
-  void restart(Running process, Launcher build) {
+  public void restart(Running process, Launcher build) {
     state = new LocalCluster(cluster.dir(), build).restart(state, process.member());
   }
 

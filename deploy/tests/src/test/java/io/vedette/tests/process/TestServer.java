@@ -43,11 +43,11 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Starts a server in a directory that may already contain data. */
-  static TestServer startIn(Path directory, String... directives) {
+  public static TestServer startIn(Path directory, String... directives) {
     return startIn(Launcher.ofCheckout(), directory, directives);
   }
 
-  static TestServer startIn(Launcher launcher, Path directory, String... directives) {
+  public static TestServer startIn(Launcher launcher, Path directory, String... directives) {
     return Servers.onFreePort(port -> startOn(port, launcher, directory, directives));
   }
 
@@ -68,7 +68,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Starts a server with a configuration file that sets this port. It logs next to the file. */
-  static TestServer startWith(Path configuration, int port, String... directives) {
+  public static TestServer startWith(Path configuration, int port, String... directives) {
     List<String> arguments = new ArrayList<>(List.of("server", configuration.toString()));
     arguments.addAll(List.of(directives));
     return start(
@@ -95,44 +95,44 @@ public final class TestServer implements AutoCloseable {
     return address;
   }
 
-  String port() {
+  public String port() {
     return Integer.toString(address.port());
   }
 
-  ProcessId process() {
+  public ProcessId process() {
     return process;
   }
 
-  long peakResidentBytes() throws IOException {
+  public long peakResidentBytes() throws IOException {
     return Servers.peakResidentBytes(process);
   }
 
   /** Returns the tail of the log. */
-  String log() {
+  public String log() {
     return Launcher.tailOf(log);
   }
 
-  RespClient connect() throws IOException {
+  public RespClient connect() throws IOException {
     return RespClient.connect(address, TIMEOUT_MS);
   }
 
   /** Kills it if it still runs, and starts it again on the same port and files. */
-  TestServer again() {
+  public TestServer again() {
     kill();
     return start(launcher, address, log, arguments);
   }
 
-  Path directory() {
+  public Path directory() {
     return log.getParent();
   }
 
   /** Sends SIGTERM and waits for the exit. */
-  void terminate() {
+  public void terminate() {
     end("TERM");
   }
 
   /** Sends SIGKILL and waits for the exit. */
-  void kill() {
+  public void kill() {
     end("KILL");
   }
 
@@ -142,22 +142,22 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Waits until the process has exited, so that its files are complete. */
-  void awaitEnd(String why) {
+  public void awaitEnd(String why) {
     assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).as(why).isTrue();
   }
 
   /** Sends SIGSTOP and waits until all threads are suspended. */
-  void pause() {
+  public void pause() {
     process.signal("STOP");
     assertThat(Await.until(WAIT_TIMEOUT, process::isHalted)).as("stops").isTrue();
   }
 
-  void resume() {
+  public void resume() {
     process.signal("CONT");
   }
 
   /** Waits for a log message, which may be written after the command's reply. */
-  void awaitLog(String text) {
+  public void awaitLog(String text) {
     assertThat(Await.until(WAIT_TIMEOUT, () -> log().contains(text))).as(text).isTrue();
   }
 

@@ -3,7 +3,8 @@
  * libraries and the installed Redis tools. Each test stops the processes that it starts; logs
  * remain in {@code target/process-tests}.
  *
- * <p>The main fixtures are {@link io.vedette.tests.process.TestServer} for one server and {@link
+ * <p>The subpackages group the tests by subject. This package has their shared fixtures, mainly
+ * {@link io.vedette.tests.process.TestServer} for one server and {@link
  * io.vedette.tests.process.TestDeployment} for a cluster.
  */
 package io.vedette.tests.process;

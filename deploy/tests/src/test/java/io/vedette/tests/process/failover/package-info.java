@@ -1,0 +1,2 @@
+/** Tests of replication, failover and recovery. */
+package io.vedette.tests.process.failover;

@@ -1,0 +1,2 @@
+/** Tests of passwords, ACL users and TLS. */
+package io.vedette.tests.process.security;
