@@ -15,6 +15,13 @@ public record OutputBufferLimit(long hardBytes, long softBytes, long softMs) {
     return hardBytes > 0 || softBytes > 0;
   }
 
+  /**
+   * @param backlogBytes a lower bound for the limit, since the backlog is kept anyway
+   */
+  public boolean isHardLimitExceeded(long lagBytes, long backlogBytes) {
+    return hardBytes > 0 && lagBytes > Math.max(hardBytes, backlogBytes);
+  }
+
   /** Returns the limit at which a reader is halfway to being disconnected. */
   public OutputBufferLimit half() {
     return new OutputBufferLimit(hardBytes / 2, softBytes, softMs / 2);
@@ -25,13 +32,9 @@ public record OutputBufferLimit(long hardBytes, long softBytes, long softMs) {
     private static final long NOT_EXCEEDED = -1;
     private long overSinceMs = NOT_EXCEEDED;
 
-    /**
-     * Whether the reader lags so much that it must be disconnected.
-     *
-     * @param backlogBytes a lower bound for the hard limit, since the backlog is kept anyway
-     */
+    /** Whether the reader lags so much that it must be disconnected. */
     public boolean exceeded(OutputBufferLimit limit, long lagBytes, long backlogBytes, long nowMs) {
-      if (limit.hardBytes > 0 && lagBytes > Math.max(limit.hardBytes, backlogBytes)) {
+      if (limit.isHardLimitExceeded(lagBytes, backlogBytes)) {
         return true;
       }
       if (limit.softBytes <= 0 || lagBytes <= Math.max(limit.softBytes, backlogBytes)) {

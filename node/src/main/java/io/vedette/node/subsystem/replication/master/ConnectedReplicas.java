@@ -74,7 +74,7 @@ public final class ConnectedReplicas implements Downstream {
     this.catchUps = new AofCatchUpStarter(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
     this.partialResyncs =
-        new PartialResyncs(log, history, port, catchUps, fullResyncs, this::close);
+        new PartialResyncs(settings, log, history, port, catchUps, fullResyncs, this::close);
   }
 
   /** Sets the supplier of the AOF's location, which is empty unless the AOF matches the log. */

@@ -6,6 +6,7 @@ import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.replication.common.PsyncDecision;
 import io.vedette.node.subsystem.replication.common.ReplicaLinkMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
 import java.util.function.Consumer;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  * FullResyncs}. Confined to the shard's thread.
  */
 final class PartialResyncs {
+  private final ReplicationSettings settings;
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ReplicationPort port;
@@ -23,12 +25,14 @@ final class PartialResyncs {
   private long refused;
 
   PartialResyncs(
+      ReplicationSettings settings,
       ReplicationLog log,
       ReplicationHistory history,
       ReplicationPort port,
       AofCatchUpStarter catchUps,
       FullResyncs fullResyncs,
       Consumer<ConnectedReplica> disconnect) {
+    this.settings = settings;
     this.log = log;
     this.history = history;
     this.port = port;
@@ -48,6 +52,12 @@ final class PartialResyncs {
   void begin(ConnectedReplica member, String requestedReplId, long requestedOffset, long nowMs) {
     PsyncDecision decision = PsyncDecision.decide(requestedReplId, requestedOffset, history, log);
     switch (decision) {
+      // The log exceeds the backlog after one large transaction. The next tick would disconnect the
+      // replica, and it would ask for the same offset again.
+      case PsyncDecision.Continue c when isOverLimit(log.offset() - c.fromOffset()) -> {
+        refused++;
+        fullResyncs.add(member, "the missing data exceeds the output buffer limit", nowMs);
+      }
       case PsyncDecision.Continue c -> {
         accepted++;
         member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
@@ -65,6 +75,10 @@ final class PartialResyncs {
         fullResyncs.add(member, f.reason(), nowMs);
       }
     }
+  }
+
+  private boolean isOverLimit(long lagBytes) {
+    return settings.outputLimit.isHardLimitExceeded(lagBytes, log.backlogBytes());
   }
 
   private void fromFiles(ConnectedReplica member, PsyncDecision.FromFiles decision, long nowMs) {

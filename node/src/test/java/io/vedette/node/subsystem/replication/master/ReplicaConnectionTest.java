@@ -9,6 +9,7 @@ import io.vedette.node.subsystem.replication.ReplicationInfo;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaAck;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage.ReplicaLinkDown;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.client.OutputBufferLimit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,25 @@ class ReplicaConnectionTest {
   void replicasCanBeKilled() {
     assertThat(operator.send("CLIENT KILL TYPE slave")).isEqualTo(":1");
     assertThat(replica.isClosed()).isTrue();
+  }
+
+  @Test
+  void aReplicaBehindOneTransactionAboveItsOutputLimitGetsAFullResync() {
+    rig.log.resizeBacklog(1);
+    rig.replication.settings().outputLimit = new OutputBufferLimit(1 << 20, 0, 0);
+    continueReplica();
+    long offset = rig.log.offset();
+    operator.send("EVAL \"for i=1,20000 do redis.call('rpush','l',('x'):rep(1000)) end\" 0");
+    operator.send("CLIENT KILL TYPE replica");
+    long firstOffset = rig.log.firstOffset();
+    assertThat(rig.log.offset() - firstOffset).isGreaterThan(4 << 20);
+
+    rig.connect()
+        .send(
+            "PSYNC " + rig.replication.history().id() + " " + (Math.max(offset, firstOffset) + 1));
+
+    assertThat(rig.replication.replicas().partialResyncs()).isOne();
+    assertThat(rig.replication.replicas().refusedPartialResyncs()).isOne();
   }
 
   /** Connects a replica that is in sync, as session 3. */
