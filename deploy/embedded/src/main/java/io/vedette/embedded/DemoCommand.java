@@ -5,6 +5,7 @@ import io.vedette.cluster.StopSignal;
 import io.vedette.cluster.local.ClusterLayout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import java.lang.management.ManagementFactory;
@@ -80,6 +81,7 @@ public final class DemoCommand implements Callable<Integer> {
           """
           ready after %.1f s
             proxy: %s:%d
+            read-only port: %d
             sentinels: %s (master name: %s)
             dashboard: %s
             logs: %s
@@ -89,6 +91,7 @@ public final class DemoCommand implements Callable<Integer> {
           ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
           cluster.host(),
           cluster.port(),
+          PreviousCluster.in(cluster.directory()).orElseThrow().replicaPort(),
           String.join(",", cluster.sentinels()),
           cluster.masterName(),
           cluster.dashboard(),

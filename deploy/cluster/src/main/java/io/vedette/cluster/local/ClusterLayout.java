@@ -44,18 +44,31 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
       int firstSentinelPort,
       FreePorts ports,
       Optional<PreviousCluster> former) {
+    Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
+    return choose(options, firstSentinelPort, ports, former, last);
+  }
+
+  /**
+   * @param last the members whose ports are to be kept
+   */
+  static ClusterLayout choose(
+      ClusterOptions options,
+      int firstSentinelPort,
+      FreePorts ports,
+      Optional<PreviousCluster> former,
+      Map<String, ClusterMember> last) {
     if (options.portFixed() && !ports.takeFixed(options.port())) {
       throw new ClusterException(
           "port " + options.port() + " is in use; choose another with --port");
     }
     options.lastValue(REPLICA_PORT).ifPresent(value -> reserveReplicaPort(value.strip(), ports));
     int proxyPort = options.portFixed() ? options.port() : ports.near(options.port());
-    Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
     int sentinelPort = preferredSentinelPort(options, firstSentinelPort);
     for (String name : names(ProcessRole.SENTINEL, options.sentinels(), last)) {
       ClusterMember before = last.get(name);
-      sentinelPort = ports.near(before == null ? sentinelPort : before.port());
+      sentinelPort =
+          ports.near(before == null || before.port() == 0 ? sentinelPort : before.port());
       members.add(member(ports, ProcessRole.SENTINEL, name, sentinelPort, before));
       sentinelPort++;
     }

@@ -76,11 +76,12 @@ public final class LocalCluster {
     return running()
         .orElseThrow(
             () ->
-                new ClusterException(
-                    "no cluster is running in "
-                        + dir
-                        + "; start one with: vedette up --dir "
-                        + dir));
+                ClusterException.format(
+                    ClusterProcesses.of(dir).isEmpty()
+                        ? "no cluster is running in %s; start one with: vedette up --dir %1$s"
+                        : "the cluster in %s is running, but its cluster.state is missing; restart"
+                            + " it by repeating the 'vedette up' command that created it",
+                    dir));
   }
 
   /**
@@ -303,9 +304,17 @@ public final class LocalCluster {
       // No node has data. Only sentinel state for a different cluster layout is left.
       forget();
     }
+    Map<String, ClusterMember> last =
+        former.map(PreviousCluster::members).orElseGet(() -> StoredPorts.in(dir, options.nodes()));
+    if (former.isEmpty() && !last.isEmpty()) {
+      progress.accept(
+          "warning: "
+              + dir.resolve("config")
+              + " is missing; creating it for the existing data, with the options of this command");
+    }
     try (PortReservations claims = new PortReservations()) {
       ClusterLayout layout =
-          ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former);
+          ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former, last);
       layout.write(dir, progress);
       return start(options, layout, timeout, progress);
     }
