@@ -136,7 +136,10 @@ public final class NodeProcess {
         .users()
         .join(() -> controlTransport.recipients(sentinels), LwwStore.in(directory.file("users")));
     // The start options, and not a stored maxmemory, determine the least size limits of commands.
-    MemoryShare memory = MemorySubsystem.ofThisProcess(config);
+    MemoryShare memory =
+        MemberContext.current().isEmbedded()
+            ? MemorySubsystem.ofEmbeddedServer(config)
+            : MemorySubsystem.ofThisProcess(config);
     followDatabase(config, controlTransport, sentinels, LwwStore.in(directory.file("settings")));
     List<String> compared = new ArrayList<>(ComparedSettings.OF_NODE);
     proxy.ifPresent(_ -> compared.addAll(ComparedSettings.OF_PROXY));

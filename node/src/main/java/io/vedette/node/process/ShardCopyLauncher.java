@@ -25,13 +25,11 @@ import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
 import io.vedette.node.subsystem.memory.MemoryShare;
-import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.server.InfoCommand;
 import io.vedette.node.subsystem.snapshot.TemporaryFiles;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
-import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
@@ -69,7 +67,7 @@ public final class ShardCopyLauncher {
           loops,
           config,
           file,
-          MemberContext.current().isEmbedded() ? MemorySubsystem.ofEmbeddedServer(config) : memory,
+          memory,
           gracefulShutdown,
           web,
           CopyAdapters.REAL,
