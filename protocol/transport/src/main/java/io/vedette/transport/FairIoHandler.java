@@ -140,9 +140,9 @@ final class FairIoHandler implements IoHandler {
       if (completion.res() == ENOBUFS
           && completion.opcode() == IORING_OP_RECV
           && socket instanceof Channel.Unsafe unsafe
-          && !unsafe.voidPromise().channel().config().isAutoRead()) {
+          && awaitsCancellation(unsafe.voidPromise().channel())) {
         // The ring ran empty before the cancellation arrived. Netty would receive again, so
-        // backpressure would fail whenever input is heavy.
+        // neither backpressure nor the bypass would take effect while input is heavy.
         onReceiveCanceled(
             unsafe.voidPromise().channel(),
             registration,
@@ -158,6 +158,10 @@ final class FairIoHandler implements IoHandler {
       if (bytes > 0) {
         received(bytes);
       }
+    }
+
+    private static boolean awaitsCancellation(Channel channel) {
+      return !channel.config().isAutoRead() || ReceiveBuffers.isLeavingRing(channel);
     }
 
     private void onReceiveCanceled(Channel channel, IoRegistration registration, IoEvent event) {

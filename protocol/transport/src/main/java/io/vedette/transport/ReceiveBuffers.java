@@ -45,6 +45,12 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
     channel.config().setRecvByteBufAllocator(new ReceiveBuffers(usual, incomplete, bypass));
   }
 
+  static boolean isLeavingRing(Channel channel) {
+    return channel.config().getRecvByteBufAllocator() instanceof ReceiveBuffers own
+        && own.bypass != null
+        && own.bypass.isCanceling();
+  }
+
   /** See {@link RingBypass#onReceiveCanceled}. */
   static void onReceiveCanceled(Channel channel) {
     if (channel.config().getRecvByteBufAllocator() instanceof ReceiveBuffers own

@@ -94,6 +94,10 @@ final class RingBypass {
     }
   }
 
+  boolean isCanceling() {
+    return state == State.CANCELING;
+  }
+
   /** Called when the kernel has canceled a receive, before Netty submits the next one. */
   void onReceiveCanceled() {
     if (state == State.CANCELING) {
