@@ -38,6 +38,14 @@ public interface LuaHost {
   }
 
   /**
+   * Returns an upper bound of the heap that the running script's writes occupy. The host limits
+   * that memory itself, so it does not count toward {@link #memoryLimitBytes}.
+   */
+  default long writtenBytes() {
+    return 0;
+  }
+
+  /**
    * Returns the stack usage above which a script fails with "stack overflow". It must leave room
    * for host functions. A simple Lua function uses about 400 bytes.
    */

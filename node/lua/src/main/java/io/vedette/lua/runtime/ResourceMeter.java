@@ -38,7 +38,7 @@ public final class ResourceMeter {
   public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
     this.host = host;
     this.stackLimitBytes = host.stackLimitBytes();
-    this.memory = new ScriptMemoryLimit(host::memoryLimitBytes);
+    this.memory = new ScriptMemoryLimit(host);
     this.stringMetatable = stringMetatable;
   }
 
@@ -142,9 +142,7 @@ public final class ResourceMeter {
   }
 
   /**
-   * Calls the host if the running script has used up its time, however few steps it has made. It
-   * measures no memory, because the limit for Lua values would also count the data that the script
-   * has written.
+   * Calls the host if the running script has used up its time, however few steps it has made.
    *
    * @return whether the next check can wait
    */

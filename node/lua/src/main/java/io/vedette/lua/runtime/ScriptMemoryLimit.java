@@ -3,7 +3,6 @@ package io.vedette.lua.runtime;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.function.LongSupplier;
 
 /**
  * Enforces the memory limit of a script. It uses the JVM's per-thread allocation counter, and
@@ -15,15 +14,15 @@ public final class ScriptMemoryLimit {
   private static final int UNCHECKED_BYTES = 1 << 20;
   private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
-  private final LongSupplier limit;
+  private final LuaHost host;
   private long limitBytes;
   private long heapAtStart;
   private long allocatedAtCheck = -1;
   private long allowance;
   private long unchecked;
 
-  ScriptMemoryLimit(LongSupplier limit) {
-    this.limit = limit;
+  ScriptMemoryLimit(LuaHost host) {
+    this.host = host;
   }
 
   /** Called before an allocation whose size the script controls. */
@@ -60,7 +59,7 @@ public final class ScriptMemoryLimit {
   }
 
   ScriptMemoryLimit withSameLimit() {
-    return new ScriptMemoryLimit(limit);
+    return new ScriptMemoryLimit(host);
   }
 
   /** Stops counting the thread's allocations until the returned action runs. */
@@ -86,7 +85,7 @@ public final class ScriptMemoryLimit {
   void check(long moreBytes) {
     if (allocatedAtCheck < 0) {
       allocatedAtCheck = THREADS.getCurrentThreadAllocatedBytes();
-      limitBytes = limit.getAsLong();
+      limitBytes = host.memoryLimitBytes();
       allowance = limitBytes;
     }
     if (moreBytes > limitBytes || moreBytes > MAX_BYTES) {
@@ -104,16 +103,24 @@ public final class ScriptMemoryLimit {
     if (heapAtStart < 0) {
       heapAtStart = Math.max(0, heap - allowance);
     }
-    if (heap - heapAtStart + moreBytes > limitBytes) {
+    if (freeBytes(heap, moreBytes) < moreBytes) {
       System.gc();
       heap = heapBytes();
-      if (heap - heapAtStart + moreBytes > limitBytes) {
+      if (freeBytes(heap, moreBytes) < moreBytes) {
         throw notEnough();
       }
     }
-    long free = limitBytes - Math.max(0, heap - heapAtStart);
+    long free = freeBytes(heap, moreBytes);
     allowance = Math.max(free, limitBytes / 4);
     allocatedAtCheck = THREADS.getCurrentThreadAllocatedBytes();
+  }
+
+  private long freeBytes(long heap, long moreBytes) {
+    long freeBytes = limitBytes - Math.max(0, heap - heapAtStart - host.writtenBytes());
+    // The script's writes may have left less than its limit.
+    return moreBytes > UNCHECKED_BYTES
+        ? Math.min(freeBytes, Runtime.getRuntime().maxMemory() - heap)
+        : freeBytes;
   }
 
   private static long heapBytes() {

@@ -51,6 +51,7 @@ final class ScriptMemoryGuard {
   private final LongSupplier dataBytes;
 
   private long uncheckedBytes;
+  private long commandBytes;
   private long dataAtStartBytes;
   private long dataAtCheckBytes;
 
@@ -75,6 +76,7 @@ final class ScriptMemoryGuard {
 
   void reset() {
     uncheckedBytes = 0;
+    commandBytes = 0;
     dataAtStartBytes = UNKNOWN;
     minUsedBytes = Long.MAX_VALUE;
     firstLiveBytes = UNKNOWN;
@@ -83,6 +85,7 @@ final class ScriptMemoryGuard {
   /** Returns the action that restores the state of the running script after others have run. */
   Runnable suspend() {
     long savedUncheckedBytes = uncheckedBytes;
+    long savedCommandBytes = commandBytes;
     long savedMinUsedBytes = minUsedBytes;
     long savedFirstLiveBytes = firstLiveBytes;
     long savedLastLiveBytes = lastLiveBytes;
@@ -90,6 +93,7 @@ final class ScriptMemoryGuard {
       // The data that others have written meanwhile does not count against this script.
       dataAtStartBytes = UNKNOWN;
       uncheckedBytes = savedUncheckedBytes;
+      commandBytes = savedCommandBytes;
       minUsedBytes = savedMinUsedBytes;
       firstLiveBytes = savedFirstLiveBytes;
       lastLiveBytes = savedLastLiveBytes;
@@ -105,6 +109,7 @@ final class ScriptMemoryGuard {
   /** Like {@link #addReply}, for a write that is about to run. */
   boolean addWrite(int bytes) {
     uncheckedBytes += bytes;
+    commandBytes += bytes;
     long currentBytes = dataBytes.getAsLong();
     if (dataAtStartBytes == UNKNOWN) {
       dataAtStartBytes = currentBytes;
@@ -149,9 +154,18 @@ final class ScriptMemoryGuard {
     return heap.usedBytes() + bytes <= limitBytes() && !checkDataExceeded(bytes);
   }
 
+  /** The buffer of the unreplicated commands grows by doubling. */
+  long writtenBytes() {
+    return Math.max(0, grownBytes()) + 2 * commandBytes;
+  }
+
+  private long grownBytes() {
+    return dataAtStartBytes == UNKNOWN ? 0 : dataBytes.getAsLong() - dataAtStartBytes;
+  }
+
   /** Large values lie outside the heap, where only the process's memory limit would stop them. */
   private boolean checkDataExceeded(long bytes) {
-    long grownBytes = dataAtStartBytes == UNKNOWN ? 0 : dataBytes.getAsLong() - dataAtStartBytes;
+    long grownBytes = grownBytes();
     return grownBytes / 2 > limitBytes()
         || grownBytes >= stepBytes() && !ledger.checkLimit(bytes + CHECK_EVERY_BYTES);
   }

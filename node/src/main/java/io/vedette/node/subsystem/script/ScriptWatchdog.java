@@ -125,6 +125,11 @@ final class ScriptWatchdog implements LuaHost {
     return isReplayed() ? LuaHost.super.memoryLimitBytes() : MemoryLedger.ofProcess().scriptBytes();
   }
 
+  @Override
+  public long writtenBytes() {
+    return run.isRunning() ? memory.writtenBytes() : 0;
+  }
+
   private boolean isReplayed() {
     return run.isRunning() && run.caller().session().kind() == ClientKind.MASTER;
   }

@@ -13,6 +13,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.Launcher;
 import io.vedette.tests.process.BorrowsCluster;
 import io.vedette.tests.process.ClusterKind;
 import io.vedette.tests.process.RealRedis;
@@ -150,6 +151,17 @@ class ScriptsIT {
       assertThat(running.read().text()).startsWith("ERR Script killed by user with SCRIPT KILL");
     }
     call(at, "DEL", "jobs");
+  }
+
+  @Test
+  void writesDoNotCountTowardTheLimitForLuaValues() throws IOException {
+    Launcher small = Launcher.ofCheckout().withJvmOptions("-Xmx256m");
+    try (TestServer server =
+        TestServer.startIn(small, TestDirectory.of("scripts-writes"), "--save", "")) {
+      String fill =
+          "for i = 1, 9e3 do redis.call('rpush', 'list', string.rep('x', 1e4)) end return redis.call('llen', 'list')";
+      assertThat(call(server.address(), "EVAL", fill, "0")).isEqualTo(new Reply.Number(9_000));
+    }
   }
 
   @Test
