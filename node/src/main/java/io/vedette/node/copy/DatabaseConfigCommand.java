@@ -27,7 +27,10 @@ public final class DatabaseConfigCommand implements Subsystem {
 
   static DatabaseConfigCommand of(Commands commands, ConfigSet config) {
     DatabaseConfigCommand command = new DatabaseConfigCommand(config);
-    commands.register("vedette|config", command::run).register("vedette|unset", command::unset);
+    commands
+        .register("vedette|config", command::run)
+        .register("vedette|unset", command::unset)
+        .register("vedette|check", command::check);
     return command;
   }
 
@@ -36,6 +39,16 @@ public final class DatabaseConfigCommand implements Subsystem {
       throw new CommandError(
           "NOPERM changing database-wide settings requires a user with all permissions");
     }
+  }
+
+  private void check(Execution x) {
+    requireAllPermissions(x);
+    try {
+      config.check(canonicalName(x.text(2)), x.text(3));
+    } catch (InvalidValueException e) {
+      throw new CommandError("ERR " + e.getMessage());
+    }
+    x.reply().ok();
   }
 
   private void unset(Execution x) {

@@ -512,6 +512,13 @@ public final class ProxyCommands {
    */
   public static final String UNSET = "UNSET";
 
+  /**
+   * {@code VEDETTE CHECK <directive> <value>} (since release 0.10) returns the error that {@code
+   * CONFIG SET} would return for a value that this node cannot provide for, or OK. It changes
+   * nothing, and is sent like {@link #UNSET}.
+   */
+  public static final String CHECK = "CHECK";
+
   private ProxyCommands() {}
 
   /**

@@ -45,7 +45,7 @@ class ProxyConfigCommandsTest {
 
   @Test
   void theDatabasesDirectivesChangeAtEveryNode() {
-    client.send("CONFIG SET maxmemory 1gb", "PING");
+    client.send("CONFIG SET repl-backlog-size 1gb", "PING");
     assertThat(proxy.links).as("one decides for all").hasSize(1);
     answer("a", "+OK");
     assertThat(proxy.links).hasSize(3);
@@ -76,13 +76,13 @@ class ProxyConfigCommandsTest {
             .findFirst()
             .orElseThrow();
     link.accept();
-    assertThat(link.received()).isEqualTo("CONFIG SET maxmemory 1gb");
+    assertThat(link.received()).isEqualTo("CONFIG SET repl-backlog-size 1gb");
     link.reply(reply);
   }
 
   @Test
   void aSettingThatOneNodeRejectsIsAppliedNowhere() {
-    client.send("CONFIG SET maxmemory 1gb");
+    client.send("CONFIG SET repl-backlog-size 1gb");
     answer("a", "-ERR too much");
     assertThat(client.replies()).isEqualTo("-ERR too much");
     assertThat(proxy.links).hasSize(1);
@@ -90,10 +90,35 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void unreachableNodesGetTheSettingLater() {
+  void aMaxMemoryThatALaterNodeLacksIsAppliedNowhere() {
     client.send("CONFIG SET maxmemory 1gb");
-    answer("a", "+OK");
+    List<String> replies =
+        List.of("+OK", "-ERR unknown subcommand 'CHECK'", "-ERR CONFIG SET failed - no room");
+    for (int i = 0; i < replies.size(); i++) {
+      proxy.links.get(i).accept();
+      assertThat(proxy.links.get(i).received()).isEqualTo("VEDETTE CHECK maxmemory 1gb");
+      proxy.links.get(i).reply(replies.get(i));
+    }
+    assertThat(client.replies()).isEqualTo("-ERR CONFIG SET failed - no room");
+    assertThat(proxy.links).hasSize(3);
+    assertThat(proxy.told).isEmpty();
+  }
+
+  @Test
+  void silentNodesHardlyDelayANewMaxMemory() {
+    client.send("CONFIG SET maxmemory 1gb");
+    proxy.advance(510);
+    proxy.links.get(3).accept();
+    assertThat(proxy.links.get(3).received()).isEqualTo("CONFIG SET maxmemory 1gb");
+    proxy.links.get(3).reply("+OK");
     assertThat(proxy.told).containsExactly(Map.entry("maxmemory", "1gb"));
+  }
+
+  @Test
+  void unreachableNodesGetTheSettingLater() {
+    client.send("CONFIG SET repl-backlog-size 1gb");
+    answer("a", "+OK");
+    assertThat(proxy.told).containsExactly(Map.entry("repl-backlog-size", "1gb"));
     answer("b", "+OK");
     proxy.advance(5_010);
     assertThat(client.replies()).isEqualTo("+OK");
@@ -101,7 +126,7 @@ class ProxyConfigCommandsTest {
 
   @Test
   void aPartialFailureNamesTheFailedNodes() {
-    client.send("CONFIG SET maxmemory 1gb");
+    client.send("CONFIG SET repl-backlog-size 1gb");
     answer("a", "+OK");
     answer("b", "-ERR no room");
     answer("c", "+OK");

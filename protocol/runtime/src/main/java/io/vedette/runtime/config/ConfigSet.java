@@ -203,7 +203,30 @@ public final class ConfigSet {
     change(List.of(name, value), false, Map.of());
   }
 
+  /** Throws if {@link #change} would refuse this value of a known directive before applying it. */
+  public synchronized void check(String name, String value) throws InvalidValueException {
+    Directive<?> directive = directives.find(name);
+    parseRequest(new HashMap<>(values), directive, name, words(directive, value), requestChecks);
+  }
+
   @SuppressWarnings("unchecked") // Safe: the maps only pair a Directive<T> with a T or its check.
+  private void parseRequest(
+      Map<Directive<?>, Object> next,
+      Directive<?> directive,
+      String givenName,
+      List<String> words,
+      Map<Directive<?>, RequestCheck<?>> checks)
+      throws InvalidValueException {
+    try {
+      parseInto(next, directive, words);
+      if (checks.containsKey(directive)) {
+        ((RequestCheck<Object>) checks.get(directive)).require(next.get(directive));
+      }
+    } catch (InvalidValueException e) {
+      throw failed(givenName, e.getMessage());
+    }
+  }
+
   private void change(
       List<String> namesAndValues,
       boolean mayChangeGuarded,
@@ -234,14 +257,7 @@ public final class ConfigSet {
     }
     Map<Directive<?>, Object> next = new HashMap<>(values);
     for (Map.Entry<Directive<?>, List<String>> pair : wanted.entrySet()) {
-      try {
-        parseInto(next, pair.getKey(), pair.getValue());
-        if (checks.containsKey(pair.getKey())) {
-          ((RequestCheck<Object>) checks.get(pair.getKey())).require(next.get(pair.getKey()));
-        }
-      } catch (InvalidValueException e) {
-        throw failed(givenNames.get(pair.getKey()), e.getMessage());
-      }
+      parseRequest(next, pair.getKey(), givenNames.get(pair.getKey()), pair.getValue(), checks);
     }
     apply(next, givenNames);
     wanted

@@ -28,6 +28,9 @@ public final class NodeBroadcast {
   /** The RESP version of the requests. Either would do, since the reply is a string or an error. */
   private static final int PROTOCOL = 2;
 
+  /** A silent node consents, so that it hardly delays the change on the others. */
+  private static final long CHECK_TIMEOUT_MS = 500;
+
   private record Asked(String node, int shard, Endpoint copy) {
     String refused(byte[] reply) {
       String error = new String(reply, 1, reply.length - 3, StandardCharsets.UTF_8);
@@ -42,6 +45,7 @@ public final class NodeBroadcast {
   private final Optional<Consumer<byte[]>> publishAction;
   private final List<String> refusals = new ArrayList<>();
   private int missing;
+  private byte[] checkRefusal;
 
   private NodeBroadcast(
       ProxyCore core,
@@ -68,6 +72,42 @@ public final class NodeBroadcast {
       Optional<Consumer<byte[]>> publishAction) {
     new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).begin();
     session.pauseUntilAnswered();
+  }
+
+  /**
+   * Like {@link #ask}, unless a node refuses the check, which all nodes get first. The first node's
+   * consent is not enough for a value that depends on each node's resources.
+   */
+  public static void checkAndAsk(
+      ProxyCore core,
+      ProxySession session,
+      byte[] check,
+      byte[] request,
+      Optional<Consumer<byte[]>> publishAction) {
+    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).check(check);
+    session.pauseUntilAnswered();
+  }
+
+  private void check(byte[] check) {
+    missing = nodes.size();
+    for (Asked node : nodes) {
+      core.shard(node.shard).ask(node.copy, PROTOCOL, check, CHECK_TIMEOUT_MS, this::onChecked);
+    }
+  }
+
+  private void onChecked(byte[] reply) {
+    if (checkRefusal == null
+        && new String(reply, StandardCharsets.UTF_8).startsWith("-ERR CONFIG SET failed")) {
+      checkRefusal = reply;
+    }
+    if (--missing > 0) {
+      return;
+    }
+    if (checkRefusal == null) {
+      begin();
+    } else {
+      place.answer(checkRefusal);
+    }
   }
 
   /** Returns one copy per node, starting with the first shard's master. */

@@ -36,6 +36,8 @@ final class ProxyConfigCommands {
    */
   static final Set<String> GUARDED = Set.of("dir", "dbfilename", "masteruser");
 
+  private static final String MAXMEMORY = "maxmemory";
+
   private final ProxyCore core;
   private final ProxySettings own;
   private final DatabaseDirectives databaseDirectives;
@@ -130,6 +132,10 @@ final class ProxyConfigCommands {
               + " in separate commands");
     } else if (names.stream().anyMatch(GUARDED::contains)) {
       call.error("ERR CONFIG SET failed - can't set protected config through the proxy");
+    } else if (names.contains(MAXMEMORY)) {
+      String value = pairs.get(2 * names.indexOf(MAXMEMORY) + 1);
+      byte[] check = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.CHECK, MAXMEMORY, value);
+      NodeBroadcast.checkAndAsk(core, call.session(), check, request(call), publishAction(pairs));
     } else {
       atEveryNode(call, publishAction(pairs));
     }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * itself; confined to its event loop.
  */
 final class DirectRequest implements SocketOwner {
-  /** The request timeout, including the time to connect. */
+  /** The default timeout, including the time to connect. */
   static final long TIMEOUT_MS = 5000;
 
   private final UpstreamContext core;
@@ -23,6 +23,7 @@ final class DirectRequest implements SocketOwner {
   private final int protocol;
   private final byte[] request;
   private final long requestedAtMs;
+  private final long timeoutMs;
 
   /** Receives the reply or an error; null after it has been called. */
   private Consumer<byte[]> requester;
@@ -35,7 +36,9 @@ final class DirectRequest implements SocketOwner {
       Endpoint copy,
       int protocol,
       byte[] request,
+      long timeoutMs,
       Consumer<byte[]> requester) {
+    this.timeoutMs = timeoutMs;
     this.core = core;
     this.shard = shard;
     this.protocol = protocol;
@@ -107,8 +110,8 @@ final class DirectRequest implements SocketOwner {
 
   /** Applies the timeout; returns whether the request is still pending. */
   boolean tick() {
-    if (requester != null && core.nowMs() - requestedAtMs > TIMEOUT_MS) {
-      fail("no reply within " + TIMEOUT_MS + " ms");
+    if (requester != null && core.nowMs() - requestedAtMs > timeoutMs) {
+      fail("no reply within " + timeoutMs + " ms");
     }
     return requester != null;
   }

@@ -402,7 +402,13 @@ public final class ShardState extends KnownMaster {
    * @param requester gets the reply, or {@link #UNREACHED} followed by the reason
    */
   public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
-    DirectRequest directRequest = new DirectRequest(core, this, copy, protocol, request, requester);
+    ask(copy, protocol, request, DirectRequest.TIMEOUT_MS, requester);
+  }
+
+  public void ask(
+      Endpoint copy, int protocol, byte[] request, long timeoutMs, Consumer<byte[]> requester) {
+    DirectRequest directRequest =
+        new DirectRequest(core, this, copy, protocol, request, timeoutMs, requester);
     directRequests.add(directRequest);
     directRequest.ask();
   }
